@@ -25,7 +25,7 @@ from livekit.protocol.rtc import (
 from signaling import requests, tokens, turn
 from signaling.config import MediaConfig
 from signaling.connection import Connection
-from signaling.errors import Denied, LocalError, MalformedMessage, Refused
+from signaling.errors import CallFailed, Denied, LocalError, MalformedMessage
 from signaling.member import Member
 from signaling.messages import JoinParameters, leave, new_id
 from signaling.outbox import Outbox
@@ -220,11 +220,11 @@ class Engine:
         return grants
 
     def find(self, room: str, identity: str) -> tuple[RoomRuntime, Member]:
-        """A participant by identity. Raises Refused (not_found)."""
+        """A participant by identity. Raises CallFailed (not_found)."""
         runtime = self.rooms.get(room)
         member = runtime.state.by_identity(identity) if runtime is not None else None
         if runtime is None or member is None:
-            raise Refused("not_found", "participant does not exist")
+            raise CallFailed("not_found", "participant does not exist")
         return runtime, member
 
     # Joining

@@ -4,7 +4,7 @@ MediaError
 ├── RemoteError      the peer sent something we cannot accept
 │   ├── MalformedMessage   bytes that do not parse (protobuf, SDP, RTP)
 │   └── Denied             token or grant does not allow it (HTTP status attached)
-├── Refused          a RoomService call that cannot be carried out (Twirp code attached)
+├── CallFailed       a RoomService call that cannot be carried out (Twirp code attached)
 └── LocalError       a bug or misconfiguration on our side
 """
 
@@ -35,7 +35,7 @@ class Denied(RemoteError):
         self.status = status
 
 
-class Refused(MediaError):
+class CallFailed(MediaError):
     """A RoomService call refused with one of Twirp's error codes."""
 
     def __init__(self, code: str, text: str) -> None:

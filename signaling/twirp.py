@@ -19,7 +19,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from signaling import tokens
-from signaling.errors import Denied, Refused
+from signaling.errors import CallFailed, Denied
 from signaling.room import LOSSY, MAX_METADATA, RELIABLE
 from signaling.tokens import Grants
 
@@ -69,13 +69,13 @@ async def endpoint(request: Request) -> Response:
         name = request.path_params["method"]
         method = METHODS.get(name)
         if method is None:
-            raise Refused("bad_route", f"no method {name}")
+            raise CallFailed("bad_route", f"no method {name}")
         grants = authenticated(engine.keys, request.headers.get("authorization", ""))
         body = await _body(request)
         message = parse(method.request, body, is_json)
         authorise(method, grants, message)
         answer = method.handler(engine, message)
-    except Refused as error:
+    except CallFailed as error:
         return _error(error.code, str(error))
     except Exception:
         log.exception("a RoomService call failed")
@@ -103,21 +103,21 @@ def error_body(code: str, text: str) -> bytes:
 
 
 def authenticated(keys: Mapping[str, str], header: str) -> Grants:
-    """The grants of a caller's Authorization header. Raises Refused (unauthenticated)."""
+    """The grants of a caller's Authorization header. Raises CallFailed (unauthenticated)."""
     scheme, _, token = header.partition(" ")
     if scheme.lower() != "bearer":
-        raise Refused("unauthenticated", "permissions denied")
+        raise CallFailed("unauthenticated", "permissions denied")
     try:
         return tokens.verify(token.strip(), keys, time.time())
     except Denied as error:
-        raise Refused("unauthenticated", str(error)) from None
+        raise CallFailed("unauthenticated", str(error)) from None
 
 
 def authorise(method: Method, grants: Grants, message: Message) -> None:
-    """Raises Refused (permission_denied) unless the token grants this call for this room."""
+    """Raises CallFailed (permission_denied) unless the token grants this call for this room."""
     room = str(getattr(message, "room", ""))
     if not grants.allows(method.grant, room if method.grant == "roomAdmin" else None):
-        raise Refused("permission_denied", "permissions denied")
+        raise CallFailed("permission_denied", "permissions denied")
 
 
 async def _body(request: Request) -> bytes:
@@ -125,12 +125,12 @@ async def _body(request: Request) -> bytes:
     async for chunk in request.stream():
         body += chunk
         if len(body) > MAX_BODY:
-            raise Refused("resource_exhausted", "request is too large")
+            raise CallFailed("resource_exhausted", "request is too large")
     return body
 
 
 def parse(kind: type[Message], body: bytes, is_json: bool) -> Message:
-    """Raises Refused (malformed)."""
+    """Raises CallFailed (malformed)."""
     message = kind()
     try:
         if is_json:
@@ -138,18 +138,18 @@ def parse(kind: type[Message], body: bytes, is_json: bool) -> Message:
         else:
             message.ParseFromString(body)
     except (json_format.ParseError, DecodeError, UnicodeDecodeError, RecursionError):
-        raise Refused("malformed", "the body does not parse") from None
+        raise CallFailed("malformed", "the body does not parse") from None
     return message
 
 
 def _check_metadata(text: str) -> None:
     if len(text.encode()) > MAX_METADATA:
-        raise Refused("invalid_argument", "metadata is too long")
+        raise CallFailed("invalid_argument", "metadata is too long")
 
 
 def create_room(engine: Engine, request: pb.CreateRoomRequest) -> RoomInfo:
     if not request.name or len(request.name) > MAX_NAME:
-        raise Refused("invalid_argument", "room name is empty or too long")
+        raise CallFailed("invalid_argument", "room name is empty or too long")
     _check_metadata(request.metadata)
     runtime = engine.create_room(
         request.name,
@@ -173,7 +173,7 @@ def list_rooms(engine: Engine, request: pb.ListRoomsRequest) -> pb.ListRoomsResp
 
 def delete_room(engine: Engine, request: pb.DeleteRoomRequest) -> pb.DeleteRoomResponse:
     if request.room not in engine.rooms:
-        raise Refused("not_found", "requested room does not exist")
+        raise CallFailed("not_found", "requested room does not exist")
     engine.delete_room(request.room)
     return pb.DeleteRoomResponse()
 
@@ -212,9 +212,9 @@ def mute_published_track(
     runtime, member = engine.find(request.room, request.identity)
     publication = member.publications.get(request.track_sid)
     if publication is None:
-        raise Refused("not_found", "track not found")
+        raise CallFailed("not_found", "track not found")
     if not request.muted and publication.info.muted:
-        raise Refused("failed_precondition", "remote unmute not enabled")
+        raise CallFailed("failed_precondition", "remote unmute not enabled")
     runtime.execute(
         runtime.state.mute(member.sid, request.track_sid, request.muted, by_server=True)
     )
@@ -251,7 +251,7 @@ def update_subscriptions(
 def send_data(engine: Engine, request: pb.SendDataRequest) -> pb.SendDataResponse:
     runtime = engine.rooms.get(request.room)
     if runtime is None:
-        raise Refused("not_found", "requested room does not exist")
+        raise CallFailed("not_found", "requested room does not exist")
     packet = DataPacket(
         kind=request.kind,
         destination_identities=request.destination_identities,
@@ -272,7 +272,7 @@ def send_data(engine: Engine, request: pb.SendDataRequest) -> pb.SendDataRespons
 def update_room_metadata(engine: Engine, request: pb.UpdateRoomMetadataRequest) -> RoomInfo:
     runtime = engine.rooms.get(request.room)
     if runtime is None:
-        raise Refused("not_found", "requested room does not exist")
+        raise CallFailed("not_found", "requested room does not exist")
     _check_metadata(request.metadata)
     runtime.execute(runtime.state.set_room_metadata(request.metadata))
     return runtime.state.info

@@ -204,13 +204,13 @@ class Accepted:
 
 
 @dataclass(frozen=True, slots=True)
-class Refused:
+class Rejected:
     code: Refusal
 
 
 def accept(
     signed: SignedBallot, ledger: Ledger, motion: Motion, key: DeviceKey | None, now: datetime
-) -> Accepted | Refused:
+) -> Accepted | Rejected:
     """Judge one ballot for one motion.
 
     `key` is the certified key whose id the ballot names as its device, None when there is none.
@@ -219,17 +219,17 @@ def accept(
     ballot = signed.ballot
     refusal = _wrong_matter(ballot, motion) or _wrong_signer(signed, key, now)
     if refusal is not None:
-        return Refused(refusal)
+        return Rejected(refusal)
     ballot_hash = ballot.ballot_hash
     # Before the closing is looked at: an acknowledgement lost on the way is given again.
     if ledger.find(ballot_hash) is not None:
         counted = ledger.counted(ballot.motion, ballot.member)
         if counted is None or counted.ballot_hash != ballot_hash:
-            return Refused(Refusal.SUPERSEDED)
+            return Rejected(Refusal.SUPERSEDED)
         return Accepted(ballot_hash, Choice(ballot.choice), repeated=True)
     refusal = _wrong_moment(ballot, motion, ledger) or _wrong_place(ballot, ledger)
     if refusal is not None:
-        return Refused(refusal)
+        return Rejected(refusal)
     return Accepted(ballot_hash, Choice(ballot.choice), repeated=False)
 
 

@@ -8,7 +8,7 @@ VotingError
 ├── BrokenSuccession   a change of key is not signed by the key that goes and the one that comes
 └── AmbiguousBallots   two different ballots of one member claim the same place
 
-Refusing a ballot is not an error: see `voting.ballot.Refused`.
+Refusing a ballot is not an error: see `voting.ballot.Rejected`.
 """
 
 

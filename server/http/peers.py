@@ -12,7 +12,7 @@ from server.core import CoreServices
 from server.http.errors import NotSignedIn
 from server.http.rates import Rate, Rates
 from server.keys import Keyring
-from server.store import access, peers
+from server.store import access, nonces
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
@@ -66,7 +66,7 @@ async def peer_of(
     if sent_at.tzinfo is None or abs(now - sent_at) > SKEW:
         raise NotSignedIn("peer_time")
     rates.require(row["id"], rate)  # before anything is written
-    first = await core.database.write(peers.remember_nonce, row["id"], nonce, now, now - 3 * SKEW)
+    first = await core.database.write(nonces.remember_nonce, row["id"], nonce, now, now - 3 * SKEW)
     if not first:
         raise NotSignedIn("peer_replayed")
     return Principal("peer", peer_id=row["id"])

@@ -12,7 +12,7 @@ from google.protobuf.message import Message
 from livekit.protocol import room as pb
 
 from signaling import twirp
-from signaling.errors import Refused
+from signaling.errors import CallFailed
 from signaling.twirp import PROTOBUF
 from signaling.workers.crew import Crew
 from signaling.workers.link import Link
@@ -36,7 +36,7 @@ class RoomService:
         try:
             method = twirp.METHODS.get(name) if request.method == "POST" else None
             if method is None:
-                raise Refused("bad_route", f"no method {name}")
+                raise CallFailed("bad_route", f"no method {name}")
             grants = twirp.authenticated(self._keys, request.headers.get("authorization", ""))
             call = twirp.parse(method.request, await incoming.body(), is_json)
             twirp.authorise(method, grants, call)
@@ -59,7 +59,7 @@ class RoomService:
                 self._note(name, call, found)
             body, content_type = twirp.serialised(found, is_json)
             return Answer(200, body, content_type)
-        except Refused as error:
+        except CallFailed as error:
             code, text = error.code, str(error)
         except (OSError, TimeoutError):
             code, text = "unavailable", "the worker with this room cannot be reached"

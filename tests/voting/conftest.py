@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from voting.ballot import Accepted, Ballot, DeviceKey, MemoryLedger, Motion, Refused, SignedBallot
+from voting.ballot import Accepted, Ballot, DeviceKey, MemoryLedger, Motion, Rejected, SignedBallot
 from voting.ballot import accept as accept_ballot
 from voting.decision import DecisionKind
 from voting.electorate import Base
@@ -69,7 +69,7 @@ class Room:
         key = self.private[signer or ballot.member]
         return SignedBallot(ballot, key.sign(ballot.to_statement()))
 
-    def send(self, ballot: Ballot, **given: Any) -> Accepted | Refused:
+    def send(self, ballot: Ballot, **given: Any) -> Accepted | Rejected:
         """Sign and submit; an accepted ballot enters the ledger as the server would have it."""
         signed = given.pop("signed", None) or self.sign(ballot)
         motion = given.pop("motion", self.motion)

@@ -14,7 +14,7 @@ from voting.ballot import (
     Choice,
     DeviceKey,
     Refusal,
-    Refused,
+    Rejected,
     SignedBallot,
 )
 from voting.chain import Break, chain_breaks
@@ -79,7 +79,7 @@ def test_replaying_an_older_choice_changes_nothing(room: Room) -> None:
     old = room.ballot("m1", "approve")
     room.send(old)
     room.send(room.ballot("m1", "disapprove"))
-    assert room.send(old) == Refused(Refusal.SUPERSEDED)
+    assert room.send(old) == Rejected(Refusal.SUPERSEDED)
     assert counted_choice(room, "m1") == "disapprove"
 
 
@@ -104,7 +104,7 @@ def test_replaying_an_older_choice_changes_nothing(room: Room) -> None:
 def test_a_ballot_for_anything_else_is_refused_by_name(
     changes: dict[str, Any], code: Refusal, room: Room
 ) -> None:
-    assert room.send(room.ballot("m1", **changes)) == Refused(code)
+    assert room.send(room.ballot("m1", **changes)) == Rejected(code)
     assert counted_choice(room, "m1") is None
 
 
@@ -122,26 +122,26 @@ def test_a_ballot_accepted_here_cannot_be_replayed_elsewhere(
 ) -> None:
     ballot = room.ballot("m1")
     room.send(ballot)
-    assert room.send(ballot, motion=replace(room.motion, **where)) == Refused(code)
+    assert room.send(ballot, motion=replace(room.motion, **where)) == Rejected(code)
 
 
 def test_an_equal_or_lower_counter_is_refused(room: Room) -> None:
     room.send(room.ballot("m1", counter=7))
     for counter in (1, 6, 7):
         late = room.ballot("m1", "disapprove", counter=counter)
-        assert room.send(late) == Refused(Refusal.COUNTER_NOT_HIGHER)
+        assert room.send(late) == Rejected(Refusal.COUNTER_NOT_HIGHER)
     assert counted_choice(room, "m1") == "approve"
 
 
 def test_a_device_that_missed_the_members_other_ballot_is_told(room: Room) -> None:
     room.send(room.ballot("m1", "approve"))
     unaware = room.ballot("m1", "disapprove", previous=None)
-    assert room.send(unaware) == Refused(Refusal.PREVIOUS_STALE)
+    assert room.send(unaware) == Rejected(Refusal.PREVIOUS_STALE)
 
 
 def test_a_ballot_after_the_close_is_refused_in_plain_words(room: Room) -> None:
     verdict = room.send(room.ballot("m1"), motion=replace(room.motion, is_open=False))
-    assert verdict == Refused(Refusal.MOTION_CLOSED)
+    assert verdict == Rejected(Refusal.MOTION_CLOSED)
     assert Refusal.MOTION_CLOSED.text_vi == (
         "Phiếu đến sau khi biểu quyết đã kết thúc nên không được tính."
     )
@@ -152,17 +152,17 @@ def test_every_refusal_has_words_for_the_member() -> None:
 
 
 def test_a_member_outside_the_base_is_refused(room: Room) -> None:
-    assert room.send(room.ballot("stranger")) == Refused(Refusal.NOT_IN_BASE)
+    assert room.send(room.ballot("stranger")) == Rejected(Refusal.NOT_IN_BASE)
 
 
 def test_a_key_that_is_missing_or_anothers_or_revoked_does_not_vote(room: Room) -> None:
     ballot = room.ballot("m1")
-    assert room.send(ballot, key=None) == Refused(Refusal.KEY_UNKNOWN)
-    assert room.send(ballot, key=room.keys["m2"]) == Refused(Refusal.KEY_UNKNOWN)
+    assert room.send(ballot, key=None) == Rejected(Refusal.KEY_UNKNOWN)
+    assert room.send(ballot, key=room.keys["m2"]) == Rejected(Refusal.KEY_UNKNOWN)
     stolen = DeviceKey("m1", room.keys["m2"].key)
-    assert room.send(ballot, key=stolen) == Refused(Refusal.KEY_UNKNOWN)
+    assert room.send(ballot, key=stolen) == Rejected(Refusal.KEY_UNKNOWN)
     revoked = replace(room.keys["m1"], revoked_at=room.now)
-    assert room.send(ballot, key=revoked) == Refused(Refusal.KEY_REVOKED)
+    assert room.send(ballot, key=revoked) == Rejected(Refusal.KEY_REVOKED)
     later = replace(revoked, revoked_at=room.now + timedelta(seconds=1))
     assert isinstance(room.send(ballot, key=later), Accepted)
 
@@ -170,21 +170,21 @@ def test_a_key_that_is_missing_or_anothers_or_revoked_does_not_vote(room: Room) 
 def test_nobody_can_sign_for_somebody_else(room: Room) -> None:
     ballot = room.ballot("m1")
     forged = room.sign(ballot, signer="m2")
-    assert room.send(ballot, signed=forged) == Refused(Refusal.SIGNATURE_INVALID)
+    assert room.send(ballot, signed=forged) == Rejected(Refusal.SIGNATURE_INVALID)
 
 
 def test_a_member_cannot_vote_as_another_with_their_own_key(room: Room) -> None:
     ballot = room.ballot("m1", device=room.private["m2"].key_id)
     signed = room.sign(ballot, signer="m2")
     verdict = room.send(ballot, signed=signed, key=room.keys["m2"])
-    assert verdict == Refused(Refusal.KEY_UNKNOWN)
+    assert verdict == Rejected(Refusal.KEY_UNKNOWN)
 
 
 def test_a_known_ballot_with_a_bad_signature_is_not_acknowledged(room: Room) -> None:
     ballot = room.ballot("m1")
     room.send(ballot)
     forged = SignedBallot(ballot, "A" * 86)
-    assert room.send(ballot, signed=forged) == Refused(Refusal.SIGNATURE_INVALID)
+    assert room.send(ballot, signed=forged) == Rejected(Refusal.SIGNATURE_INVALID)
 
 
 # No example changes the room.
@@ -204,7 +204,7 @@ def test_no_field_of_a_signed_ballot_can_be_altered(
     )
     altered = replace(honest, **{name: value})
     signed = SignedBallot(altered, room.sign(honest).signature)
-    assert isinstance(room.send(altered, signed=signed, key=room.keys["m1"]), Refused)
+    assert isinstance(room.send(altered, signed=signed, key=room.keys["m1"]), Rejected)
 
 
 def test_a_dropped_ballot_shows_at_the_next_one(room: Room) -> None:
@@ -212,7 +212,7 @@ def test_a_dropped_ballot_shows_at_the_next_one(room: Room) -> None:
     honest_ledger = room.ledger
     next_ballot = room.ballot("m1", "abstain")
     room.ledger = type(honest_ledger)(heads=honest_ledger.heads)
-    assert room.send(next_ballot) == Refused(Refusal.PREVIOUS_UNKNOWN)
+    assert room.send(next_ballot) == Rejected(Refusal.PREVIOUS_UNKNOWN)
 
 
 def test_a_dropped_ballot_shows_in_an_export_at_the_link_after_it(room: Room) -> None:

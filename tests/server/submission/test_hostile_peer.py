@@ -21,8 +21,8 @@ from server.session.log import events as e
 from server.session.log.times import to_text
 from server.store import submission as store
 from server.store.database import Connection
+from server.store.nonces import remember_nonce
 from server.store.peer_tables import inbox
-from server.store.peers import remember_nonce
 from tests.server.session.meeting import Meeting
 from tests.server.submission.installations import (
     SESSION,
