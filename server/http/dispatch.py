@@ -22,10 +22,11 @@ from server.aside import aside
 from server.caller import Principal
 from server.http.authorise import authorise, principal_of
 from server.http.call import Call
-from server.http.errors import BadInput, Refused, TooLarge, TooSlow, problem_response
+from server.http.errors import BadInput, Refused, TooLarge, TooSlow
 from server.http.model import Model
 from server.http.origin import SAFE, check_origin
 from server.http.peers import peer_of, require_body
+from server.http.problems import problem_response
 from server.http.rates import STRANGER
 from server.http.routing import Route, Who
 from server.http.sources import source_of

@@ -1,11 +1,12 @@
-"""What a request can be refused for, and the one place where refusals become answers.
+"""What a request can be refused for. `problems` makes the answer of it.
 
 Refused
 ├── BadInput (400)      the body or path is not what the route takes
 ├── NotSignedIn (401)   nobody, or nobody any more
 ├── Forbidden (403)     known, but not allowed
 ├── NotFound (404)      not there, or not for this caller's eyes
-├── Conflict (409)      not lawful or not possible in the present state
+├── Conflict (409)      not possible in the present state
+├── Unlawful (409, 403) against the session law; in `server.session.law.refusal`
 ├── TooSlow (408)       the body did not come
 ├── TooLarge (413)
 ├── TooMany (429)       slowed down; `retry_after` in seconds
@@ -14,14 +15,9 @@ Refused
 
 from typing import Self
 
-import structlog
-from starlette.responses import JSONResponse
-
-from server.http.model import Problem
-from server.texts import UnknownText, say
+from server.texts import say
 
 Param = str | int | None
-log = structlog.get_logger()
 
 
 class Refused(Exception):
@@ -43,6 +39,11 @@ class Refused(Exception):
     @property
     def message(self) -> str:
         return say(f"refused.{self.text}", **self.params)
+
+    @property
+    def details(self) -> dict[str, Param]:
+        """What a program is told beside the code and the sentence."""
+        return self.params
 
 
 class BadInput(Refused):
@@ -98,24 +99,3 @@ class TooMany(Refused):
 
 class Unavailable(Refused):
     status = 503
-
-
-def problem_of(error: Exception) -> tuple[int, Problem]:
-    """Status and body for any exception; what is not a Refused is logged and never shown."""
-    if isinstance(error, Refused):
-        try:
-            message = error.message
-        except UnknownText:
-            log.error("text_missing", refusal=error.text)
-            message = say("refused.without_text")
-        return error.status, Problem(code=error.code, message=message, params=error.params)
-    log.error("unexpected", exc_info=error)
-    return 500, Problem(code="internal", message=say("refused.internal"))
-
-
-def problem_response(error: Exception) -> JSONResponse:
-    status, problem = problem_of(error)
-    headers = {"Cache-Control": "no-store"}
-    if isinstance(error, TooMany):
-        headers["Retry-After"] = str(error.retry_after)
-    return JSONResponse(problem.model_dump(), status, headers)

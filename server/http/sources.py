@@ -10,7 +10,8 @@ from starlette.requests import HTTPConnection
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from server.http.authorise import principal_of
-from server.http.errors import TooMany, problem_response
+from server.http.errors import TooMany
+from server.http.problems import problem_response
 from server.http.rates import SOURCE
 from server.services import Services
 from signaling.shared.lines import network

@@ -10,7 +10,8 @@ from typing import Self
 from starlette.requests import Request
 from starlette.responses import PlainTextResponse, Response
 
-from server.http.errors import NotFound, problem_response
+from server.http.errors import NotFound
+from server.http.problems import problem_response
 from server.texts import say
 
 SMALL = 900  # bytes; below this gzip does not pay

@@ -22,7 +22,7 @@ from server.session.law.case import (
     nothing_pending,
     present_member,
 )
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import Item, ItemStage, MotionStage, State
 
@@ -35,7 +35,9 @@ def next_item(state: State) -> Item | None:
 def ready_to_start_item(case: Case) -> None:
     nothing_pending(case.state)
     if case.state.current is not None:
-        raise Refused("item_still_current", number=case.state.items[case.state.current].line.number)
+        raise Unlawful(
+            "item_still_current", number=case.state.items[case.state.current].line.number
+        )
 
 
 def start_item(case: Case) -> Events:
@@ -44,10 +46,10 @@ def start_item(case: Case) -> Events:
     item = item_of(state, body.item)
     number = item.line.number
     if item.stage is ItemStage.DONE:
-        raise Refused("item_done", number=number)
+        raise Unlawful("item_done", number=number)
     first = next_item(state)
     if item.stage is ItemStage.WAITING and first is not None and first.line.id != body.item:
-        raise Refused("item_out_of_order", number=number, first=first.line.number)
+        raise Unlawful("item_out_of_order", number=number, first=first.line.number)
     started: Events = [e.ItemStarted(body.item)]
     untried = all(m.stage is MotionStage.VOID for m in state.motions_on(body.item))
     if item.line.motion and untried and not state.motions_on(body.item):
@@ -78,14 +80,14 @@ def finish_item(case: Case) -> Events:
     votes = state.motions_on(body.item)
     decided = any(m.stage is MotionStage.ANNOUNCED for m in votes)
     if item.line.kind == "vote" and not decided:
-        raise Refused("item_not_voted", number=item.line.number)
+        raise Unlawful("item_not_voted", number=item.line.number)
     return [*end_turn(state), e.ItemFinished(body.item, body.conclusion.strip())]
 
 
 def _current(state: State, item: str) -> Item:
     found = item_of(state, item)
     if state.current != item:
-        raise Refused("item_not_current", number=found.line.number)
+        raise Unlawful("item_not_current", number=found.line.number)
     return found
 
 
@@ -95,9 +97,9 @@ def postpone_item(case: Case) -> Events:
     item = item_of(state, body.item)
     number = item.line.number
     if item.stage in (ItemStage.DONE, ItemStage.POSTPONED):
-        raise Refused("item_not_waiting", number=number)
+        raise Unlawful("item_not_waiting", number=number)
     if not body.reason.strip():
-        raise Refused("reason_missing")
+        raise Unlawful("reason_missing")
     if state.current == body.item:
         nothing_pending(state)
         return [*end_turn(state), e.ItemPostponed(body.item, body.reason.strip())]
@@ -127,7 +129,7 @@ def withdraw_floor(case: Case) -> Events:
 def ready_to_give_floor(case: Case) -> None:
     motion = case.state.pending
     if motion is not None and motion.stage is MotionStage.OPEN:
-        raise Refused("vote_still_open", number=case.state.items[motion.item].line.number)
+        raise Unlawful("vote_still_open", number=case.state.items[motion.item].line.number)
 
 
 def give_floor(case: Case) -> Events:
@@ -135,7 +137,7 @@ def give_floor(case: Case) -> Events:
     state = case.state
     member = present_member(state, body.person)
     if not member.present:
-        raise Refused("person_dropped", name=member.line.name)
+        raise Unlawful("person_dropped", name=member.line.name)
     if state.floor is not None and state.floor.person == body.person:
         return []
     return [*end_turn(state), e.FloorGiven(body.person)]
@@ -143,7 +145,7 @@ def give_floor(case: Case) -> Events:
 
 def ready_to_end_floor(case: Case) -> None:
     if case.state.floor is None:
-        raise Refused("floor_free")
+        raise Unlawful("floor_free")
 
 
 def end_floor(case: Case) -> Events:
@@ -167,11 +169,11 @@ def remove(case: Case) -> Events:
     body: RemovePerson = case.body
     member = member_of(case.state, body.person)
     if body.person == case.state.chair:
-        raise Refused("chair_not_removable")
+        raise Unlawful("chair_not_removable")
     if member.shut_out:
         return []
     if not body.reason.strip():
-        raise Refused("reason_missing")
+        raise Unlawful("reason_missing")
     return [e.Removed(body.person, body.reason.strip())]
 
 
@@ -179,7 +181,7 @@ def add_note(case: Case) -> Events:
     body: AddNote = case.body
     state = case.state
     if not body.text.strip():
-        raise Refused("text_missing")
+        raise Unlawful("text_missing")
     if body.item is not None:
         item_of(state, body.item)
     if body.person is not None:
@@ -197,7 +199,7 @@ def reserve_opinion(case: Case) -> Events:
     body: Say = case.body
     present_member(case.state, case.actor)
     if not body.text.strip():
-        raise Refused("text_missing")
+        raise Unlawful("text_missing")
     return [_note(case.state, case.state.current, case.actor, body.text, "reserved")]
 
 
@@ -209,8 +211,8 @@ def allow_chat(case: Case) -> Events:
 def say_message(case: Case) -> Events:
     body: Say = case.body
     if not case.state.chat_allowed:
-        raise Refused("chat_not_allowed")
+        raise Unlawful("chat_not_allowed")
     present_member(case.state, case.actor)
     if not body.text.strip():
-        raise Refused("text_missing")
+        raise Unlawful("text_missing")
     return [e.MessageSaid(case.actor, body.text.strip())]

@@ -7,7 +7,7 @@ from enum import Enum, auto
 from typing import Any
 
 from server.session.law.bodies import Command
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log.events import Event
 from server.session.log.stages import CALLED, COUNTED, ENDED, Stage
 from server.session.log.state import Attendance, Item, Member, Motion, State
@@ -104,15 +104,15 @@ _AWAY = (Attendance.LEFT, Attendance.ABSENT_REASON, Attendance.ABSENT)
 
 
 def check(law: Law, case: Case) -> None:
-    """Raises Refused unless role, stage and `ready` hold."""
+    """Raises Unlawful unless role, stage and `ready` hold."""
     check_role(law.role, case)
     state = case.state
     if state.stage not in law.stages:
         if state.stage in ENDED:
-            raise Refused("ended", stage=say(f"session.stage.{state.stage}"))
+            raise Unlawful("ended", stage=say(f"session.stage.{state.stage}"))
         if state.stage is Stage.RECESS:
-            raise Refused("in_recess")
-        raise Refused("wrong_stage", stage=say(f"session.stage.{state.stage}"))
+            raise Unlawful("in_recess")
+        raise Unlawful("wrong_stage", stage=say(f"session.stage.{state.stage}"))
     if law.ready is not None:
         law.ready(case)
 
@@ -121,35 +121,35 @@ def check_role(role: As, case: Case) -> None:
     state, actor = case.state, case.actor
     member = state.member(actor)
     if member is None or member.attendance is Attendance.REMOVED:
-        raise Refused("not_participant")
+        raise Unlawful("not_participant")
     if member.barred:
-        raise Refused("may_not_attend", name=member.line.name, why=member.barred.text_vi)
+        raise Unlawful("may_not_attend", name=member.line.name, why=member.barred.text_vi)
     match role:
         case As.PARTICIPANT:
             return
         case As.CHAIR:
             if actor != state.chair:
-                raise Refused("not_chair", chair=state.name(state.chair))
+                raise Unlawful("not_chair", chair=state.name(state.chair))
         case As.SECRETARY | As.CHAIR_OR_SECRETARY:
             if role is As.SECRETARY and actor != state.secretary:
-                raise Refused("not_secretary")
+                raise Unlawful("not_secretary")
             if actor not in (state.chair, state.secretary):
-                raise Refused("not_chair_or_secretary")
+                raise Unlawful("not_chair_or_secretary")
             if state.stage in COUNTED and member.attendance in _AWAY:
-                raise Refused("not_checked_in", name=member.line.name)
+                raise Unlawful("not_checked_in", name=member.line.name)
         case As.DEPUTY:
             # Whoever was convened to preside may do so again when the chair has passed on.
             if actor not in (state.deputy, state.convened.chair):
-                raise Refused("not_deputy")
+                raise Unlawful("not_deputy")
         case As.DEPUTY_OR_SECRETARY:
             if actor not in (state.deputy, state.convened.chair, state.secretary):
-                raise Refused("not_deputy_or_secretary")
+                raise Unlawful("not_deputy_or_secretary")
 
 
 def member_of(state: State, person: str) -> Member:
     member = state.member(person)
     if member is None:
-        raise Refused("person_unknown")
+        raise Unlawful("person_unknown")
     return member
 
 
@@ -157,7 +157,7 @@ def present_member(state: State, person: str) -> Member:
     """That member, who must be checked in and not gone."""
     member = member_of(state, person)
     if not member.checked_in:
-        raise Refused("not_checked_in", name=member.line.name)
+        raise Unlawful("not_checked_in", name=member.line.name)
     return member
 
 
@@ -169,13 +169,13 @@ def require_here(state: State, person: str) -> None:
 
 def item_of(state: State, item: str) -> Item:
     if item not in state.items:
-        raise Refused("item_unknown")
+        raise Unlawful("item_unknown")
     return state.items[item]
 
 
 def motion_of(state: State, motion: str) -> Motion:
     if motion not in state.motions:
-        raise Refused("motion_unknown")
+        raise Unlawful("motion_unknown")
     return state.motions[motion]
 
 
@@ -186,4 +186,4 @@ def nothing_pending(state: State) -> None:
         return
     number = state.items[motion.item].line.number
     code = "vote_still_open" if motion.stage == "open" else "vote_not_announced"
-    raise Refused(code, number=number)
+    raise Unlawful(code, number=number)

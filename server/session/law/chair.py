@@ -5,7 +5,7 @@ from math import ceil
 
 from server.session.law.bodies import PersonCommand
 from server.session.law.case import Case, Events, member_of, require_here
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import State
@@ -65,13 +65,13 @@ def ask_at(state: State) -> datetime | None:
 def ready_to_ask_chair(case: Case) -> None:
     state, name = case.state, case.state.name(case.state.chair)
     if case.actor == state.chair:
-        raise Refused("already_chair")
+        raise Unlawful("already_chair")
     require_here(state, case.actor)
     begins = ask_at(state)
     if begins is None:
-        raise Refused("chair_is_here", name=name)
+        raise Unlawful("chair_is_here", name=name)
     if case.now < begins:
-        raise Refused("chair_asked_early", name=name, time=clock_vi(begins))
+        raise Unlawful("chair_asked_early", name=name, time=clock_vi(begins))
 
 
 def ask_chair(case: Case) -> Events:
@@ -86,16 +86,16 @@ def answer(case: Case) -> Events:
 def ready_to_take_chair(case: Case) -> None:
     state, name = case.state, case.state.name(case.state.chair)
     if case.actor == state.chair:
-        raise Refused("already_chair")
+        raise Unlawful("already_chair")
     free = free_at(state)
     if free is None:
-        raise Refused("chair_is_here", name=name)
+        raise Unlawful("chair_is_here", name=name)
     left = ceil((free - case.now).total_seconds())
     if left > 0 and state.members[state.chair].connected:
-        raise Refused("chair_was_asked", name=name, left=left)
+        raise Unlawful("chair_was_asked", name=name, left=left)
     if left > 0:
         seconds = state.rules.number("chair.takeover_seconds")
-        raise Refused("chair_away_too_short", seconds=seconds, left=left)
+        raise Unlawful("chair_away_too_short", seconds=seconds, left=left)
     require_here(state, case.actor)
 
 
@@ -114,8 +114,8 @@ def hand_chair(case: Case) -> Events:
     if body.person == state.chair:
         return []
     if not may_vote(member.standing, state.rules):
-        raise Refused("chair_must_be_official", name=name)
+        raise Unlawful("chair_must_be_official", name=name)
     if not member.connected:
-        raise Refused("person_dropped", name=name)
+        raise Unlawful("person_dropped", name=name)
     require_here(state, body.person)
     return [e.ChairHanded(body.person)]

@@ -5,7 +5,7 @@ from server.session.law import recording
 from server.session.law.agenda import end_turn
 from server.session.law.bodies import Adjourn, AgreeMinutes, Conclude, Reason
 from server.session.law.case import Case, Events, nothing_pending
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.attendance import counts
 from server.session.log.state import ItemStage, State
@@ -37,7 +37,7 @@ def ready_to_conclude(case: Case) -> None:
         if i.stage in (ItemStage.WAITING, ItemStage.CURRENT)
     ]
     if open_items:
-        raise Refused(
+        raise Unlawful(
             "items_left", count=len(open_items), numbers=", ".join(str(n) for n in open_items)
         )
 
@@ -50,12 +50,12 @@ def conclude(case: Case) -> Events:
 def ready_to_read_minutes(case: Case) -> None:
     # What came after the agreement and belongs in the minutes is read, and agreed, once more.
     if case.state.minutes_agreed and not case.state.minutes_stale:
-        raise Refused("minutes_already_agreed")
+        raise Unlawful("minutes_already_agreed")
     secretary = case.state.secretary
     if secretary is None:
-        raise Refused("no_secretary")
+        raise Unlawful("no_secretary")
     if not case.state.members[secretary].present:
-        raise Refused("secretary_away", name=case.state.name(secretary))
+        raise Unlawful("secretary_away", name=case.state.name(secretary))
 
 
 def read_minutes(case: Case) -> Events:
@@ -65,22 +65,22 @@ def read_minutes(case: Case) -> Events:
 
 def ready_to_agree_minutes(case: Case) -> None:
     if case.state.minutes_stale:
-        raise Refused("minutes_changed")
+        raise Unlawful("minutes_changed")
 
 
 def agree_minutes(case: Case) -> Events:
     body: AgreeMinutes = case.body
     if body.minutes_hash != case.state.minutes_hash:
-        raise Refused("minutes_differ")
+        raise Unlawful("minutes_differ")
     return [] if case.state.minutes_agreed else [e.MinutesAgreed(body.minutes_hash)]
 
 
 def ready_to_close(case: Case) -> None:
     state = case.state
     if not state.minutes_agreed:
-        raise Refused("minutes_not_agreed")
+        raise Unlawful("minutes_not_agreed")
     if state.minutes_stale:
-        raise Refused("minutes_changed")
+        raise Unlawful("minutes_changed")
 
 
 def close(case: Case) -> Events:
@@ -101,7 +101,7 @@ def adjourn(case: Case) -> Events:
     body: Adjourn = case.body
     nothing_pending(case.state)
     if body.until.tzinfo is None or body.until <= case.now:
-        raise Refused("adjourned_to_the_past")
+        raise Unlawful("adjourned_to_the_past")
     return [*end_turn(case.state), e.Adjourned(body.reason.strip(), to_text(body.until))]
 
 

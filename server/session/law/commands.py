@@ -19,7 +19,7 @@ from server.session.law import (
 from server.session.law import bodies as b
 from server.session.law import useful as use
 from server.session.law.case import As, Ask, Case, Events, Law, Laws, check, check_role
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import COUNTED, ENDED, GATHERING, RUNNING, WORKING, Stage
 
@@ -294,7 +294,7 @@ LAWS: Laws = {
 def decide(command: str, case: Case) -> Events:
     """The events that this command makes; none when it is already so.
 
-    Raises Refused, and then nothing happens. KeyError for a command that no route has.
+    Raises Unlawful, and then nothing happens. KeyError for a command that no route has.
     """
     law = LAWS[command]
     check(law, case)
@@ -304,7 +304,7 @@ def decide(command: str, case: Case) -> Events:
 def _has(role: As, case: Case) -> bool:
     try:
         check_role(role, case)
-    except Refused:
+    except Unlawful:
         return False
     return True
 
@@ -322,7 +322,7 @@ def allowed(case: Case, commands: Iterable[str] = LAWS) -> list[str]:
             continue  # most of them, at each look of each member: cheaper than a refusal
         try:
             check(law, case)
-        except Refused:
+        except Unlawful:
             continue
         if law.useful is None or law.useful(case):
             found.append(command)

@@ -3,7 +3,7 @@
 from datetime import date, datetime, timedelta
 
 from server.session.law.case import Events
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import ENDED, GATHERING, Stage
 from server.session.log.state import State, standing
@@ -14,29 +14,29 @@ from voting.rules import RuleSet, rules_of_log
 
 
 def require_convenable(convened: e.Convened, now: datetime) -> None:
-    """The law of the first event. Raises Refused."""
+    """The law of the first event. Raises Unlawful."""
     ids = [line.id for line in convened.roster]
     rules = rules_of_log(convened.rules)
     known = convened.chair in ids and (convened.deputy is None or convened.deputy in ids)
     once = len(ids) == len(set(ids)) == len({line.member_id for line in convened.roster})
     if not once or not known or rules.version != convened.rule_version:
-        raise Refused("roster_invalid")
+        raise Unlawful("roster_invalid")
     standings = [standing(line) for line in convened.roster]
     if not can_decide(standings, rules):
         needed = rules.number("cell.min_official_members")
-        raise Refused("cell_too_small", official=official_members(standings, rules), needed=needed)
+        raise Unlawful("cell_too_small", official=official_members(standings, rules), needed=needed)
     if not convened.eligibility.eligible:
-        raise Refused("not_eligible", sentence=convened.eligibility.sentence)
+        raise Unlawful("not_eligible", sentence=convened.eligibility.sentence)
     starts_at, permit = from_text(convened.starts_at), convened.authorisation
     if rules.flag("online.authorisation_required"):
         if date.fromisoformat(permit.valid_until) < now.astimezone(VIETNAM).date():
-            raise Refused("authorisation_expired", number=permit.number)
+            raise Unlawful("authorisation_expired", number=permit.number)
         if date.fromisoformat(permit.date) > starts_at.astimezone(VIETNAM).date():
-            raise Refused("authorisation_later", number=permit.number)
+            raise Unlawful("authorisation_later", number=permit.number)
     for paper in convened.documents:
         late = needs_late_reason(rules, starts_at, from_text(paper.uploaded_at))
         if late and not paper.late_reason:
-            raise Refused("document_late", name=paper.name)
+            raise Unlawful("document_late", name=paper.name)
 
 
 def needs_late_reason(rules: RuleSet, starts_at: datetime, uploaded_at: datetime) -> bool:
@@ -52,9 +52,9 @@ def reschedule(state: State, actor: str, to: e.Rescheduled, now: datetime) -> Ev
     _leader(state, actor)
     if state.stage is not Stage.CONVENED:
         _before_opening(state)
-        raise Refused("gathered_already")
+        raise Unlawful("gathered_already")
     if from_text(to.starts_at) <= now:
-        raise Refused("rescheduled_to_the_past")
+        raise Unlawful("rescheduled_to_the_past")
     same = (from_text(to.starts_at), to.place) == (state.starts_at, state.place)
     return [] if same else [to]
 
@@ -92,17 +92,17 @@ def _standing(state: State, document_id: str) -> e.DocumentLine:
     for document in state.documents:
         if document.id == document_id:
             return document
-    raise Refused("document_unknown")
+    raise Unlawful("document_unknown")
 
 
 def _leader(state: State, actor: str) -> None:
     if state.members[actor].shut_out:
-        raise Refused("not_participant")
+        raise Unlawful("not_participant")
 
 
 def _before_opening(state: State) -> None:
     stage = say(f"session.stage.{state.stage}")
     if state.stage in ENDED:
-        raise Refused("ended", stage=stage)
+        raise Unlawful("ended", stage=stage)
     if state.stage not in GATHERING:
-        raise Refused("opened_already", stage=stage)
+        raise Unlawful("opened_already", stage=stage)

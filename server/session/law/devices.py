@@ -5,7 +5,7 @@ from typing import Literal
 
 from server.session.law.bodies import RevokeDevice
 from server.session.law.case import Case, Events
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import Certificate, State
 
@@ -13,23 +13,23 @@ MOST_KEYS = 60  # a private window makes a new one at each reload
 
 
 def require_living(certificate: Certificate | None) -> None:
-    """Raises Refused when that key was revoked."""
+    """Raises Unlawful when that key was revoked."""
     if certificate is not None and certificate.revoked_at is not None:
-        raise Refused("device_key_revoked")
+        raise Unlawful("device_key_revoked")
 
 
 def require_room(known: Collection[Certificate]) -> None:
-    """Raises Refused when a member has had as many keys as anybody needs in one session: each is a
+    """Raises Unlawful when a member has had as many keys as anybody needs in one session: each is a
     line of the log for ever."""
     if len(known) >= MOST_KEYS:
-        raise Refused("device_keys_too_many", most=MOST_KEYS)
+        raise Unlawful("device_keys_too_many", most=MOST_KEYS)
 
 
 def revoke_device(case: Case) -> Events:
     """By the member, for a device that was lost or lent; asked again it changes nothing."""
     body: RevokeDevice = case.body
     if case.state.members[case.actor].certificate(body.key_id) is None:
-        raise Refused("device_not_certified")
+        raise Unlawful("device_not_certified")
     return revocations(case.state, case.actor, {body.key_id}, "member")
 
 

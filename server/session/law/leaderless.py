@@ -14,7 +14,7 @@ from server.session.law.bodies import Reason
 from server.session.law.case import Case, Events, require_here
 from server.session.law.chair import answer_due, chair_away_since
 from server.session.law.closing import voided
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import ENDED, GATHERING, RUNNING, Stage
 from server.session.log.state import State
@@ -80,11 +80,13 @@ def ready_to_end_leaderless(case: Case) -> None:
     state = case.state
     lapse = lapse_of(state)
     if lapse is None:
-        raise Refused("leader_is_here")
+        raise Unlawful("leader_is_here")
     left = lapse.secretary_at - case.now
     if left > timedelta():
         minutes = int((lapse.secretary_at - lapse.since).total_seconds()) // 60
-        raise Refused("leaderless_too_short", minutes=minutes, left=ceil(left.total_seconds() / 60))
+        raise Unlawful(
+            "leaderless_too_short", minutes=minutes, left=ceil(left.total_seconds() / 60)
+        )
     require_here(state, case.actor)
 
 

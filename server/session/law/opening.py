@@ -14,7 +14,7 @@ from server.session.law.bodies import (
 )
 from server.session.law.case import Case, Events, member_of, nothing_pending, require_here
 from server.session.law.devices import require_living
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.law.standing import require_fit_cell
 from server.session.log import events as e
 from server.session.log.attendance import base_now, needed_for_roll, quorum_now
@@ -48,16 +48,16 @@ def may_open_at(state: State) -> datetime:
 def ready_to_open(case: Case) -> None:
     # First what only a new convening mends: nobody should gather for nothing.
     if names := case.facts.changed:
-        raise Refused("roster_changed", count=len(names), names=some(list(names)))
+        raise Unlawful("roster_changed", count=len(names), names=some(list(names)))
     require_fit_cell(case.state)
     opens = may_open_at(case.state)
     if case.now < opens:
-        raise Refused("too_early", time=clock_vi(opens), date=date_vi(opens))
+        raise Unlawful("too_early", time=clock_vi(opens), date=date_vi(opens))
     authorisation = case.state.authorisation
     today = case.now.astimezone(VIETNAM).date()
     required = case.state.rules.flag("online.authorisation_required")
     if required and date.fromisoformat(authorisation.valid_until) < today:
-        raise Refused("authorisation_expired", number=authorisation.number)
+        raise Unlawful("authorisation_expired", number=authorisation.number)
     recording.require(case)
 
 
@@ -76,11 +76,11 @@ def name_secretary(case: Case) -> Events:
     member = member_of(case.state, body.person)
     name = member.line.name
     if body.person == case.state.chair:
-        raise Refused("secretary_is_chair")
+        raise Unlawful("secretary_is_chair")
     if member.attendance is Attendance.REMOVED:
-        raise Refused("person_removed", name=name)
+        raise Unlawful("person_removed", name=name)
     if not member.connected and not member.present:
-        raise Refused("secretary_not_here", name=name)
+        raise Unlawful("secretary_not_here", name=name)
     require_here(case.state, body.person)
     if body.person == case.state.secretary:
         return []
@@ -89,7 +89,7 @@ def name_secretary(case: Case) -> Events:
 
 def ready_for_roll_call(case: Case) -> None:
     if case.state.secretary is None:
-        raise Refused("no_secretary")
+        raise Unlawful("no_secretary")
 
 
 def start_roll_call(case: Case) -> Events:
@@ -99,7 +99,7 @@ def start_roll_call(case: Case) -> Events:
 def require_may_attend(member: Member) -> None:
     """Who is suspended or prosecuted takes no part."""
     if member.barred:
-        raise Refused("may_not_attend", name=member.line.name, why=member.barred.text_vi)
+        raise Unlawful("may_not_attend", name=member.line.name, why=member.barred.text_vi)
 
 
 def check_in(case: Case) -> Events:
@@ -125,19 +125,19 @@ def _goes_remote(member: Member, said: CheckInStatement) -> bool:
 def _check_statement(case: Case, member: Member, said: CheckInStatement, signature: str) -> None:
     state = case.state
     if said.session != state.session or said.installation != state.convened.installation:
-        raise Refused("check_in_of_another_session")
+        raise Unlawful("check_in_of_another_session")
     certificate = member.certificate(said.device)
     if said.member != case.actor or certificate is None:
-        raise Refused("device_not_certified")
+        raise Unlawful("device_not_certified")
     require_living(certificate)
     if not PublicKey(certificate.spki).verify(said.model_dump(), signature):
-        raise Refused("signature_invalid")
+        raise Unlawful("signature_invalid")
     if state.ledger.head_hash(said.seen_seq) != said.seen_head:
-        raise Refused("history_differs")
+        raise Unlawful("history_differs")
     if said.seen_seq < state.roll_seq:
-        raise Refused("check_in_too_early")
+        raise Unlawful("check_in_too_early")
     if said.counter <= member.counters.get(said.device, 0):
-        raise Refused("check_in_repeated")
+        raise Unlawful("check_in_repeated")
 
 
 def require_factor(case: Case, member: Member) -> None:
@@ -147,12 +147,12 @@ def require_factor(case: Case, member: Member) -> None:
     minutes = case.state.rules.number("factor.fresh_minutes")
     given = case.facts.factor_at
     if given is None or case.now - given > timedelta(minutes=minutes):
-        raise Refused("factor_stale", minutes=minutes)
+        raise Unlawful("factor_stale", minutes=minutes)
 
 
 def ready_hybrid(case: Case) -> None:
     if case.state.convened.mode != "hybrid":
-        raise Refused("no_meeting_room")
+        raise Unlawful("no_meeting_room")
 
 
 def check_in_by_code(case: Case) -> Events:
@@ -161,7 +161,7 @@ def check_in_by_code(case: Case) -> Events:
     if member.present and member.place is Place.IN_ROOM:
         return []
     if not case.facts.code_good:
-        raise Refused("room_code_wrong")
+        raise Unlawful("room_code_wrong")
     require_factor(case, member)
     return [e.CheckedIn(case.actor, "in_room", "code")]
 
@@ -171,14 +171,14 @@ def mark_in_room(case: Case) -> Events:
     member = member_of(case.state, body.person)
     require_may_attend(member)
     if member.attendance is Attendance.REMOVED:
-        raise Refused("person_removed", name=member.line.name)
+        raise Unlawful("person_removed", name=member.line.name)
     marked = member.attendance in (Attendance.ABSENT, Attendance.ABSENT_REASON)
     if body.all_along and (case.state.roll_at is None or not marked or member.attended):
-        raise Refused("not_marked_absent", name=member.line.name)
+        raise Unlawful("not_marked_absent", name=member.line.name)
     if member.present:
         if member.place is Place.IN_ROOM:
             return []
-        raise Refused("present_remotely", name=member.line.name)
+        raise Unlawful("present_remotely", name=member.line.name)
     return [e.CheckedIn(body.person, "in_room", "secretary", all_along=body.all_along)]
 
 
@@ -188,14 +188,14 @@ def mark_absent(case: Case) -> Events:
     name = member.line.name
     if body.person == case.state.chair:
         seconds = case.state.rules.number("chair.takeover_seconds")
-        raise Refused("chair_not_absent", name=name, seconds=seconds)
+        raise Unlawful("chair_not_absent", name=name, seconds=seconds)
     if body.with_reason and not body.reason.strip():
-        raise Refused("absence_reason_missing", name=name)
+        raise Unlawful("absence_reason_missing", name=name)
     match member.attendance:
         case Attendance.REMOVED:
-            raise Refused("person_removed", name=name)
+            raise Unlawful("person_removed", name=name)
         case Attendance.PRESENT if member.place is Place.REMOTE:
-            raise Refused("is_present", name=name)
+            raise Unlawful("is_present", name=name)
         case Attendance.PRESENT | Attendance.DROPPED:
             return [e.Left(body.person, body.reason.strip())]
         case Attendance.LEFT:
@@ -210,15 +210,15 @@ def strike_check_in(case: Case) -> Events:
     state = case.state
     member = member_of(state, body.person)
     if member.unmarked is None or not member.present:
-        raise Refused("not_entered_in_room", name=member.line.name)
+        raise Unlawful("not_entered_in_room", name=member.line.name)
     if body.person == state.chair:
         seconds = state.rules.number("chair.takeover_seconds")
-        raise Refused("chair_not_absent", name=member.line.name, seconds=seconds)
+        raise Unlawful("chair_not_absent", name=member.line.name, seconds=seconds)
     _require_idle_since(state, member)
     if state.roll is not None and member.line.id in base_now(state):
         here, base = state.roll
         if here - 1 < needed_for_roll(state, base):
-            raise Refused("quorum_rests_on_entry", name=member.line.name, here=here - 1, base=base)
+            raise Unlawful("quorum_rests_on_entry", name=member.line.name, here=here - 1, base=base)
     struck = e.CheckInStruck(body.person)
     if state.stage is Stage.ROLL_CALL or member.unmarked.attendance is not Attendance.EXPECTED:
         return [struck]
@@ -231,9 +231,9 @@ def _require_idle_since(state: State, member: Member) -> None:
     standing = (m for m in state.motions.values() if m.stage is not MotionStage.VOID)
     casts = (motion.cast_of(person) for motion in standing)
     if any(cast is not None and cast.seq > entered.seq for cast in casts):
-        raise Refused("entered_and_voted", name=member.line.name)
+        raise Unlawful("entered_and_voted", name=member.line.name)
     if any(t.person == person and t.began_at >= entered.at for t in state.turns):
-        raise Refused("entered_and_spoke", name=member.line.name)
+        raise Unlawful("entered_and_spoke", name=member.line.name)
 
 
 def vouch(case: Case) -> Events:
@@ -243,13 +243,13 @@ def vouch(case: Case) -> Events:
     require_may_attend(member)
     name = member.line.name
     if body.person == case.actor:
-        raise Refused("vouch_for_oneself")
+        raise Unlawful("vouch_for_oneself")
     if member.checked_in:
         return []
     if member.attendance is Attendance.REMOVED:
-        raise Refused("person_removed", name=name)
+        raise Unlawful("person_removed", name=name)
     if not member.connected:
-        raise Refused("vouch_unseen", name=name)
+        raise Unlawful("vouch_unseen", name=name)
     if case.actor in member.vouched_by:
         return []
     office = "chair" if case.actor == state.chair else "secretary"
@@ -267,9 +267,9 @@ def ready_to_finish_roll_call(case: Case) -> None:
         if m.attendance is Attendance.EXPECTED and m.connected
     ]
     if waiting:
-        raise Refused("not_all_checked_in", count=len(waiting), names=some(waiting))
+        raise Unlawful("not_all_checked_in", count=len(waiting), names=some(waiting))
     if not state.members[state.chair].checked_in:
-        raise Refused("chair_not_checked_in")
+        raise Unlawful("chair_not_checked_in")
     require_half(state)
 
 
@@ -286,7 +286,7 @@ def require_half(state: State) -> None:
     count = quorum_now(state)
     needed = max(needed_for_roll(state, count.base), count.floor_needed or 0)
     if count.present < needed:
-        raise Refused(
+        raise Unlawful(
             "too_few_present",
             missing=needed - count.present,
             present=count.present,
@@ -324,7 +324,7 @@ def leave(case: Case) -> Events:
     if not member.checked_in:
         return []
     if case.actor == case.state.chair:
-        raise Refused("chair_may_not_leave")
+        raise Unlawful("chair_may_not_leave")
     return [e.Left(case.actor, "")]
 
 

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 from server.recordings.models import Checkpoint
 from server.session.law.case import Case, Events, Facts, RecorderFacts
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import RUNNING
 from server.session.log.state import RecorderStage, State
@@ -20,7 +20,7 @@ DISK_FLOOR = 256 * 1024 * 1024  # bytes; about an hour of one camera and all mic
 
 
 def require(case: Case) -> RecorderFacts | None:
-    """The statement that confirms the recording. Raises Refused with what is missing.
+    """The statement that confirms the recording. Raises Unlawful with what is missing.
 
     The recorder must be in the room and able to write; every camera that is on must be fresh on
     disk, and the sound of whoever has the floor (else the chair) if their microphone is on. While
@@ -34,23 +34,23 @@ def require(case: Case) -> RecorderFacts | None:
     return case.facts.recorder
 
 
-def obstacle(state: State, facts: Facts, now: datetime) -> Refused | None:
+def obstacle(state: State, facts: Facts, now: datetime) -> Unlawful | None:
     said = facts.recorder
     limit = timedelta(seconds=state.rules.number("recording.confirm_seconds")) + LATENESS
     if said is None:
-        return Refused("recorder_absent")
+        return Unlawful("recorder_absent")
     if now - said.at > limit:
-        return Refused("recorder_silent", seconds=int((now - said.at).total_seconds()))
+        return Unlawful("recorder_silent", seconds=int((now - said.at).total_seconds()))
     if said.disk_free < DISK_FLOOR:
-        return Refused("recorder_disk_full", megabytes=said.disk_free // (1024 * 1024))
+        return Unlawful("recorder_disk_full", megabytes=said.disk_free // (1024 * 1024))
     # The log must say so too: nothing may stand in it as decided during a gap.
     stopped = state.stage in RUNNING and state.recorder.stage is RecorderStage.STOPPED
     if said.state != "recording" or stopped:
-        return Refused("recorder_not_recording")
+        return Unlawful("recorder_not_recording")
     return _tracks_obstacle(state, facts, said)
 
 
-def _tracks_obstacle(state: State, facts: Facts, said: RecorderFacts) -> Refused | None:
+def _tracks_obstacle(state: State, facts: Facts, said: RecorderFacts) -> Unlawful | None:
     speaker = state.floor.person if state.floor else state.chair
     sent = [t for t in said.tracks if not t.muted]
     fresh = {(t.person, t.source) for t in sent if t.fresh}
@@ -60,9 +60,9 @@ def _tracks_obstacle(state: State, facts: Facts, said: RecorderFacts) -> Refused
     for person, source in sorted((wanted - fresh) | still):
         told = {"name": state.name(person) or "phòng họp", "person": person, "source": source}
         if source == "camera":
-            return Refused("camera_not_recorded", **told)
+            return Unlawful("camera_not_recorded", **told)
         if source == "microphone" and person == speaker:
-            return Refused("voice_not_recorded", **told)
+            return Unlawful("voice_not_recorded", **told)
     return None
 
 

@@ -1,17 +1,31 @@
 """Why something is not lawful now: a code, and its three sentences from texts/session.toml."""
 
+from server.http.errors import Param, Refused
 from server.texts import catalogue, say
 
-Param = str | int
+WRONG_PERSON = (
+    "not_chair",
+    "not_chair_or_secretary",
+    "not_secretary",
+    "not_deputy",
+    "not_participant",
+)
 
 
-class Refused(Exception):
+class Unlawful(Refused):
     """Raised by the law. Nothing was changed. `code` names a table `[session.refused.<code>]`."""
 
     def __init__(self, code: str, **params: Param) -> None:
-        super().__init__(code)
-        self.code = code
-        self.params = params
+        super().__init__(code, **params)
+        self.status = 403 if code in WRONG_PERSON else 409
+
+    @property
+    def message(self) -> str:
+        return f"{self.reason} {self.remedy}".strip()
+
+    @property
+    def details(self) -> dict[str, Param]:
+        return {**self.params, "arithmetic": self.arithmetic, "remedy": self.remedy}
 
     @property
     def reason(self) -> str:

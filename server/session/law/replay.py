@@ -20,7 +20,7 @@ from server.minutes.minutes import text_hash
 from server.session.law.case import Case, Facts, RecorderFacts
 from server.session.law.commands import LAWS, decide
 from server.session.law.convened import require_convenable
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.chain import Entry
 from server.session.log.events import Event, Logged
@@ -100,7 +100,7 @@ def _unlawful(convened: e.Convened, now: datetime) -> str:
     """What the law has against such a convening."""
     try:
         require_convenable(convened, now)
-    except Refused as refused:
+    except Unlawful as refused:
         return refused.reason
     return ""
 
@@ -137,7 +137,7 @@ def _breach(state: State, lines: Sequence[Logged]) -> str:
         if name == "read-minutes" and made != events:
             with formerly():  # the release before may have worded them
                 made = decide(name, case)
-    except Refused as refused:
+    except Unlawful as refused:
         return refused.reason
     except (ValidationError, ValueError, KeyError):
         return say("session.replay.malformed")

@@ -2,7 +2,7 @@
 
 from server.session.law.bodies import CorrectReport
 from server.session.law.case import Case, Events
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import ENDED
 from server.session.log.state import State
@@ -20,7 +20,7 @@ def returned(state: State) -> e.ReportReviewed | None:
 
 def ready_to_correct(case: Case) -> None:
     if returned(case.state) is None:
-        raise Refused("report_not_returned")
+        raise Unlawful("report_not_returned")
 
 
 def correct_report(case: Case) -> Events:
@@ -29,16 +29,16 @@ def correct_report(case: Case) -> Events:
     review = returned(case.state)
     text = body.text.strip()
     if review is None:
-        raise Refused("report_not_returned")
+        raise Unlawful("report_not_returned")
     if not text:
-        raise Refused("text_missing")
+        raise Unlawful("text_missing")
     return [e.ReportCorrected(len(case.state.corrections) + 2, review.sha256, text)]
 
 
 def numbered(state: State, event: e.DocumentsNumbered) -> Events:
-    """Once, after the end and before anything is sealed. Raises Refused."""
+    """Once, after the end and before anything is sealed. Raises Unlawful."""
     if state.stage not in ENDED or (state.report_sealed and not state.numbers):
-        raise Refused("not_for_others_to_note")
+        raise Unlawful("not_for_others_to_note")
     return [] if state.numbers else [event]
 
 
@@ -48,9 +48,9 @@ def received(state: State, event: e.ReportReceived) -> Events:
 
 
 def reviewed(state: State, event: e.ReportReviewed) -> Events:
-    """Only of the report that the log names as the newest. Raises Refused."""
+    """Only of the report that the log names as the newest. Raises Unlawful."""
     if event.sha256 != state.report_sealed:
-        raise Refused("review_of_another_report")
+        raise Unlawful("review_of_another_report")
     known = state.review
     same = known is not None and (known.sha256, known.reviewed_at) == (
         event.sha256,

@@ -6,7 +6,7 @@ counts from when on. This line does.
 
 from server.session.law.bodies import NoteStanding
 from server.session.law.case import Case, Events, member_of
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import State
 from server.session.log.times import VIETNAM
@@ -17,19 +17,19 @@ from voting.eligibility import Circumstance, MemberCircumstance, eligibility
 def ready_to_note_standing(case: Case) -> None:
     """A vote keeps the base that it was opened with."""
     if motion := case.state.pending:
-        raise Refused("standing_during_vote", number=case.state.items[motion.item].line.number)
+        raise Unlawful("standing_during_vote", number=case.state.items[motion.item].line.number)
 
 
 def note_standing(case: Case) -> Events:
     body: NoteStanding = case.body
     member = member_of(case.state, body.person)
     if body.person == case.state.chair:
-        raise Refused("standing_of_chair", name=member.line.name)
+        raise Unlawful("standing_of_chair", name=member.line.name)
     if body.standing == "as_convened":
         told = e.StandingNoted(body.person, body.standing, None, body.document.strip())
         return [told] if member.noted else []
     if body.since is None or body.since > case.now.astimezone(VIETNAM).date():
-        raise Refused("standing_since_when", name=member.line.name)
+        raise Unlawful("standing_since_when", name=member.line.name)
     since = body.since.isoformat()
     told = e.StandingNoted(body.person, body.standing, since, body.document.strip())
     as_convened = member.noted is None and getattr(member.standing, body.standing)
@@ -47,7 +47,7 @@ def require_fit_cell(state: State) -> None:
     ]
     found = eligibility(people, state.rules, state.starts_at.astimezone(VIETNAM).date())
     if not found.eligible:
-        raise Refused("not_eligible", sentence=found.sentence_vi)
+        raise Unlawful("not_eligible", sentence=found.sentence_vi)
 
 
 def require_enough_members(state: State) -> None:
@@ -55,4 +55,4 @@ def require_enough_members(state: State) -> None:
     if not can_decide(standings, state.rules):
         needed = state.rules.number("cell.min_official_members")
         official = official_members(standings, state.rules)
-        raise Refused("cell_too_small", official=official, needed=needed)
+        raise Unlawful("cell_too_small", official=official, needed=needed)

@@ -6,7 +6,7 @@ from server.session.law import report
 from server.session.law.case import Events
 from server.session.law.opening import waiting_opens_at
 from server.session.law.recording import silence_events as silence
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.events import Event
 from server.session.log.stages import ENDED, Stage
@@ -40,11 +40,11 @@ WITNESS_EVERY = timedelta(seconds=30)  # the upper committee answers more often 
 
 
 def system_note(state: State, event: Event, now: datetime) -> Events:
-    """Whether what another process reports is new to the log. Raises Refused if it is false."""
+    """Whether what another process reports is new to the log. Raises Unlawful if it is false."""
     match event:
         case e.HeadWitnessed(seq, head):
             if state.ledger.head_hash(seq) != head:
-                raise Refused("witness_of_another_log")
+                raise Unlawful("witness_of_another_log")
             return [event] if _witness_due(state, seq, now) else []
         case e.ReportSealed(sha256=digest):
             return [] if digest == state.report_sealed else [event]
@@ -57,7 +57,7 @@ def system_note(state: State, event: Event, now: datetime) -> Events:
         case e.RecordingFinished():
             return [] if state.recording_finished else [event]
         case _:
-            raise Refused("not_for_others_to_note")
+            raise Unlawful("not_for_others_to_note")
 
 
 def _witness_due(state: State, seq: int, now: datetime) -> bool:

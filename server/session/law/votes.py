@@ -24,7 +24,7 @@ from server.session.law.case import (
     present_member,
 )
 from server.session.law.devices import require_living
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.law.standing import require_enough_members
 from server.session.log import events as e
 from server.session.log.attendance import (
@@ -52,13 +52,13 @@ def propose_motion(case: Case) -> Events:
     state = case.state
     item = item_of(state, body.item)
     if state.current != body.item:
-        raise Refused("item_not_current", number=item.line.number)
+        raise Unlawful("item_not_current", number=item.line.number)
     nothing_pending(state)
     if body.decision not in set(DecisionKind):
-        raise Refused("decision_unknown")
+        raise Unlawful("decision_unknown")
     text = body.text.strip()
     if not text:
-        raise Refused("text_missing")
+        raise Unlawful("text_missing")
     require_votable_online(state, DecisionKind(body.decision))
     return [proposal(state, body.item, text, body.decision)]
 
@@ -66,27 +66,27 @@ def propose_motion(case: Case) -> Events:
 def require_votable_online(state: State, kind: DecisionKind) -> None:
     bars = motion_bars(kind, (), state.rules)
     if bars:
-        raise Refused("barred_online", why=bars[0].text_vi)
+        raise Unlawful("barred_online", why=bars[0].text_vi)
 
 
 def open_vote(case: Case) -> Events:
     body: OpenVote = case.body
     motion = motion_of(case.state, body.motion)
     if motion.stage is not MotionStage.PROPOSED:
-        raise Refused("motion_not_proposed")
+        raise Unlawful("motion_not_proposed")
     require_openable(case, motion)
     return [_opening(case, motion, motion.id)]
 
 
 def require_openable(case: Case, motion: Motion) -> None:
-    """All that opening a vote on this motion needs now. Raises Refused with the first lack."""
+    """All that opening a vote on this motion needs now. Raises Unlawful with the first lack."""
     state = case.state
     nothing_pending(state)
     number = state.items[motion.item].line.number
     if state.current != motion.item:
-        raise Refused("item_not_current", number=number)
+        raise Unlawful("item_not_current", number=number)
     if state.floor is not None:
-        raise Refused("floor_held", name=state.name(state.floor.person))
+        raise Unlawful("floor_held", name=state.name(state.floor.person))
     require_votable_online(state, motion.kind)
     require_enough_members(state)
     count = quorum_now(state, motion.rule.base)
@@ -104,7 +104,7 @@ def to_recount(state: State, motion: Motion) -> list[str]:
     return [state.name(person) for person in base.members if person in gone]
 
 
-def _too_few(motion: Motion, count: Quorum) -> Refused:
+def _too_few(motion: Motion, count: Quorum) -> Unlawful:
     """The majority's own lack first; else it is the attendance that the body asks for."""
     two_thirds = motion.rule.threshold is Threshold.AT_LEAST_TWO_THIRDS
     code, needed = (
@@ -115,7 +115,7 @@ def _too_few(motion: Motion, count: Quorum) -> Refused:
     if count.present >= needed:
         code, needed = "vote_lacks_floor", count.floor_needed or 0
     missing = needed - count.present
-    return Refused(code, missing=missing, present=count.present, base=count.base, needed=needed)
+    return Unlawful(code, missing=missing, present=count.present, base=count.base, needed=needed)
 
 
 def _opening(case: Case, motion: Motion, motion_id: str) -> e.VoteOpened:
@@ -139,7 +139,7 @@ def repeat_vote(case: Case) -> Events:
     state = case.state
     void = motion_of(state, body.motion)
     if void.stage is not MotionStage.VOID or void.repeated_by is not None:
-        raise Refused("motion_not_void")
+        raise Unlawful("motion_not_void")
     require_openable(case, void)
     again = proposal(state, void.item, void.text, void.kind.value, void.attempt + 1, void.id)
     return [again, _opening(case, void, again.motion)]
@@ -155,14 +155,14 @@ def extend_vote(case: Case) -> Events:
 def _open(state: State, motion_id: str) -> Motion:
     motion = motion_of(state, motion_id)
     if motion.stage is not MotionStage.OPEN:
-        raise Refused("vote_not_open")
+        raise Unlawful("vote_not_open")
     return motion
 
 
 def as_opened(state: State, motion: Motion) -> OpenedMotion:
-    """The motion as `voting` judges ballots by it. Raises Refused if it was never opened."""
+    """The motion as `voting` judges ballots by it. Raises Unlawful if it was never opened."""
     if motion.base is None:
-        raise Refused("vote_not_open")
+        raise Unlawful("vote_not_open")
     return OpenedMotion(
         state.convened.installation,
         state.session,
@@ -183,9 +183,9 @@ def cast_ballot(case: Case) -> Events:
     try:
         ballot = Ballot.from_statement(body.ballot.model_dump())
     except MalformedStatement:
-        raise Refused("ballot_malformed") from None
+        raise Unlawful("ballot_malformed") from None
     if ballot.member != case.actor:
-        raise Refused("ballot_of_another")
+        raise Unlawful("ballot_of_another")
     motion = motion_of(state, ballot.motion)
     member = present_member(state, case.actor)
     certificate = member.certificate(ballot.device)
@@ -199,7 +199,7 @@ def cast_ballot(case: Case) -> Events:
         case Accepted():
             return [e.BallotCast(ballot.to_statement(), body.signature, verdict.ballot_hash)]
         case _:
-            raise Refused(f"ballot_{verdict.code.value}")
+            raise Unlawful(f"ballot_{verdict.code.value}")
 
 
 def enter_hand(case: Case) -> Events:
@@ -210,7 +210,7 @@ def enter_hand(case: Case) -> Events:
     in_room = [p for p, m in state.members.items() if m.present and m.place is Place.IN_ROOM]
     verdict = accept_hand(body.person, body.choice, state.ledger, as_opened(state, motion), in_room)
     if not isinstance(verdict, Hand):
-        raise Refused(f"hand_{verdict.code.value}", name=state.name(body.person))
+        raise Unlawful(f"hand_{verdict.code.value}", name=state.name(body.person))
     standing = motion.hands.get(body.person)
     if standing is not None and standing.choice is verdict.choice:
         return []
@@ -223,7 +223,7 @@ def close_vote(case: Case) -> Events:
     gone = not_voted_and_dropped(case.state, motion)
     if gone and not body.despite_disconnected:
         names = ", ".join(case.state.name(person) for person in gone)
-        raise Refused("voters_disconnected", count=len(gone), names=names)
+        raise Unlawful("voters_disconnected", count=len(gone), names=names)
     return [e.VoteClosed(motion.id, gone)]
 
 
@@ -232,9 +232,9 @@ def object_to_vote(case: Case) -> Events:
     motion = motion_of(case.state, body.motion)
     present_member(case.state, case.actor)
     if not motion.pending:
-        raise Refused("objection_too_late")
+        raise Unlawful("objection_too_late")
     if not body.text.strip():
-        raise Refused("text_missing")
+        raise Unlawful("text_missing")
     return [e.ObjectionRaised(motion.id, case.actor, body.text.strip())]
 
 
@@ -260,9 +260,9 @@ def announce(case: Case) -> Events:
 
 def require_announceable(case: Case, motion: Motion) -> None:
     if motion.stage is MotionStage.OPEN:
-        raise Refused("vote_not_closed")
+        raise Unlawful("vote_not_closed")
     if motion.stage is not MotionStage.CLOSED:
-        raise Refused("nothing_to_announce")
+        raise Unlawful("nothing_to_announce")
     recording.require(case)
 
 
@@ -270,11 +270,11 @@ def void_vote(case: Case) -> Events:
     body: VoidVote = case.body
     motion = motion_of(case.state, body.motion)
     if motion.stage is MotionStage.ANNOUNCED:
-        raise Refused("vote_already_announced")
+        raise Unlawful("vote_already_announced")
     if not motion.pending:
-        raise Refused("vote_not_open")
+        raise Unlawful("vote_not_open")
     if not body.reason.strip():
-        raise Refused("reason_missing")
+        raise Unlawful("reason_missing")
     return [e.VoteVoided(motion.id, body.reason.strip())]
 
 

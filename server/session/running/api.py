@@ -7,12 +7,11 @@ from server.http.model import Done
 from server.http.routing import Handler
 from server.session.law.case import As, Case, check_role, member_of
 from server.session.law.opening import waiting_opens_at
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log.stages import ENDED, Stage
 from server.session.running import hall
 from server.session.running import live as live_socket
 from server.session.running.media import device_of, member_token
-from server.session.running.unlawful import Unlawful, lawful
 from server.session.view import models as m
 from server.session.view.motions import still_to_vote
 from server.session.view.signed import header_of
@@ -63,7 +62,7 @@ async def media_token(call: Call) -> m.MediaToken:
     state = await session.state(session_id)
     early = state.stage is Stage.CONVENED and call.now < waiting_opens_at(state)
     if state.stage in ENDED or early:
-        raise Unlawful(Refused("media_not_open"))
+        raise Unlawful("media_not_open")
     identity = f"{person}.{device_of(call.principal.sign_in_id or '')}"
     return _media(call, session_id, identity)
 
@@ -80,12 +79,11 @@ async def remind(call: Call) -> Done:
     services, session_id = call.services, call.path["session_id"]
     me = await services.session.person(session_id, call.principal)
     state = await services.session.state(session_id)
-    with lawful():
-        check_role(As.CHAIR_OR_SECRETARY, Case(state, None, me, call.now))
-        if state.pending is None or body.person not in still_to_vote(state.pending):
-            raise Refused("nobody_to_remind")
-        if not member_of(state, body.person).connected:
-            raise Refused("person_dropped", name=state.name(body.person))
+    check_role(As.CHAIR_OR_SECRETARY, Case(state, None, me, call.now))
+    if state.pending is None or body.person not in still_to_vote(state.pending):
+        raise Unlawful("nobody_to_remind")
+    if not member_of(state, body.person).connected:
+        raise Unlawful("person_dropped", name=state.name(body.person))
     await services.database.write(presence.remind, session_id, body.person, call.now)
     await services.session.hub.gather_now(session_id)
     return Done()

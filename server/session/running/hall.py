@@ -19,12 +19,11 @@ from server.identity import throttling as slow
 from server.identity import ways
 from server.keys import Keyring
 from server.session.law.case import ROOM, As, Case, check_role
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log.stages import COUNTED, ENDED
 from server.session.log.state import State
 from server.session.running.gathering import ROOM_CODE_STEP, room_code
 from server.session.running.media import member_token, pairing_holds
-from server.session.running.unlawful import Unlawful, lawful
 from server.session.view import models as m
 from server.store import sessions as store
 from server.store.database import Connection, RowMapping
@@ -40,11 +39,10 @@ async def make_code(call: Call) -> m.RoomPairing:
     """A one-time code that makes a device the meeting room's camera and microphone."""
     services, session_id = call.services, call.path["session_id"]
     state, person = await _keeper(call)
-    with lawful():
-        if state.convened.mode != "hybrid":
-            raise Refused("no_meeting_room")
-        if state.stage in ENDED:
-            raise Refused("media_not_open")
+    if state.convened.mode != "hybrid":
+        raise Unlawful("no_meeting_room")
+    if state.stage in ENDED:
+        raise Unlawful("media_not_open")
     device = services.new_id()
     code = f"{int(services.keys.mac('pairing', device.encode())[:12], 16) % 10**8:08d}"
     expires, giver = call.now + PAIRING_LIFE, call.actor
@@ -69,8 +67,7 @@ async def _keeper(call: Call) -> tuple[State, str]:
     session = call.services.session
     person = await session.person(call.path["session_id"], call.principal)
     state = await session.state(call.path["session_id"])
-    with lawful():
-        check_role(As.CHAIR_OR_SECRETARY, Case(state, None, person, call.now))
+    check_role(As.CHAIR_OR_SECRETARY, Case(state, None, person, call.now))
     return state, person
 
 
@@ -104,7 +101,7 @@ async def pair(call: Call) -> m.RoomDevice:
     code = "".join(c for c in call.body.code if c.isdecimal())
     row = await services.database.write(store.use_pairing, code_hash(code), call.now)
     if row is None:
-        raise Unlawful(Refused("pairing_code_wrong"))
+        raise Unlawful("pairing_code_wrong")
     await services.database.write(slow.succeeded, tries, call.now)
     return await _screen(call, row)
 
@@ -114,10 +111,10 @@ async def screen(call: Call) -> m.RoomDevice:
     device, _, mac = call.body.key.partition(".")
     keys = call.services.keys
     if not hmac.compare_digest(mac.encode(), _mac(keys, device).encode()):
-        raise Unlawful(Refused("pairing_code_wrong"))
+        raise Unlawful("pairing_code_wrong")
     row = await call.services.database.read(store.paired_room, device)
     if row is None:
-        raise Unlawful(Refused("pairing_code_wrong"))
+        raise Unlawful("pairing_code_wrong")
     return await _screen(call, row)
 
 
@@ -126,9 +123,9 @@ async def _screen(call: Call, row: RowMapping) -> m.RoomDevice:
     device, session_id = row["id"], row["session_id"]
     state = await services.session.state(session_id)
     if state.stage in ENDED:
-        raise Unlawful(Refused("media_not_open"))
+        raise Unlawful("media_not_open")
     if not pairing_holds(state, row["person"]):
-        raise Unlawful(Refused("pairing_code_wrong"))
+        raise Unlawful("pairing_code_wrong")
     code, picture = None, ""
     if state.stage in COUNTED:
         code = room_code(services.keys, session_id, call.now)

@@ -26,7 +26,7 @@ from server.session.law.devices import require_living, require_room, revocations
 from server.session.law.leaderless import lapsed
 from server.session.law.opening import require_factor
 from server.session.law.recording import as_logged, statement_events
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import ENDED
 from server.session.log.state import State
@@ -35,7 +35,6 @@ from server.session.running.gathering import recorder_facts, recounted, room_cod
 from server.session.running.hub import Hub, Watch
 from server.session.running.media import MediaKeeper
 from server.session.running.screens import Screens
-from server.session.running.unlawful import Unlawful, lawful
 from server.session.view import models as m
 from server.session.view.editions import Edition
 from server.session.view.parts import Parts
@@ -160,9 +159,8 @@ class SessionService:
         def tell(conn: Connection, state: State) -> None:
             tell_ending(conn, Actor(caller.account_id, now, self._new_id), state)
 
-        with lawful():
-            beside = tell if command in ENDING else None  # which would keep it from company
-            done = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
+        beside = tell if command in ENDING else None  # which would keep it from company
+        done = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
         self.media.after(session_id, [line.logged().event for line in done.lines])
         if isinstance(body, cm.RemovePerson | cm.NoteStanding):
             await self.hub.forget_person(session_id, body.person)
@@ -225,7 +223,7 @@ class SessionService:
         try:
             key = PublicKey.from_text(body.spki)
         except VotingError:
-            raise Unlawful(Refused("device_key_unusable")) from None
+            raise Unlawful("device_key_unusable") from None
         facts = Facts(factor_at=caller.factor_at)
 
         def decided(state: State, time: datetime) -> Events:
@@ -235,7 +233,7 @@ class SessionService:
             if known is not None:
                 return []
             if state.stage in ENDED:
-                raise Refused("media_not_open")
+                raise Unlawful("media_not_open")
             require_room(member.certificates)
             case = Case(state, None, person, time, facts)
             require_factor(case, member)
@@ -245,8 +243,7 @@ class SessionService:
             by: Literal["factor", "vouch"] = "vouch" if vouched else "factor"
             return [e.DeviceCertified(person, key.key_id, spki, body.label, by, given)]
 
-        with lawful():
-            done = await self.log.append(session_id, person, None, now, decided)
+        done = await self.log.append(session_id, person, None, now, decided)
         certificate = done.state.members[person].certificate(key.key_id)
         assert certificate is not None
         kept = {
@@ -301,8 +298,7 @@ class SessionService:
         self, session_id: str, convened: e.Convened, actor: str, now: datetime
     ) -> State:
         """Begins the log. Raises Conflict when it has begun, Unlawful when it may not begin."""
-        with lawful():
-            require_convenable(convened, now)
+        require_convenable(convened, now)
         return (await self.log.begin(session_id, convened, actor, now)).state
 
     async def change_convened(
@@ -320,10 +316,9 @@ class SessionService:
         actor = (await self.log.state(session_id)).person_of(member_id or "")
         if actor is None:
             raise NotFound
-        with lawful():
-            done = await self.log.append(
-                session_id, actor, None, now, lambda state, _: decided(state, actor), beside
-            )
+        done = await self.log.append(
+            session_id, actor, None, now, lambda state, _: decided(state, actor), beside
+        )
         self.media.after(session_id, [line.logged().event for line in done.lines])
         await self.hub.gather_now(session_id)
         return done.state
@@ -377,8 +372,7 @@ class SessionService:
         def decided(state: State, time: datetime) -> Events:
             return system.system_note(state, event, time)
 
-        with lawful():
-            done = await self.log.append(session_id, actor, None, now, decided)
+        done = await self.log.append(session_id, actor, None, now, decided)
         if isinstance(event, e.HeadWitnessed):
             await self._database.write(event_store.set_witnessed, session_id, event.seq)
         return bool(done.lines)

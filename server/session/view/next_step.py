@@ -15,7 +15,7 @@ from server.session.law.agenda import next_item
 from server.session.law.case import Case, check
 from server.session.law.commands import LAWS
 from server.session.law.opening import some
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log.attendance import not_voted_and_dropped
 from server.session.log.stages import CALLED, ENDED, Stage
 from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
@@ -51,7 +51,7 @@ def act(code: str, command: str, body: dict[str, Any] | None = None, **params: A
     return Act(code=code, command=command, body=body or {}, params=params)
 
 
-def as_refusal(refused: Refused) -> Refusal:
+def as_refusal(refused: Unlawful) -> Refusal:
     return Refusal(
         code=refused.code,
         reason=refused.reason,
@@ -73,13 +73,13 @@ def waiting_for(code: str, **params: str | int) -> Refusal:
 def _step(case: Case, shown: Act, others: list[Act], obstacle: Callable[[], None]) -> NextStep:
     try:
         obstacle()
-    except Refused as refused:
+    except Unlawful as refused:
         round_it = _switching_off(refused)
         return NextStep(act=shown, blocked=as_refusal(refused), others=[*round_it, *others])
     return NextStep(act=shown, blocked=None, others=others)
 
 
-def _switching_off(refused: Refused) -> list[Act]:
+def _switching_off(refused: Unlawful) -> list[Act]:
     """No device that sends nothing holds everybody up: the chair may switch it off and go on."""
     if refused.code not in ("camera_not_recorded", "voice_not_recorded"):
         return []
@@ -251,7 +251,7 @@ def _other(case: Case) -> NextStep:
 def _if_lawful(case: Case, shown: Act) -> list[Act]:
     try:
         check(LAWS[shown.command], case)
-    except Refused:
+    except Unlawful:
         return []
     return [shown]
 

@@ -17,7 +17,7 @@ from server.session.law import system
 from server.session.law.case import Ask, Case, Facts, RecorderFacts, TrackFact
 from server.session.law.commands import LAWS, decide
 from server.session.law.recording import statement_events
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.chain import GENESIS, Entry, entry
 from server.session.log.fold import apply, begin
@@ -158,7 +158,7 @@ class Meeting:
     # ---- commanding
 
     def give(self, actor: str, command: str, **body: Any) -> "Meeting":
-        """One command a second later. Raises Refused."""
+        """One command a second later. Raises Unlawful."""
         self.wait(1)
         self._commands += 1
         given = LAWS[command].carries.model_validate(
@@ -170,10 +170,10 @@ class Meeting:
         self.append(events, actor, given.command_id)
         return self
 
-    def refused(self, actor: str, command: str, **body: Any) -> Refused:
+    def refused(self, actor: str, command: str, **body: Any) -> Unlawful:
         """The refusal of a command that must be refused, and change nothing."""
         seq = self.state.seq
-        with pytest.raises(Refused) as caught:
+        with pytest.raises(Unlawful) as caught:
             self.give(actor, command, **body)
         assert self.state.seq == seq
         assert caught.value.reason.endswith(".")

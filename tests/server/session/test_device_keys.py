@@ -14,7 +14,7 @@ from server.http.origin import csrf_token
 from server.keys import token_hash
 from server.services import Services
 from server.session.law.devices import MOST_KEYS
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.store import events as event_store
 from server.store.database import Connection
@@ -60,7 +60,7 @@ def test_only_the_member_ends_a_key_of_theirs_and_once():
 def test_a_check_in_by_a_revoked_key_is_refused():
     m = at_vote().drop("p04").connect("p04").certify("p04")
     m.give("p04", "leave").give("p04", "revoke-device", key_id=m.keys["p04"].key_id)
-    with pytest.raises(Refused, match="device_key_revoked"):
+    with pytest.raises(Unlawful, match="device_key_revoked"):
         m.check_in("p04")
 
 

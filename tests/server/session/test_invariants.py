@@ -10,7 +10,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, ru
 from server.session.law.case import Case
 from server.session.law.commands import LAWS, allowed
 from server.session.law.leaderless import lapsed
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.law.replay import breaches
 from server.session.log import events as e
 from server.session.log.attendance import base_now, quorum_now, tally_of
@@ -131,7 +131,7 @@ class Sessions(RuleBasedStateMachine):
 
     @rule(person=PEOPLE)
     def check_in(self, person: str) -> None:
-        with contextlib.suppress(Refused):
+        with contextlib.suppress(Unlawful):
             self.m.check_in(person)
 
     @rule(person=PEOPLE, choice=CHOICES)
@@ -187,7 +187,7 @@ class Sessions(RuleBasedStateMachine):
         before, refusal = self.m.state, None
         try:
             self.m.give(actor, command, **body)
-        except Refused as refused:
+        except Unlawful as refused:
             refusal = refused
         stage = self.m.state.stage
         assert stage is before.stage or stage in _reachable(before.stage)

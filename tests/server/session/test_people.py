@@ -7,7 +7,7 @@ import pytest
 
 from server.minutes.document import time_vi
 from server.minutes.minutes import read_out
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log.attendance import base_now, counts, present, quorum_now, seconds_present
 from server.session.log.state import Attendance, Place
 from server.session.running.media import Devices, admitted
@@ -549,7 +549,7 @@ def test_who_is_barred_from_attending_is_neither_checked_in_nor_counted(why: str
     for actor, command in (("p01", "mark-in-room"), ("p01", "vouch")):
         refused = m.refused(actor, command, person="p04")
         assert (refused.code, "Đảng viên 04" in refused.reason) == ("may_not_attend", True)
-    with pytest.raises(Refused, match="may_not_attend"):
+    with pytest.raises(Unlawful, match="may_not_attend"):
         m.check_in("p04")
     m.code_good = True
     assert m.refused("p04", "check-in-by-code", code="123456").code == "may_not_attend"

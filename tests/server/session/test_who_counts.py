@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from server.session.law.refusal import Refused
+from server.session.law.refusal import Unlawful
 from server.session.log.attendance import base_now, counts
 from tests.server.session.meeting import Meeting, convened
 from voting.electorate import official_members
@@ -69,7 +69,7 @@ def session(standing: dict[str, Any]) -> Meeting:
 def allowed(m: Meeting, actor: str, command: str, **body: Any) -> bool:
     try:
         m.give(actor, command, **body)
-    except Refused:
+    except Unlawful:
         return False
     return True
 

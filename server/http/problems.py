@@ -1,0 +1,31 @@
+"""The one place where refusals and faults become answers."""
+
+import structlog
+from starlette.responses import JSONResponse
+
+from server.http.errors import Refused, TooMany
+from server.http.model import Problem
+from server.texts import UnknownText, say
+
+log = structlog.get_logger()
+
+
+def problem_of(error: Exception) -> tuple[int, Problem]:
+    """Status and body for any exception; what is not a Refused is logged and never shown."""
+    if isinstance(error, Refused):
+        try:
+            message = error.message
+        except UnknownText:
+            log.error("text_missing", refusal=error.text)
+            message = say("refused.without_text")
+        return error.status, Problem(code=error.code, message=message, params=error.details)
+    log.error("unexpected", exc_info=error)
+    return 500, Problem(code="internal", message=say("refused.internal"))
+
+
+def problem_response(error: Exception) -> JSONResponse:
+    status, problem = problem_of(error)
+    headers = {"Cache-Control": "no-store"}
+    if isinstance(error, TooMany):
+        headers["Retry-After"] = str(error.retry_after)
+    return JSONResponse(problem.model_dump(), status, headers)
