@@ -112,3 +112,18 @@ def motion_bars(
     if rule.ballot is BallotForm.SECRET and not rules.flag("online.secret_ballot_allowed"):
         bars = (*bars, OnlineBar.SECRET_BALLOT)
     return bars
+
+
+def bars_in(
+    mode: str, kind: DecisionKind, contents: Collection[Content], rules: RuleSet
+) -> tuple[OnlineBar, ...]:
+    """Why such a motion may not be voted in a session held that way.
+
+    A hybrid session has a room for paper, but is still heard over the network; nothing is barred
+    where all sit in one room.
+    """
+    if mode not in ("online", "hybrid"):
+        return ()
+    lifted = (OnlineBar.SECRET_BALLOT, *rules.names("hybrid.paper_contents"))
+    bars = motion_bars(kind, contents, rules)
+    return tuple(bar for bar in bars if mode == "online" or bar not in lifted)

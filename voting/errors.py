@@ -6,6 +6,7 @@ VotingError
 ├── MalformedStatement a statement that cannot be canonical, or lacks or adds fields
 ├── KeyUnusable        not a P-256 key, or not in a form we read
 ├── BrokenSuccession   a change of key is not signed by the key that goes and the one that comes
+├── SheetImpossible    the sums of a counting board do not add up
 └── AmbiguousBallots   two different ballots of one member claim the same place
 
 Refusing a ballot is not an error: see `voting.ballot.Rejected`.
@@ -40,3 +41,7 @@ class BrokenSuccession(VotingError):
 
 class AmbiguousBallots(VotingError):
     code = "ambiguous_ballots"
+
+
+class SheetImpossible(VotingError):
+    code = "sheet_impossible"

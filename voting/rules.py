@@ -8,6 +8,7 @@ from functools import cache, lru_cache
 from typing import Any
 
 from voting.errors import RuleMissing, RuleNotAdjustable
+from voting.rules_ballots import BALLOTS_UNSAID
 from voting.rules_data import ENTRIES, LABEL
 from voting.rules_open import BEFORE
 from voting.rules_product import ONCE_FIXED, OUTSIDE_SESSIONS
@@ -27,7 +28,7 @@ __all__ = [
 
 
 # What a log means that lacks these entries.
-UNSAID = (*ONCE_FIXED, *OUTSIDE_SESSIONS, *BEFORE)
+UNSAID = (*ONCE_FIXED, *OUTSIDE_SESSIONS, *BEFORE, *BALLOTS_UNSAID)
 
 
 @cache

@@ -8,6 +8,7 @@ rules_renewed does both.
 
 from datetime import date
 
+from voting.rules_ballots import BALLOTS
 from voting.rules_open import OPEN
 from voting.rules_product import PRODUCT
 from voting.rules_renewed import renewed
@@ -379,5 +380,5 @@ _SESSION = (
 )
 
 ENTRIES: tuple[Rule, ...] = tuple(
-    renewed((*_ONLINE, *_ELECTORATE, *_DECISIONS, *_SESSION, *PRODUCT, *OPEN))
+    renewed((*_ONLINE, *_ELECTORATE, *_DECISIONS, *BALLOTS, *_SESSION, *PRODUCT, *OPEN))
 )

@@ -1,0 +1,189 @@
+"""A secret ballot on paper: what stands on the slip, the counting board's sheet, and the result.
+
+Nobody's choice is known, only sums; so the sums must be such as real papers could have given.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+from itertools import accumulate
+from typing import Literal
+
+from voting.errors import SheetImpossible
+from voting.ruleset import RuleSet
+from voting.threshold import Threshold
+
+CONFIRMATIONS = 2  # members of the board, each on a device of their own
+
+
+class Verdict(StrEnum):
+    """What becomes of one row of the slip."""
+
+    PASSED = "passed"
+    FAILED = "failed"
+    ELECTED = "elected"
+    TIED = "tied"  # for the last seats, of which there are fewer than such names
+    NOT_ELECTED = "not_elected"
+    EXCELLENT = "excellent"
+    GOOD = "good"
+    FULFILLED = "fulfilled"
+    UNFULFILLED = "unfulfilled"
+    UNCLASSED = "unclassed"
+
+
+CLASSES = (Verdict.EXCELLENT, Verdict.GOOD, Verdict.FULFILLED, Verdict.UNFULFILLED)
+_DECIDING = frozenset({Verdict.PASSED, Verdict.ELECTED, *CLASSES})
+
+Form = Literal["question", "classes", "election"]
+
+
+@dataclass(frozen=True, slots=True)
+class Slip:
+    """The paper that each voter gets: one question, or a row for each name."""
+
+    form: Form
+    names: tuple[str, ...] = ()
+    seats: int = 0
+    runoff: bool = False  # among those who were tied
+
+    @property
+    def rows(self) -> int:
+        return len(self.names) or 1
+
+    @property
+    def columns(self) -> tuple[str, ...]:
+        """With more names than seats voters strike names out; else each name has two boxes."""
+        match self.form:
+            case "question":
+                return ("approve", "disapprove", "abstain")
+            case "classes":
+                return tuple(one.value for one in CLASSES)
+            case "election":
+                return ("votes",) if len(self.names) > self.seats else ("agree", "disagree")
+
+
+@dataclass(frozen=True, slots=True)
+class Sheet:
+    """What the board counted. `marks` has the slip's rows and columns, of valid papers only."""
+
+    issued: int
+    returned: int
+    valid: int
+    invalid: int
+    marks: tuple[tuple[int, ...], ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Mismatch:
+    """A sum that cannot be: what was `found`, against the `limit`; `row` counts from 0."""
+
+    code: str
+    found: int = 0
+    limit: int = 0
+    row: int | None = None
+
+
+def mismatches(slip: Slip, sheet: Sheet, voters: int) -> Iterator[Mismatch]:
+    """All that does not add up, where so many could be given a paper."""
+    papers = (sheet.issued, sheet.returned, sheet.valid, sheet.invalid)
+    shaped = [len(row) for row in sheet.marks] == [len(slip.columns)] * slip.rows
+    if not shaped or min(*papers, *map(min, sheet.marks)) < 0:
+        yield Mismatch("shape")
+        return
+    if sheet.issued > voters:
+        yield Mismatch("issued", sheet.issued, voters)
+    if sheet.returned > sheet.issued:
+        yield Mismatch("returned", sheet.returned, sheet.issued)
+    if sheet.valid + sheet.invalid != sheet.returned:
+        yield Mismatch("sorted", sheet.valid + sheet.invalid, sheet.returned)
+    for row, marks in enumerate(sheet.marks):
+        if slip.form == "question" and sum(marks) != sheet.valid:
+            yield Mismatch("choices", sum(marks), sheet.valid)
+        # Fewer may be: both boxes or neither do not count for that name, and the paper is valid.
+        elif sum(marks) > sheet.valid:
+            yield Mismatch("name", sum(marks), sheet.valid, row)
+    votes = sum(marks[0] for marks in sheet.marks)
+    if slip.form == "election" and votes > sheet.valid * slip.seats:
+        yield Mismatch("seats", votes, sheet.valid * slip.seats)
+
+
+@dataclass(frozen=True, slots=True)
+class PaperResult:
+    """A verdict for each row of the slip."""
+
+    slip: Slip
+    sheet: Sheet
+    base: int
+    needed: int
+    verdicts: tuple[Verdict, ...]
+
+    def those(self, *verdicts: Verdict) -> tuple[str, ...]:
+        rows = zip(self.slip.names, self.verdicts, strict=False)
+        return tuple(name for name, verdict in rows if verdict in verdicts)
+
+    @property
+    def passed(self) -> bool:
+        """Whether anything was decided: the question, a class, a seat."""
+        return not _DECIDING.isdisjoint(self.verdicts)
+
+    @property
+    def sentence_vi(self) -> str:
+        needs = f"cần {self.needed}/{self.base} phiếu"
+        decided = len(self.those(*_DECIDING))
+        match self.slip.form:
+            case "question":
+                verdict = "thông qua" if self.passed else "không thông qua"
+                return f"{self.sheet.marks[0][0]}/{self.base}, cần {self.needed}: {verdict}"
+            case "classes":
+                return f"{decided}/{self.slip.rows} đồng chí được xếp loại, {needs}"
+            case "election":
+                tied = len(self.those(Verdict.TIED))
+                tie = f"; {tied} đồng chí bằng phiếu" if tied else ""
+                return f"{decided} đồng chí trúng cử trong {self.slip.seats} cần bầu, {needs}{tie}"
+
+    @property
+    def next_round(self) -> Slip | None:
+        """The slip for what is left open, should the body vote again."""
+        if left := self.those(Verdict.UNCLASSED):
+            return Slip("classes", left)
+        seats = self.slip.seats - len(self.those(Verdict.ELECTED))
+        if not seats:
+            return None
+        tied = self.those(Verdict.TIED)
+        return Slip("election", tied or self.those(Verdict.NOT_ELECTED), seats, bool(tied))
+
+
+def needed_on(slip: Slip, base: int, threshold: Threshold, rules: RuleSet) -> int:
+    """The votes that a row needs: of the whole base, however many papers were valid."""
+    if slip.runoff and not rules.flag("election.runoff_needs_majority"):
+        return 1
+    return threshold.needed(base)
+
+
+def count(slip: Slip, sheet: Sheet, base: int, threshold: Threshold, rules: RuleSet) -> PaperResult:
+    """Raises SheetImpossible for sums that no papers of that base could have given."""
+    if wrong := next(mismatches(slip, sheet, base), None):
+        raise SheetImpossible(wrong.code)
+    needed = needed_on(slip, base, threshold, rules)
+    votes = [marks[0] for marks in sheet.marks]
+    match slip.form:
+        case "question":
+            verdicts = [Verdict.PASSED if votes[0] >= needed else Verdict.FAILED]
+        case "classes":
+            added = rules.flag("classes.added_downwards")
+            verdicts = [_class(marks, needed, added) for marks in sheet.marks]
+        case "election":
+            verdicts = [_seat(own, votes, needed, slip.seats) for own in votes]
+    return PaperResult(slip, sheet, base, needed, tuple(verdicts))
+
+
+def _class(marks: Sequence[int], needed: int, added: bool) -> Verdict:
+    reached = zip(CLASSES, accumulate(marks) if added else marks, strict=True)
+    return next((one for one, votes in reached if votes >= needed), Verdict.UNCLASSED)
+
+
+def _seat(own: int, votes: Sequence[int], needed: int, seats: int) -> Verdict:
+    ahead = sum(other > own for other in votes)
+    if own < needed or ahead >= seats:
+        return Verdict.NOT_ELECTED
+    return Verdict.ELECTED if ahead + votes.count(own) <= seats else Verdict.TIED

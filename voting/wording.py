@@ -1,0 +1,61 @@
+"""Which kind of decision the words of a motion speak of. A help against slips, no proof: whoever
+means to hide a sanction finds other words, and those stand in the minutes."""
+
+import re
+import unicodedata
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from voting.decision import DecisionKind
+
+# The gravest first: "kỷ luật khai trừ" is an expulsion.
+_WORDS: tuple[tuple[DecisionKind, str], ...] = (
+    (DecisionKind.EXPULSION, "khai trừ|đưa .{0,60}ra khỏi đảng"),
+    (DecisionKind.STRIKE_PROBATIONARY, "xóa tên|xoá tên"),
+    (
+        DecisionKind.DISCIPLINE,
+        "khiển trách|cảnh cáo|cách chức|(?:thi hành|xem xét|xử lý|đề nghị) k[ỷỉ] luật"
+        "|k[ỷỉ] luật (?:đối với|đồng chí|đ/c|đảng viên)",
+    ),
+    (DecisionKind.RECOGNISE_PROGRESS, "công nhận .{0,60}tiến bộ"),
+    (DecisionKind.CLASSIFY_MEMBER, "(?:xếp|phân) loại (?:chất lượng )?(?:đảng viên|đồng chí|đ/c)"),
+    (DecisionKind.ELECT_PRESIDIUM, "bầu .{0,60}(?:đoàn chủ tịch|thư ký|kiểm phiếu)"),
+    (DecisionKind.ELECT_COMMITTEE, "bầu .{0,60}(?:(?:chi|cấp) (?:ủy|uỷ)|bí thư|đại biểu dự)"),
+    (DecisionKind.RECOGNISE_OFFICIAL, "(?:công nhận|chuyển đảng) .{0,60}chính thức"),
+    (DecisionKind.ADMIT_MEMBER, "(?:đề nghị|xét) kết nạp|kết nạp (?:quần chúng|anh|chị|đồng chí)"),
+)
+_ADDRESSED = re.compile(r"(?i:\b(?:đồng chí|dong chi|đ/c|quần chúng)) (\w+)")
+
+
+@dataclass(frozen=True, slots=True)
+class Reading:
+    """The kind that some `words` point to, and a `person` who is named; each empty if none."""
+
+    kind: DecisionKind | None
+    words: str
+    person: str
+
+
+def read(text: str, names: Iterable[str] = ()) -> Reading:
+    """`names` are those of the cell's members. Words typed without any marks count as well."""
+    text = " ".join(unicodedata.normalize("NFKC", text).split())
+    text = "".join(letter for letter in text if unicodedata.category(letter) != "Cf")
+    plain = _bare(text).casefold()
+    person = next((name for name in names if _bare(name).casefold() in plain), "")
+    addressed = (one[0] for one in _ADDRESSED.finditer(text) if one[1][0].isupper())
+    person = person or next(addressed, "")
+    for kind, pattern in _WORDS:
+        if words := _found(pattern, text):
+            return Reading(kind, words, person)
+    return Reading(None, "", person)
+
+
+def _found(pattern: str, text: str) -> str:
+    # Marks are not taken off the text: "cành cao" is no warning.
+    found = re.search(rf"\b(?:{pattern}|{_bare(pattern)})\b", text, re.IGNORECASE)
+    return found[0] if found else ""
+
+
+def _bare(words: str) -> str:
+    letters = unicodedata.normalize("NFD", words.replace("đ", "d").replace("Đ", "D"))
+    return "".join(letter for letter in letters if not unicodedata.combining(letter))
