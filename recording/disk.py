@@ -308,7 +308,9 @@ class SessionDisk:
             self.gap(hole, head.track, head.participant)
             return
         name = f"{head.track}-{head.index:05}.webm"
+        clear = {}
         if self._seal is not None:
+            clear = {"clear_sha256": hashlib.sha256(data).hexdigest()}
             data, name = self._seal(data), name + ".age"
         _write_synced(self.directory / "segments" / name, data)
         ticks = units[-1].ticks + last_ticks - units[0].ticks
@@ -330,6 +332,7 @@ class SessionDisk:
             lost=lost,
             gaps=gaps,
             closed=why,
+            **clear,
         )
         path.unlink()
 

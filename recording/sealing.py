@@ -12,15 +12,15 @@ from recording.errors import BadConfig
 Seal = Callable[[bytes], bytes]
 
 
-def sealer(recipient: str) -> Seal:
-    """Encrypts to an age X25519 recipient (`age1…`). Raises BadConfig if it is none."""
+def sealer(*recipients: str) -> Seal:
+    """Encrypts to age X25519 recipients (`age1…`). Raises BadConfig for what is none."""
     try:
-        key = x25519.Recipient.from_str(recipient)
+        keys = [x25519.Recipient.from_str(one) for one in recipients]
     except RecipientError as error:
         raise BadConfig(f"no age recipient: {error}") from error
-    return lambda data: bytes(encrypt(data, [key]))
+    return lambda data: bytes(encrypt(data, keys))
 
 
-def unseal(data: bytes, identity: str) -> bytes:
-    """A sealed segment's bytes; `identity` is an `AGE-SECRET-KEY-1…`. Raises DecryptError."""
-    return bytes(decrypt(data, [x25519.Identity.from_str(identity)]))
+def unseal(data: bytes, *identities: str) -> bytes:
+    """A sealed segment's bytes; an identity is an `AGE-SECRET-KEY-1…`. Raises DecryptError."""
+    return bytes(decrypt(data, [x25519.Identity.from_str(one) for one in identities]))

@@ -1,50 +1,54 @@
 """One picture for a recording, from its widest camera or screen segment."""
 
-from pathlib import Path
+import io
+from collections.abc import Container
 from typing import Any
 
 import av
 
 from recording.errors import BadSegment
-from recording.playback import segment_path, timeline
+from recording.playback import Timeline
 
 WIDTH = 480
 
 
-def thumbnail(directory: Path, target: Path, at_ms: int | None = None) -> bool:
-    """Writes a JPEG of what was shown around `at_ms` (middle of the recording if None).
-    False if the recording has no picture. Raises BadSegment if it cannot be read."""
-    line = timeline(directory)
-    wanted = (line.start_ms + line.end_ms) // 2 if at_ms is None else at_ms
+def moment(line: Timeline, among: Container[tuple[str, int]]) -> tuple[str, int, float] | None:
+    """Of those segments the track, number and second nearest to the middle of the recording; None
+    if none has a picture."""
+    wanted = (line.start_ms + line.end_ms) // 2
     shown = [
         (abs(s.start_ms + s.duration_ms // 2 - wanted), -s.width, track.track, s)
         for track in line.tracks
         if track.kind == "video"
         for s in track.segments
-        if not s.sealed
+        if (track.track, s.index) in among
     ]
     if not shown:
-        return False
+        return None
     _, _, track, segment = min(shown, key=lambda choice: choice[:3])
-    source = segment_path(directory, track, segment.index)
-    assert source is not None  # both are from the manifest
     seek = min(max(wanted - segment.start_ms, 0), segment.duration_ms // 2) / 1000
+    return track, segment.index, seek
+
+
+def thumbnail(source: bytes, seek: float) -> bytes:
+    """A JPEG of what a segment shows at that second. Raises BadSegment if it cannot be read."""
     try:
         frame = _frame_at(source, seek)
-    except av.FFmpegError as error:
-        raise BadSegment(f"{source}: {error}") from error
+    except (av.FFmpegError, IndexError) as error:
+        raise BadSegment(str(error)) from error
     if frame is None:
-        raise BadSegment(f"{source}: no picture in it")
+        raise BadSegment("no picture in it")
     height = round(frame.height * WIDTH / frame.width)
     small: Any = frame.reformat(WIDTH, height)  # to_image has no types
+    target = io.BytesIO()
     small.to_image().save(target, "JPEG", quality=85)
-    return True
+    return target.getvalue()
 
 
-def _frame_at(source: Path, seconds: float) -> av.VideoFrame | None:
+def _frame_at(source: bytes, seconds: float) -> av.VideoFrame | None:
     """The frame shown then, or the last one before."""
     shown = None
-    with av.open(str(source)) as file:
+    with av.open(io.BytesIO(source), "r", format="webm") as file:
         file.seek(int(seconds * av.time_base))  # to the keyframe before it
         for shown in file.decode(video=0):
             if (shown.time or 0) >= seconds:

@@ -7,7 +7,7 @@ import re
 import secrets
 import shutil
 from collections.abc import AsyncIterator, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import timedelta
 from pathlib import Path
 from typing import TYPE_CHECKING, BinaryIO
@@ -15,7 +15,12 @@ from urllib.parse import unquote, urlsplit
 
 import obstore
 import structlog
-from obstore.exceptions import BaseError, PermissionDeniedError, UnauthenticatedError
+from obstore.exceptions import (
+    AlreadyExistsError,
+    BaseError,
+    PermissionDeniedError,
+    UnauthenticatedError,
+)
 from obstore.store import S3Store
 
 from server.core import Blobs, Piece
@@ -68,6 +73,16 @@ class LocalBlobs:
         with local_faults():
             await asyncio.to_thread(_write, path, data)
 
+    async def put_new(self, name: str, data: bytes) -> None:
+        path = self._path(name)
+        with local_faults():
+            await asyncio.to_thread(_write, path, data, anew=False)
+
+    async def clear(self, folder: str) -> None:
+        path = self._path(folder)
+        with local_faults(), suppress(FileNotFoundError):
+            await asyncio.to_thread(shutil.rmtree, path)
+
     async def get(self, name: str) -> bytes:
         path = self._path(name)
         with local_faults():
@@ -118,7 +133,7 @@ def local_faults() -> Iterator[None]:
         raise Unavailable("disk_full" if full else "storage_away") from error
 
 
-def _write(path: Path, data: bytes) -> None:
+def _write(path: Path, data: bytes, anew: bool = True) -> None:
     """Beside, synced, then in its place; the folder synced, so that the name lasts as well."""
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     part = path.with_name(f".{path.name}.{secrets.token_hex(4)}")
@@ -127,10 +142,13 @@ def _write(path: Path, data: bytes) -> None:
             file.write(data)
             file.flush()
             os.fsync(file.fileno())
-        part.replace(path)
-    except OSError:
+        if anew:
+            part.replace(path)
+        else:
+            with suppress(FileExistsError):
+                path.hardlink_to(part)
+    finally:
         part.unlink(missing_ok=True)
-        raise
     folder = os.open(path.parent, os.O_RDONLY)
     try:
         os.fsync(folder)
@@ -156,6 +174,15 @@ class S3Blobs:
     async def put(self, name: str, data: bytes) -> None:
         with s3_faults(checked(name)):
             await obstore.put_async(self.store, name, data)
+
+    async def put_new(self, name: str, data: bytes) -> None:
+        with s3_faults(checked(name)), suppress(AlreadyExistsError):
+            await obstore.put_async(self.store, name, data, mode="create")
+
+    async def clear(self, folder: str) -> None:
+        with s3_faults(checked(folder)):
+            async for found in obstore.list(self.store, folder):
+                await obstore.delete_async(self.store, [one["path"] for one in found])
 
     async def get(self, name: str) -> bytes:
         with s3_faults(checked(name)):

@@ -68,7 +68,8 @@ class Config:
     recorder_service_key: Secret
     recorder_spki_file: Path  # public key that signs checkpoints: SPKI in base64url
     recording_dir: Path
-    recording_recipient: str  # age public key to which segments are sealed; empty: not sealed
+    recording_url: str  # the store to which segments are moved; empty: they stay in that folder
+    recording_recipient: str  # one age public key for all segments; empty: a key for each session
     recording_identity_file: Path  # the private key, read when an officer plays; may be elsewhere
     tls_cert: str
     tls_key: str
@@ -142,6 +143,7 @@ class Config:
             recorder_service_key=read.secret("CHIBO_SERVICE_KEY"),
             recorder_spki_file=read.path("CHIBO_RECORDER_SPKI_FILE", data / "keys/recorder.spki"),
             recording_dir=read.path("CHIBO_RECORDING_DIR", data / "recordings"),
+            recording_url=env.get("CHIBO_RECORDING_URL", ""),
             recording_recipient=read.recipient("CHIBO_RECORDING_RECIPIENT"),
             recording_identity_file=read.path(
                 "CHIBO_RECORDING_IDENTITY_FILE", data / "keys/recording.age"
@@ -185,6 +187,7 @@ class Config:
             ("LIVEKIT_URL", self.livekit_url, ("ws", "wss")),
             ("LIVEKIT_INTERNAL_URL", self.livekit_internal_url, ("http", "https")),
             ("CHIBO_BLOB_URL", self.blob_url, ("file", "s3")),
+            ("CHIBO_RECORDING_URL", self.recording_url or "file:", ("file", "s3")),
         ):
             if urlsplit(value).scheme not in schemes:
                 begins = " hoặc ".join(f"{scheme}://" for scheme in schemes)

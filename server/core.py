@@ -32,7 +32,15 @@ class Blobs(Protocol):
         """From `first` to `last`, both included, in chunks that are never the whole file."""
         ...
 
+    async def put_new(self, name: str, data: bytes) -> None:
+        """Unless there is one of that name: of two that write at once, the first counts."""
+        ...
+
     async def delete(self, name: str) -> None: ...
+
+    async def clear(self, folder: str) -> None:
+        """Deletes all whose names go on from that one with a slash."""
+        ...
 
     async def check(self) -> None:
         """Raises Unavailable unless something could be stored now."""

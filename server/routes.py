@@ -26,7 +26,7 @@ from server.people import models as p
 from server.portal import api as portal
 from server.portal import follows
 from server.portal import models as n
-from server.portal.taking import MOST_FILE
+from server.portal.copies import MOST_FILE
 from server.recordings import api as recordings
 from server.recordings import models as r
 from server.recordings import noticed

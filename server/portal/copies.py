@@ -12,6 +12,7 @@ from server.store import handed_files as store
 from server.store.database import RowMapping
 from server.store.handed_files import File
 
+MOST_FILE = 64 * 1024 * 1024  # bytes of a segment, of ten seconds or so, and of a manifest
 RESERVE = 1024**3  # bytes that recordings leave free: reports need little, and must come in
 log = structlog.get_logger()
 

@@ -14,16 +14,10 @@ from pathlib import Path
 from server.aside import aside
 from server.blobs import BlobMissing
 from server.http.errors import Unavailable
-from server.portal import copies
-from server.portal.evidence import gathered, lines_of
-from server.portal.recorded import believed, short_name
-from server.reports.bundle import LOG, Package, unpacked
-from server.reports.export import EPOCH
+from server.reports.bundle import LOG, unpacked
+from server.reports.export import EPOCH, add_recording
 from server.services import Services
 from server.store.database import RowMapping
-from server.verify.chain import read_log
-from server.verify.findings import Findings
-from server.verify.recordings import FOLDER, MANIFEST, read_manifest
 from server.verify.reports import PACKAGE, SIGNATURE
 from voting.signing import canonical_bytes, to_base64url
 
@@ -41,40 +35,15 @@ async def export(services: Services, row: RowMapping, with_recording: bool) -> P
                 _write(archive, "keys.json", canonical_bytes(_keys(services, data)))
                 await asyncio.to_thread(_write, archive, LOG, package.files[LOG])
                 await asyncio.to_thread(_write, archive, PACKAGE, data)
-                await _recording(services, row, package, archive, with_recording)
+                await add_recording(archive, services, row["session_id"], with_recording)
         except BaseException:
             await asyncio.to_thread(os.unlink, target.name)
             raise
     return Path(target.name)
 
 
-async def _recording(
-    services: Services,
-    row: RowMapping,
-    package: Package,
-    archive: zipfile.ZipFile,
-    with_segments: bool,
-) -> None:
-    log = await aside(read_log, lines_of(package.files[LOG]), Findings())
-    copy = believed(log, await gathered(services, row, "unasked"))
-    if copy is None:
-        return
-    lines = b"".join(line + b"\n" for line in copy.lines)
-    await asyncio.to_thread(_write, archive, MANIFEST, lines)
-    manifest = await aside(read_manifest, copy.lines)
-    if isinstance(manifest, int) or not with_segments:
-        return
-    for record in manifest.segments:
-        data = await copies.kept(services, row, short_name(record), record["sha256"])
-        if data is not None:
-            name = f"{FOLDER}{record['file']}"
-            await asyncio.to_thread(_write, archive, name, data, zipfile.ZIP_STORED)
-
-
-def _write(
-    archive: zipfile.ZipFile, name: str, data: bytes, how: int = zipfile.ZIP_DEFLATED
-) -> None:
-    archive.writestr(zipfile.ZipInfo(name, EPOCH), data, how)
+def _write(archive: zipfile.ZipFile, name: str, data: bytes) -> None:
+    archive.writestr(zipfile.ZipInfo(name, EPOCH), data, zipfile.ZIP_DEFLATED)
 
 
 def _keys(services: Services, package: bytes) -> dict[str, object]:

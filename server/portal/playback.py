@@ -6,39 +6,35 @@ the manifest says.
 
 import asyncio
 from collections.abc import AsyncIterator, Collection
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, suppress
 from urllib.parse import quote
 
-import structlog
 from starlette.requests import Request
 from starlette.responses import Response, StreamingResponse
 
 from recording.manifest import NAME as MANIFEST
-from recording.playback import CONTENT_TYPE
 from server.aside import aside
 from server.http.call import Call
 from server.http.errors import Conflict, NotFound, Unavailable
-from server.portal import copies
+from server.portal import segments
 from server.portal.evidence import keep, path_of, renew
 from server.portal.opened import Opened, opened
 from server.portal.recorded import Record, short_name
-from server.portal.taking import MOST_FILE
+from server.recordings.files import played, thumbnail_of
 from server.recordings.models import HandedRecording, Recording
 from server.recordings.timeline import THUMBNAIL, recording_of
-from server.recordings.unsealing import Opened as InMemory
-from server.recordings.unsealing import read_identity, unsealed
 from server.services import Services
 from server.store import handed_files as store
 from server.store.database import RowMapping
-from server.store.handed_files import File
 from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.vault import keys
+from server.vault.reading import in_the_clear, is_sealed, open_recording
 
 PATIENCE = 5.0  # seconds; an officer who could play what is here waits no longer for the rest
 # What a player needs of the other side's answer; nothing else of it reaches the officer's browser.
 PASSED = ("content-type", "content-length", "content-range", "accept-ranges", "etag")
 # What a recorder makes, and nothing that a browser would run in our origin, as it does SVG.
 MEDIA = ("video/webm", "audio/webm", "image/jpeg")
-log = structlog.get_logger()
 
 
 async def recording(call: Call, row: RowMapping) -> HandedRecording:
@@ -46,9 +42,10 @@ async def recording(call: Call, row: RowMapping) -> HandedRecording:
 
     Told by what we have ourselves, without the cell once all of it is here. While the cell is away
     only what is here is listed. By the cell alone while it gives no manifest, which the verdict
-    then names, and of a sealed recording that we have no key for.
+    then names.
     """
     services, away = call.services, False
+    await keys.require_kept(services, row["session_id"])
     ours, here = await opened(services, row), await _kept(services, row)
     if ours is None or not ours.whole:
         async with PeerClient(services.keys, services.clock) as client:
@@ -57,8 +54,10 @@ async def recording(call: Call, row: RowMapping) -> HandedRecording:
     elif not ours.files.keys() <= here:
         away = not await _answers(services, row)
     base = f"/api/officer/sessions/{row['session_id']}/recording"
-    if ours is None or (ours.sealed and not _has_key(services)):
-        return _shown(relocated(await _told(services, row), base))
+    if ours is None or (ours.sealed and not await _has_key(services, row)):
+        told = await _told(services, row)  # it alone can open the files, so that it must be there
+        if ours is None:
+            return _shown(relocated(told, base))
     found = _shown(await aside(recording_of, ours.state, ours.timeline, base))
     return _of_these(found, ours, here) if away else found
 
@@ -130,20 +129,25 @@ def relocated(found: Recording, base: str) -> Recording:
 
 
 async def recording_file(call: Call, row: RowMapping) -> Response:
-    """One file, or the range of it that the player asks for, passed on as it arrives."""
-    assert isinstance(call.request, Request)
+    """One file, or the range of it that the player asks for."""
+    await keys.require_kept(call.services, row["session_id"])
     ours = await opened(call.services, row)
     record = ours.records.get(call.path["file"]) if ours else None
     if ours and record is None and call.path["file"] != THUMBNAIL:
         raise NotFound("no_recording")  # the recorder wrote no such file
-    sealed = record is not None and str(record["file"]).endswith(".age")
-    if record is not None and (not sealed or _has_key(call.services)):
-        data = await _checked(call.services, row, record)
-        if sealed:
-            key = read_identity(call.services.config.recording_identity_file)
-            data = await aside(unsealed, data, key)
-        headers = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nosniff"}
-        return InMemory(data, headers=headers, media_type=CONTENT_TYPE[record["kind"]])
+    if record is None:
+        with suppress(NotFound):
+            return await _thumbnail(call.services, row)
+    elif (data := await _from_here(call.services, row, record)) is not None:
+        return played(data, record["kind"])
+    elif "clear_sha256" in record:
+        return played(await segments.opened_by_cell(call.services, row, record), record["kind"])
+    return await _passed_on(call, row, record)
+
+
+async def _passed_on(call: Call, row: RowMapping, record: Record | None) -> Response:
+    """What we have no hash of, from the cell as it arrives."""
+    assert isinstance(call.request, Request)
     file = quote(call.path["file"], safe="")
     path = f"/api/peer/sessions/{row['session_id']}/recording/{file}"
     to = To(row["peer_id"], row["url"])
@@ -176,42 +180,26 @@ async def recording_file(call: Call, row: RowMapping) -> Response:
     raise AssertionError("unreachable")
 
 
-async def _checked(services: Services, row: RowMapping, record: Record) -> bytes:
-    """The segment as the recorder made it: ours, or the cell's, which is then kept.
-
-    Raises Unavailable, NotFound or Conflict.
-    """
-    file = File(short_name(record), record["sha256"], record["bytes"])
-    data = await copies.kept(services, row, file.name, file.sha256)
-    if data is None:
-        data = await _fetched(services, row, record)
-        try:
-            await copies.keep(services, row, file, data)
-        except Unavailable as refusal:  # it can be played all the same
-            log.warning("copy_not_kept", session=row["session_id"], reason=refusal.code)
-    return data
+async def _from_here(services: Services, row: RowMapping, record: Record) -> bytes | None:
+    """The segment in the clear; None when it is sealed and no key here opens it."""
+    if is_sealed(record) and not await _has_key(services, row):
+        return None
+    data = await segments.checked(services, row, record)
+    with suppress(Conflict):
+        return await aside(
+            in_the_clear, record, data, await keys.openers(services, row["session_id"])
+        )
+    return None
 
 
-async def _fetched(services: Services, row: RowMapping, record: Record) -> bytes:
-    if record["bytes"] > MOST_FILE:
-        raise Conflict("recording_file_altered")
-    async with PeerClient(services.keys, services.clock) as client:
-        try:
-            path = path_of(row["session_id"], short_name(record))
-            data = await client.fetch(To(row["peer_id"], row["url"]), path)
-        except PeerAway:
-            raise Unavailable("recording_file_elsewhere") from None
-        except PeerRefused as refusal:
-            if refusal.status == 404:
-                await keep(services, row, [(record["file"], "")])
-            raise NotFound("recording_damaged") from None
-    digest = copies.digest_of(data)
-    await keep(services, row, [(record["file"], digest)])
-    if digest != record["sha256"]:
-        raise Conflict("recording_file_altered")
-    return data
+async def _has_key(services: Services, row: RowMapping) -> bool:
+    """The session's own, or one for all sessions that this committee was given."""
+    given = services.config.recording_identity_file.is_file()
+    return given or await keys.of_segments(services, row["session_id"]) is not None
 
 
-def _has_key(services: Services) -> bool:
-    """Whether sealed segments are opened here: a committee may have been given the key."""
-    return services.config.recording_identity_file.is_file()
+async def _thumbnail(services: Services, row: RowMapping) -> Response:
+    """Of what is here. Raises NotFound."""
+    reader, here = await open_recording(services, row["session_id"]), await _kept(services, row)
+    held = {place for place, one in reader.records.items() if short_name(one) in here}
+    return await thumbnail_of(reader, held)

@@ -17,7 +17,14 @@ from server.verify.chain import Line
 from server.verify.contradictions import contradictions
 from server.verify.findings import Finding
 from server.verify.held import held
-from server.verify.recordings import Manifest, goes_on, logged_heads, person_of, read_manifest
+from server.verify.recordings import (
+    Manifest,
+    clear_name,
+    goes_on,
+    logged_heads,
+    person_of,
+    read_manifest,
+)
 
 # Why the cell gives no manifest: it is away, has none, or does not know that we may ask.
 Answer = Literal["given", "away", "gone", "unasked", "garbled"]
@@ -262,7 +269,7 @@ def _files(manifest: Manifest, received: Received, people: "Names") -> Iterator[
     elif good and len(good) == total:
         times = {"first": stamp_vi(min(good)), "last": stamp_vi(max(good))}
         yield Finding("ok", _say("files", count=total, **times))
-    if any(str(record["file"]).endswith(".age") for record in manifest.segments):
+    if any(one["file"].endswith(".age") and not clear_name(one) for one in manifest.segments):
         yield Finding("note", _say("sealed"))
 
 

@@ -10,6 +10,7 @@ from recording.manifest import NAME as MANIFEST
 from server.aside import aside
 from server.http.errors import BadInput, Conflict
 from server.portal import copies
+from server.portal.copies import MOST_FILE
 from server.portal.evidence import keep as note_file
 from server.portal.evidence import keep_manifest, last_head, renew
 from server.portal.opened import Opened, opened
@@ -25,7 +26,6 @@ from server.store.rulings import rules_on
 from server.submission.client import PeerClient
 from server.submission.models import RecordingCopy, RecordingsWanted, WantedFiles
 
-MOST_FILE = 64 * 1024 * 1024  # bytes of a segment, of ten seconds or so, and of a manifest
 AT_ONCE = 50  # names in one answer
 AGAIN = timedelta(days=1)  # what was not as recorded is asked for again, for a disk may be back
 

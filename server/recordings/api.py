@@ -1,6 +1,7 @@
 """Handlers of the recordings routes."""
 
 import asyncio
+import json
 
 from starlette.requests import Request
 from starlette.responses import Response
@@ -17,7 +18,8 @@ from server.recordings.verdict import session_verdict
 from server.session.log import events as e
 from server.session.running.media import recorder_token
 from server.store import recordings as store
-from server.store import sessions
+from server.store import sessions, vault
+from server.vault.keys import recipient_for
 
 
 async def list_jobs(call: Call) -> m.RecorderJobs:
@@ -49,7 +51,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
                 confirm_seconds=state.rules.number("recording.confirm_seconds"),
                 started_at=state.waiting_at or state.time,
                 checkpoint_nonce=state.recorder.nonce,
-                recipient=services.config.recording_recipient,
+                recipient=await recipient_for(services, session_id),
             )
         )
     return m.RecorderJobs(jobs=jobs, elsewhere=sorted(running - mine))
@@ -76,12 +78,15 @@ async def take_checkpoint(call: Call) -> Done:
 
 async def finish(call: Call) -> Done:
     """The recorder has closed its files. Told again, it changes nothing."""
-    await _signed(call)
+    posted = await _signed(call)
     told: m.RecordingFinished = call.body
     values = told.model_dump(exclude={"session_id"})
     await call.services.session.note_system(
         told.session_id, e.RecordingFinished.TYPE, values, call.now
     )
+    signed = {"body": posted.body.decode(), "key_id": posted.key_id, "signature": posted.signature}
+    ended = {"end_statement": json.dumps(signed), "escorted": "", "moved_at": None}
+    await call.services.database.write(vault.change, told.session_id, ended)
     await call.services.database.write(store.finish, told.session_id, values, call.now)
     return Done()
 

@@ -3,12 +3,14 @@ a stranger's."""
 
 import re
 from collections.abc import Mapping
+from dataclasses import dataclass
 from functools import lru_cache
 from pathlib import Path
 
-from recording import playback
+from recording import manifest, playback
 from recording.errors import RecordingError
 from recording.manifest import NAME as MANIFEST
+from recording.manifest import Record
 from recording.playback import Timeline
 from server.core import CoreServices
 from server.http.errors import NotFound
@@ -23,42 +25,49 @@ def directory_of(services: CoreServices, session_id: str) -> Path:
     return services.config.recording_dir / session_id
 
 
-def timeline_in(directory: Path) -> Timeline:
+@dataclass(frozen=True, slots=True)
+class Listed:
+    """A manifest's segments by track and number, and by the last part of their names."""
+
+    timeline: Timeline
+    records: Mapping[tuple[str, int], Record]
+    files: Mapping[str, Record]
+
+
+def listed_in(directory: Path) -> Listed:
     """Raises NotFound while nothing can be played."""
-    return _read(directory)[0]
+    try:
+        found = (directory / MANIFEST).stat()
+        listed = _read_once(directory, found.st_mtime_ns, found.st_size)
+    except (OSError, RecordingError):
+        raise NotFound("no_recording") from None
+    if not listed.records:
+        raise NotFound("no_recording")
+    return listed
 
 
 def file_in(directory: Path, name: str) -> Path:
-    """The manifest, or a segment by the last part of its name there. Raises NotFound."""
+    """The manifest, or where the recorder wrote the segment of that name. Raises NotFound."""
     if name == MANIFEST:
         if not (directory / MANIFEST).is_file():
             raise NotFound("no_recording")
         return directory / MANIFEST
-    file = _read(directory)[1].get(name)
-    if file is None:
+    record = listed_in(directory).files.get(name)
+    if record is None:
         raise NotFound()
-    path = directory / file
+    path = directory / str(record["file"])
     if not path.resolve().is_relative_to(directory.resolve()):
         raise NotFound()
-    if not path.is_file():
-        raise NotFound("recording_damaged")
     return path
 
 
-def _read(directory: Path) -> tuple[Timeline, Mapping[str, str]]:
-    try:
-        found = (directory / MANIFEST).stat()
-        timeline, files = _read_once(directory, found.st_mtime_ns, found.st_size)
-    except (OSError, RecordingError):
-        raise NotFound("no_recording") from None
-    if not timeline.tracks:
-        raise NotFound("no_recording")
-    return timeline, files
-
-
-@lru_cache(maxsize=16)
-def _read_once(directory: Path, _changed: int, _size: int) -> tuple[Timeline, Mapping[str, str]]:
+@lru_cache(maxsize=8)
+def _read_once(directory: Path, _changed: int, _size: int) -> Listed:
     """Hundreds of files of one recording are asked for; its manifest is read once."""
-    timeline = playback.timeline(directory)
-    files = [segment.file for track in timeline.tracks for segment in track.segments]
-    return timeline, {file.rpartition("/")[2]: file for file in files}
+    records, _ = manifest.read(directory)
+    segments = [record for record in records if record["type"] == "segment"]
+    return Listed(
+        playback.timeline_of(records),
+        {(one["track"], one["index"]): one for one in segments},
+        {one["file"].rpartition("/")[2]: one for one in segments},
+    )

@@ -1,22 +1,21 @@
 """The cell's recordings as they are given out."""
 
-import asyncio
-import tempfile
-from pathlib import Path
+from collections.abc import Container
 
-from starlette.responses import FileResponse, Response
+from starlette.responses import Response
 
 from recording.errors import RecordingError
 from recording.manifest import NAME as MANIFEST
-from recording.playback import Timeline
-from recording.thumbnail import thumbnail
-from server.blobs import BlobMissing
-from server.http.errors import NotFound
-from server.recordings.disk import directory_of, file_in, timeline_in
+from recording.playback import CONTENT_TYPE
+from recording.thumbnail import moment, thumbnail
+from server.aside import aside
+from server.http.errors import Conflict, NotFound
+from server.recordings.in_memory import InMemory
 from server.recordings.models import Recording
 from server.recordings.timeline import THUMBNAIL, recording_of, segment_name
-from server.recordings.unsealing import Opened, opened, read_identity, require_key
 from server.services import Services
+from server.vault.reading import Reader, is_sealed, open_recording
+from server.vault.shelf import as_recorded
 
 # Private: an intermediate or the disk of a borrowed machine must not keep a session's pictures.
 _HEADERS = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nosniff"}
@@ -28,13 +27,11 @@ async def build_recording(services: Services, session_id: str, base: str = "") -
     Raises NotFound when nothing of it is on disk, or it is sealed and no key is here; Conflict
     when the key here does not open it.
     """
-    directory = directory_of(services, session_id)
-    timeline = await asyncio.to_thread(timeline_in, directory)
-    key = services.config.recording_identity_file
-    await asyncio.to_thread(require_key, directory, timeline, key)
+    reader = await open_recording(services, session_id)
+    await _require_key(services, reader)
     state = await services.session.state(session_id)
     base = base or f"/api/sessions/{session_id}/recording"
-    return recording_of(state, timeline, base)
+    return recording_of(state, reader.timeline, base)
 
 
 async def open_recording_file(services: Services, session_id: str, file: str) -> Response:
@@ -42,51 +39,51 @@ async def open_recording_file(services: Services, session_id: str, file: str) ->
 
     The response reads the Range header itself. Raises NotFound for any other name.
     """
-    directory = directory_of(services, session_id)
-    timeline = await asyncio.to_thread(timeline_in, directory)
+    reader = await open_recording(services, session_id)
     if file == THUMBNAIL:
-        return await _thumbnail(services, session_id, directory, timeline)
-    for track in timeline.tracks:
-        for segment in track.segments:
-            if segment_name(track.track, segment.index) == file:
-                name = segment.file.rpartition("/")[2]
-                path = await asyncio.to_thread(file_in, directory, name)
-                if segment.sealed:
-                    identity = read_identity(services.config.recording_identity_file)
-                    data = await asyncio.to_thread(opened, path, identity)
-                    return Opened(data, headers=_HEADERS, media_type=track.content_type)
-                return FileResponse(path, headers=_HEADERS, media_type=track.content_type)
+        return await thumbnail_of(reader, reader.records)
+    for (track, index), record in reader.records.items():
+        if segment_name(track, index) == file:
+            return played(await reader.clear(track, index), record["kind"])
     raise NotFound()
+
+
+def played(data: bytes, kind: str) -> Response:
+    return InMemory(data, headers=_HEADERS, media_type=CONTENT_TYPE[kind])
 
 
 async def open_evidence(services: Services, session_id: str, file: str) -> Response:
     """The manifest, or a segment under its name there, as the recorder left it: hashes hold of
     these bytes, also where a segment is sealed. Raises NotFound for any other name."""
-    path = await asyncio.to_thread(file_in, directory_of(services, session_id), file)
+    data = await as_recorded(services, session_id, file)
     kind = "text/plain" if file == MANIFEST else "application/octet-stream"
-    return FileResponse(path, headers=_HEADERS, media_type=kind)
+    return InMemory(data, headers=_HEADERS, media_type=kind)
 
 
-async def _thumbnail(
-    services: Services, session_id: str, directory: Path, timeline: Timeline
-) -> Response:
-    """Made at the first asking, then kept; only of a recording that has ended."""
-    blob = f"thumbnail/{session_id}.jpg"
+async def thumbnail_of(reader: Reader, among: Container[tuple[str, int]]) -> Response:
+    """Drawn at each asking and kept nowhere; only of a recording that has ended."""
+    found = moment(reader.timeline, among) if reader.timeline.ended else None
+    if found is None:
+        raise NotFound()
+    track, index, second = found
     try:
-        picture = await services.blobs.get(blob)
-    except BlobMissing:
-        made = await asyncio.to_thread(_draw, directory) if timeline.ended else None
-        if made is None:
-            raise NotFound() from None
-        await services.blobs.put(blob, made)
-        picture = made
+        picture = await aside(thumbnail, await reader.clear(track, index), second)
+    except (RecordingError, Conflict):
+        raise NotFound() from None
     return Response(picture, headers=_HEADERS, media_type="image/jpeg")
 
 
-def _draw(directory: Path) -> bytes | None:
-    with tempfile.TemporaryDirectory() as folder:
-        target = Path(folder) / THUMBNAIL
-        try:
-            return target.read_bytes() if thumbnail(directory, target) else None
-        except (RecordingError, OSError):
-            return None
+async def _require_key(services: Services, reader: Reader) -> None:
+    """Before a player lists sealed segments: does a key here open the first of them? What else is
+    wrong with that one shows when it is played."""
+    first = next((place for place, one in reader.records.items() if is_sealed(one)), None)
+    if first is None:
+        return
+    try:
+        await reader.clear(*first)
+    except (Conflict, NotFound) as refusal:
+        if refusal.code != "recording_wrong_key":
+            return
+        if services.config.recording_identity_file.is_file():
+            raise
+        raise NotFound("recording_sealed") from None

@@ -229,9 +229,4 @@ def segment_name(track: str, index: int) -> str:
 
 
 def _pictures(timeline: Timeline) -> bool:
-    """Whether a thumbnail can be made: of what lies here in the clear."""
-    return any(
-        track.kind == "video" and not segment.sealed
-        for track in timeline.tracks
-        for segment in track.segments
-    )
+    return any(track.kind == "video" for track in timeline.tracks)

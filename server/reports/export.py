@@ -1,6 +1,6 @@
 """The export of a session: all that `chibo verify` needs, in one ZIP file (docs/evidence.md)."""
 
-import json
+import asyncio
 import tempfile
 import zipfile
 from collections.abc import Iterable, Mapping
@@ -11,7 +11,6 @@ from typing import Any
 
 from server.aside import at_leisure
 from server.blobs import BlobMissing
-from server.recordings.disk import directory_of
 from server.recordings.statements import enrolled_key
 from server.services import Services
 from server.session.log.chain import Entry
@@ -21,11 +20,11 @@ from server.store import events as event_store
 from server.store import peer_keys
 from server.store import sessions as store
 from server.store.database import Connection, RowMapping
+from server.vault.exported import recording_files
 from voting.signing import canonical_bytes, to_base64url
 
 FORMAT = "chibo-export/1"
 EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest time a ZIP can hold, so that files have none
-MANIFEST = "manifest.jsonl"
 
 
 async def export(services: Services, session_id: str, now: datetime, with_recording: bool) -> Path:
@@ -53,7 +52,6 @@ async def export(services: Services, session_id: str, now: datetime, with_record
     statements = await services.database.read(store.checkpoints, session_id)
     keys = await services.database.read(_keys, services)
     report = await _report(services, session_id)
-    recording = directory_of(services, session_id)
 
     def write() -> Path:
         files = {
@@ -63,9 +61,25 @@ async def export(services: Services, session_id: str, now: datetime, with_record
             "statements.jsonl": _lines(_statement(row) for row in statements),
             **({"report.zip": report} if report else {}),
         }
-        return _write(files, recording, with_recording)
+        return _write(files)
 
-    return await at_leisure(write)
+    path = await at_leisure(write)
+    try:
+        with zipfile.ZipFile(path, "a") as archive:
+            await add_recording(archive, services, session_id, with_recording)
+    except BaseException:
+        path.unlink()
+        raise
+    return path
+
+
+async def add_recording(
+    archive: zipfile.ZipFile, services: Services, session_id: str, with_segments: bool
+) -> None:
+    """Media does not compress, and is stored as it is."""
+    async for name, data in recording_files(services, session_id, with_segments):
+        how = zipfile.ZIP_STORED if ".webm" in name else zipfile.ZIP_DEFLATED
+        await asyncio.to_thread(archive.writestr, zipfile.ZipInfo(name, EPOCH), data, how)
 
 
 def _keys(conn: Connection, services: Services) -> dict[str, Any]:
@@ -111,28 +125,11 @@ def _lines(rows: Iterable[Mapping[str, Any]]) -> bytes:
     return b"".join(canonical_bytes(dict(row)) + b"\n" for row in rows)
 
 
-def _write(files: Mapping[str, bytes], recording: Path, with_recording: bool) -> Path:
+def _write(files: Mapping[str, bytes]) -> Path:
     with (
         tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target,
         zipfile.ZipFile(target, "w", zipfile.ZIP_DEFLATED, compresslevel=6) as archive,
     ):
         for name, data in files.items():
             archive.writestr(zipfile.ZipInfo(name, EPOCH), data, zipfile.ZIP_DEFLATED)
-        for path in _recording_files(recording, with_recording):
-            # Media does not compress; it is copied from disk block by block.
-            name = f"recording/{path.relative_to(recording).as_posix()}"
-            archive.write(path, name, zipfile.ZIP_STORED)
     return Path(target.name)
-
-
-def _recording_files(recording: Path, with_segments: bool) -> list[Path]:
-    """The manifest, and the files that it names: nothing else lying in that folder."""
-    manifest = recording / MANIFEST
-    if not manifest.is_file():
-        return []
-    if not with_segments:
-        return [manifest]
-    records = (json.loads(line) for line in manifest.read_bytes().split(b"\n")[:-1])
-    named = (recording / r["file"] for r in records if r.get("type") == "segment")
-    inside = (p for p in named if p.resolve().is_relative_to(recording.resolve()))
-    return [manifest, *(p for p in inside if p.is_file())]

@@ -19,6 +19,7 @@ from sqlalchemy import (
 )
 
 from server.store import need_tables
+from server.store import vault_tables as vault_tables
 from server.store.columns import Id, Word, at, ref, text
 
 metadata = need_tables.metadata  # those are part of it, and `peer_tables`

@@ -16,8 +16,7 @@ import structlog
 
 from recording.manifest import NAME as MANIFEST
 from server.core import CoreServices
-from server.http.errors import NotFound
-from server.recordings.disk import directory_of, file_in
+from server.http.errors import Conflict, NotFound
 from server.store import handovers as store
 from server.store import sessions, submission
 from server.store.database import RowMapping
@@ -25,6 +24,7 @@ from server.submission.client import PeerAway, PeerClient, PeerRefused, To
 from server.submission.delivery import delay
 from server.submission.models import RecordingsWanted, WantedFiles
 from server.texts import say
+from server.vault.shelf import as_recorded
 
 PATH = "/api/peer/recordings"
 ASK = 60.0  # seconds between two questions whether an officer wants more
@@ -87,7 +87,7 @@ class HandingOver:
         for turn, name in enumerate(wanted.files):
             if await self._in_session():
                 return
-            data = await asyncio.to_thread(_read, self.services, session_id, name)
+            data = await _read(self.services, session_id, name)
             try:
                 await self.client.push(to, f"{path}/{quote(name, safe='')}", data)
             except PeerRefused as refusal:
@@ -111,13 +111,13 @@ class HandingOver:
         log.info("handover_waits", session=row["session_id"], reason=str(error), again_at=again)
 
 
-def _read(services: CoreServices, session_id: str, name: str) -> bytes:
+async def _read(services: CoreServices, session_id: str, name: str) -> bytes:
     """As the recorder left it; the manifest packed; nothing when it is gone."""
     try:
-        data = file_in(directory_of(services, session_id), name).read_bytes()
-    except (NotFound, OSError):
+        data = await as_recorded(services, session_id, name)
+    except (NotFound, Conflict):
         return b""
-    return gzip.compress(data, 6, mtime=0) if name == MANIFEST else data
+    return await asyncio.to_thread(gzip.compress, data, 6, mtime=0) if name == MANIFEST else data
 
 
 def reason_vi(error: PeerAway | PeerRefused) -> str:

@@ -37,6 +37,18 @@ def person_of(record: Mapping[str, Any]) -> str:
     return str(record["participant"]).partition(".")[0]
 
 
+def clear_name(record: Mapping[str, Any]) -> str:
+    """What a sealed segment is called once it is opened; empty if no hash of that was recorded."""
+    name: str = record["file"]
+    return name.removesuffix(".age") if name.endswith(".age") and "clear_sha256" in record else ""
+
+
+def forms(record: Mapping[str, Any]) -> dict[str, str]:
+    """The hash of a segment by each name under which it may stand in an export."""
+    clear = {clear_name(record): record["clear_sha256"]} if clear_name(record) else {}
+    return {record["file"]: record["sha256"], **clear}
+
+
 def goes_on(records: Sequence[Mapping[str, Any]]) -> bool:
     """Whether they say that more was recorded."""
     return any(record["type"] not in _SILENT for record in records)
@@ -108,7 +120,7 @@ def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings
     """In an export nothing lies beside the recording that its manifest does not list."""
     if manifest is None:
         return  # what is wrong has been named
-    listed = {MANIFEST, *(FOLDER + one["file"] for one in manifest.segments)}
+    listed = {MANIFEST, *(FOLDER + name for one in manifest.segments for name in forms(one))}
     for name in source.names():
         if not name.startswith(FOLDER) or name in listed:
             continue
@@ -200,11 +212,13 @@ def _files(
             findings.broken(f"Bản kê bản ghi nêu tệp {name} hai lần.")
             return
         seen.add(name)
-        if FOLDER + name not in there:
+        found = {form: digest for form, digest in forms(record).items() if FOLDER + form in there}
+        if not found:
             continue
-        if source.sha256(FOLDER + name) != record["sha256"]:
-            findings.broken(f"Tệp bản ghi {name} bị sửa.")
-            return
+        for form, digest in found.items():
+            if source.sha256(FOLDER + form) != digest:
+                findings.broken(f"Tệp bản ghi {form} bị sửa.")
+                return
         checked += 1
         good += record["seq"] < vouched
     if checked == 0 and seen:

@@ -99,7 +99,9 @@ async def test_one_lawful_session_from_sign_in_to_verified_report(
         await secretary.close()
     for screen in (meeting.chair, meeting.sen, meeting.thinh):
         assert not screen.troubles + screen.complaints
-    recorded_files_are_true(stack, session_id)
+    lying = (stack.data / "cell" / "recordings" / session_id / "segments").iterdir()
+    assert {path.read_bytes()[:21] for path in lying} == {b"age-encryption.org/v1"}
+    recorded_files_are_true(export, tmp_path / "unpacked")
     verify_names_each_forgery(export, tmp_path)
 
 
@@ -310,16 +312,18 @@ async def the_rest_is_fetched(officer: Screen) -> None:
     await expect(verdict).to_contain_text("Hồ sơ nguyên vẹn", timeout=120_000)
 
 
-def recorded_files_are_true(stack: Stack, session_id: str) -> None:
+def recorded_files_are_true(export: bytes, unpacked: Path) -> None:
     """ffprobe reads every segment; the flasher's flash and beep begin together."""
-    folder = stack.data / "cell" / "recordings" / session_id
+    with zipfile.ZipFile(io.BytesIO(export)) as archive:
+        archive.extractall(unpacked)
+    folder = unpacked / "recording"
     manifest = [json.loads(line) for line in (folder / "manifest.jsonl").read_text().splitlines()]
     segments = [line for line in manifest if line["type"] == "segment"]
     assert segments, "nothing was recorded"
     onsets: dict[str, list[float]] = {"video": [], "audio": []}
     flasher = next(line["participant"] for line in segments if line["kind"] == "audio")
     for line in segments:
-        path = folder / line["file"]
+        path = folder / line["file"].removesuffix(".age")
         missing = line["duration_ms"] / 1000 - duration(path)
         # The last picture stands until the next file, and takes no room in its own.
         assert -1 < missing < (1 if line["kind"] == "audio" else 5), line["file"]

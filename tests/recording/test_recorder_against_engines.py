@@ -28,7 +28,7 @@ from recorder_rig import (
 
 from recording.playback import PlaybackTrack, Timeline, segment_path, timeline
 from recording.signing import key_id, verify
-from recording.thumbnail import thumbnail
+from recording.thumbnail import moment, thumbnail
 from recording.verify import verify as verify_recording
 from signaling.client.member import SyntheticMember
 
@@ -240,5 +240,8 @@ def test_all_that_is_told_is_signed_with_the_recorders_key(story: Story) -> None
 
 
 def test_a_picture_of_the_session_is_made(story: Story, tmp_path: Path) -> None:
-    assert thumbnail(story.directory, tmp_path / "thumbnail.jpg")
+    line = timeline(story.directory)
+    track, index, seek = moment(line, {(t.track, s.index) for t in line.tracks for s in t.segments})
+    shown = segment_path(story.directory, track, index).read_bytes()
+    (tmp_path / "thumbnail.jpg").write_bytes(thumbnail(shown, seek))
     assert (tmp_path / "thumbnail.jpg").read_bytes().startswith(b"\xff\xd8")

@@ -54,6 +54,7 @@ class Recorded:
         kind = "audio" if source == "microphone" else "video"
         data = self.media[kind]
         name = f"segments/{track}-{index:05}.webm"
+        clear = {"clear_sha256": hashlib.sha256(data).hexdigest()} if self.seal else {}
         if self.seal:
             data, name = self.seal(data), f"{name}.age"
         (self.directory / name).write_bytes(data)
@@ -75,6 +76,7 @@ class Recorded:
             lost=0,
             gaps=[],
             closed="cut",
+            **clear,
         )
 
     def gap(self, begins: float, ends: float, reason: str, track: str = "") -> None:

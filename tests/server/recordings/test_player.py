@@ -179,7 +179,7 @@ async def test_a_manifest_that_points_outside_is_not_followed(
         await open_recording_file(desk.services, SESSION, "TR_x-0.webm")
 
 
-async def test_the_thumbnail_is_a_picture_made_once_after_the_end(
+async def test_the_thumbnail_is_a_picture_that_is_kept_nowhere(
     desk: Desk, recorded: Recorded
 ) -> None:
     recording = await shown(desk)
@@ -187,9 +187,8 @@ async def test_the_thumbnail_is_a_picture_made_once_after_the_end(
     first = await served(desk, "thumbnail.jpg")
     picture = Image.open(io.BytesIO(first.content))
     assert (picture.format, picture.width) == ("JPEG", 480)
-    for file in (recorded.directory / "segments").iterdir():
-        file.unlink()
     assert (await served(desk, "thumbnail.jpg")).content == first.content
+    assert not list(desk.services.config.data_dir.rglob("*.jpg"))
 
 
 async def test_a_running_recording_plays_but_has_no_thumbnail_yet(

@@ -1,0 +1,85 @@
+"""What is made of a recording, a film or a transcript: sealed under its key, destroyed with it.
+
+A thing lies in parts, so that a range of a film is opened without the rest. Its list is written
+last: it is there whole or not at all. All raise Conflict once the recording is destroyed,
+BlobMissing for what is not there, and Unavailable.
+"""
+
+import asyncio
+import io
+import json
+import secrets
+from collections.abc import AsyncIterator, Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import BinaryIO
+
+from server.blobs import BlobMissing, bounds
+from server.core import CoreServices, Piece
+from server.http.errors import Conflict
+from server.store.database import Connection
+from server.vault.keys import require_kept, session_key
+
+PART = 4 * 1024 * 1024  # bytes
+# Rows that tell what was said. Each is called with the session in the transaction that destroys.
+FORGET: tuple[Callable[[Connection, str], object], ...] = ()
+
+
+async def put(services: CoreServices, session_id: str, name: str, data: bytes) -> None:
+    await _put(services, session_id, name, io.BytesIO(data))
+
+
+async def put_file(services: CoreServices, session_id: str, name: str, path: Path) -> None:
+    with await asyncio.to_thread(path.open, "rb") as file:
+        await _put(services, session_id, name, file)
+
+
+async def get(services: CoreServices, session_id: str, name: str) -> bytes:
+    piece = await read(services, session_id, name)
+    return b"".join([chunk async for chunk in piece.chunks])
+
+
+async def read(
+    services: CoreServices, session_id: str, name: str, first: int = 0, last: int | None = None
+) -> Piece:
+    """From `first` to `last`, both included."""
+    await require_kept(services, session_id)
+    base = f"{folder(session_id)}/{name}"
+    listed = json.loads(await services.blobs.get(f"{base}/list"))
+    key, step = await session_key(services, session_id), listed["part"]
+    start, end = bounds(listed["bytes"], first, last)
+
+    async def chunks() -> AsyncIterator[bytes]:
+        for at in range(start - start % step, end, step):
+            sealed = await services.blobs.get(f"{base}/{listed['edition']}/{at}.age")
+            yield (await asyncio.to_thread(key.open, sealed))[max(start - at, 0) : end - at]
+
+    return Piece(listed["bytes"], chunks())
+
+
+async def delete(services: CoreServices, session_id: str, name: str) -> None:
+    await services.blobs.delete(f"{folder(session_id)}/{name}/list")
+    await services.blobs.clear(f"{folder(session_id)}/{name}")
+
+
+def folder(session_id: str) -> str:
+    return f"derived/{session_id}"
+
+
+async def _put(services: CoreServices, session_id: str, name: str, file: BinaryIO) -> None:
+    key, blobs = await session_key(services, session_id), services.blobs
+    base, edition, size, before = f"{folder(session_id)}/{name}", secrets.token_hex(8), 0, ""
+    while part := await asyncio.to_thread(file.read, PART):
+        await blobs.put(f"{base}/{edition}/{size}.age", await asyncio.to_thread(key.seal, part))
+        size += len(part)
+    with suppress(BlobMissing):
+        before = json.loads(await blobs.get(f"{base}/list"))["edition"]
+    listed = {"edition": edition, "bytes": size, "part": PART}
+    await blobs.put(f"{base}/list", json.dumps(listed).encode())
+    if before:
+        await blobs.clear(f"{base}/{before}")
+    try:
+        await require_kept(services, session_id)
+    except Conflict:  # destroyed while this was written
+        await blobs.clear(base)
+        raise

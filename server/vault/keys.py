@@ -1,0 +1,153 @@
+"""Each session's own key, in one small age file that the cell's and its committee's keys open.
+
+At the cell it lies beside the manifest, so that it goes wherever the recording goes. A committee
+has two in its blob store: the one that the cell handed over, and one for what it makes itself.
+"""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+
+import structlog
+from pyrage import DecryptError, x25519
+
+from recording.sealing import sealer, unseal
+from server.blobs import BlobMissing, LocalBlobs, local_faults
+from server.core import Blobs, CoreServices
+from server.http.errors import Conflict, Unavailable
+from server.store import upkeep, vault
+from server.vault import archive
+
+OWN, HANDED = "key.age", "handed.age"
+AUDIT = "audit_key"  # in the upkeep: the public key that our committee has signed for
+log = structlog.get_logger()
+
+
+@dataclass(frozen=True, slots=True)
+class SessionKey:
+    """The first identity seals. There are more once a key that was lost has come back."""
+
+    session_id: str
+    identities: tuple[str, ...] = field(repr=False)
+
+    @property
+    def recipient(self) -> str:
+        return archive.public(self.identities[0])
+
+    def seal(self, data: bytes) -> bytes:
+        return sealer(self.recipient)(data)
+
+    def open(self, data: bytes) -> bytes:
+        """Raises Conflict."""
+        return opened(data, self.identities)
+
+    def wrapped(self, *recipients: str) -> bytes:
+        """An identity file for `age -i`, itself sealed to those."""
+        lines = "".join(f"{one}\n" for one in self.identities).encode()
+        return sealer(*recipients)(_heading(self.session_id) + lines)
+
+
+def opened(data: bytes, identities: Sequence[str]) -> bytes:
+    """Raises Conflict when none of them opens it, or it was altered."""
+    try:
+        return unseal(data, *identities)
+    except DecryptError:
+        raise Conflict("recording_wrong_key") from None
+
+
+def unwrapped(services: CoreServices, session_id: str, data: bytes) -> SessionKey | None:
+    """None unless our key opens it and it is of that session: nobody has us open another cell's
+    key under the name of a session of their own."""
+    try:
+        text = opened(data, archive.identities(services))
+    except Conflict:
+        return None
+    found = tuple(archive.named_in(text)) if text.startswith(_heading(session_id)) else ()
+    return SessionKey(session_id, found) if found else None
+
+
+async def session_key(services: CoreServices, session_id: str) -> SessionKey:
+    """Made at the first asking. Raises Conflict when it is destroyed or our keys do not open it,
+    or Unavailable."""
+    await require_kept(services, session_id)
+    data = await stored(services, session_id)
+    if not data:
+        new = SessionKey(session_id, (str(x25519.Identity.generate()),))
+        store, name = _place(services, session_id, OWN)
+        await store.put_new(name, new.wrapped(*await _readers(services)))
+        data = await store.get(name)  # another process may have been first
+    key = unwrapped(services, session_id, data)
+    if key is None:
+        raise Conflict("recording_wrong_key")
+    return key
+
+
+async def recipient_for(services: CoreServices, session_id: str) -> str:
+    """To what the recorder seals. A session whose key cannot be had is still recorded, and still
+    sealed: to the archive key itself."""
+    try:
+        named = services.config.recording_recipient
+        return named or (await session_key(services, session_id)).recipient
+    except (Conflict, Unavailable) as refusal:
+        log.warning("no_session_key", session=session_id, reason=refusal.code)
+        return archive.recipient(services)
+
+
+async def of_segments(services: CoreServices, session_id: str) -> SessionKey | None:
+    """The key that the recorder was given, if it is here and ours opens it."""
+    which = OWN if is_cell(services) else HANDED
+    return unwrapped(services, session_id, await stored(services, session_id, which))
+
+
+async def openers(services: CoreServices, session_id: str) -> list[str]:
+    """All that may open its segments, of which some were sealed to one key for all sessions."""
+    key = await of_segments(services, session_id)
+    return [*(key.identities if key else ()), *archive.identities(services)]
+
+
+async def stored(services: CoreServices, session_id: str, which: str = OWN) -> bytes:
+    """The file as it lies; empty when there is none."""
+    store, name = _place(services, session_id, which)
+    with suppress(BlobMissing):
+        return await store.get(name)
+    return b""
+
+
+async def keep(services: CoreServices, key: SessionKey, which: str = OWN) -> None:
+    """Wraps it to the keys of today, in the place of the file that was there."""
+    store, name = _place(services, key.session_id, which)
+    await store.put(name, key.wrapped(*await _readers(services)))
+    if await services.database.read(vault.destroyed, key.session_id):  # meanwhile
+        await destroy(services, key.session_id)
+
+
+async def destroy(services: CoreServices, session_id: str) -> None:
+    for which in (OWN, HANDED):
+        store, name = _place(services, session_id, which)
+        await store.delete(name)
+
+
+async def require_kept(services: CoreServices, session_id: str) -> None:
+    """Raises Conflict once this installation has signed for its destruction."""
+    if await services.database.read(vault.destroyed, session_id):
+        raise Conflict("recording_destroyed")
+
+
+def is_cell(services: CoreServices) -> bool:
+    return services.config.installation_kind == "cell"
+
+
+async def _readers(services: CoreServices) -> list[str]:
+    audit = await services.database.read(upkeep.get, AUDIT)
+    return [archive.recipient(services), *([audit[0]["recipient"]] if audit else [])]
+
+
+def _place(services: CoreServices, session_id: str, which: str) -> tuple[Blobs, str]:
+    if not is_cell(services):
+        return services.blobs, f"key/{session_id}/{which}"
+    with local_faults():
+        return LocalBlobs(services.config.recording_dir), f"{session_id}/{which}"
+
+
+def _heading(session_id: str) -> bytes:
+    return f"# session: {session_id}\n".encode()

@@ -1,0 +1,39 @@
+"""Where a cell's segments lie: in the recorder's folder, or in the store they were moved to."""
+
+import asyncio
+from contextlib import suppress
+from functools import lru_cache
+
+from recording.manifest import NAME as MANIFEST
+from server.blobs import NAME, BlobMissing, local_faults, open_blobs
+from server.core import Blobs, CoreServices
+from server.http.errors import NotFound
+from server.recordings.disk import directory_of, file_in
+from server.vault.keys import require_kept
+
+_opened = lru_cache(maxsize=4)(open_blobs)
+
+
+def store_of(services: CoreServices) -> Blobs | None:
+    """None: recordings stay in the recorder's folder."""
+    url = services.config.recording_url
+    with local_faults():
+        return _opened(url) if url else None
+
+
+async def as_recorded(services: CoreServices, session_id: str, name: str) -> bytes:
+    """The manifest, or a segment by the last part of its name there, sealed if it was.
+
+    Raises NotFound for what is nowhere, Conflict for what was destroyed, and Unavailable while the
+    store does not say: that is no loss.
+    """
+    if name != MANIFEST:
+        await require_kept(services, session_id)
+    path = await asyncio.to_thread(file_in, directory_of(services, session_id), name)
+    with suppress(OSError):
+        return await asyncio.to_thread(path.read_bytes)
+    store, there = store_of(services), f"{session_id}/segments/{name}"
+    if store is not None and NAME.fullmatch(there):
+        with suppress(BlobMissing):
+            return await store.get(there)
+    raise NotFound("recording_damaged")
