@@ -1,7 +1,6 @@
 """When the next scheduled backup is due, which old ones stay, and what came of the last."""
 
 import asyncio
-import os
 from collections.abc import Iterable
 from datetime import datetime, time, timedelta
 
@@ -9,6 +8,7 @@ import structlog
 
 from server.core import CoreServices
 from server.operations.condition import Backups
+from server.priority import stand_back
 from server.session.log.times import VIETNAM
 from server.store import sessions, upkeep
 from server.store.database import Connection
@@ -78,7 +78,7 @@ async def back_up_when_due(services: CoreServices) -> None:
         stdin=asyncio.subprocess.DEVNULL,
         stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.STDOUT,
-        preexec_fn=lambda: os.nice(10),
+        preexec_fn=stand_back,
     )
     try:
         said = (await process.communicate())[0].decode().strip()

@@ -1,0 +1,21 @@
+"""Work that can wait leaves the processor to meetings that are going on."""
+
+import contextlib
+import os
+from pathlib import Path
+
+NICE = 10  # a tenth of what a busy process gets
+
+
+def stand_back() -> None:
+    """Puts this process, and those it starts, behind all others. Safe as `preexec_fn`.
+
+    Linux shares the processor between terminal sessions first (sched(7), autogroup), and each
+    process of `chibo serve` has one: `nice` alone would only yield to the parent.
+    """
+    os.nice(NICE)
+    with contextlib.suppress(OSError):  # it leads a session already, or a shell's job
+        os.setsid()
+    if os.getsid(0) == os.getpid():
+        with contextlib.suppress(OSError):  # a kernel without it, where `nice` is enough
+            Path("/proc/self/autogroup").write_text(str(NICE))
