@@ -231,7 +231,7 @@ def can_decide(members: Iterable[MemberStanding], rules: RuleSet) -> bool:
 class Quorum:
     """Who of the base is here, against what each kind of decision needs.
 
-    `floor_needed` is the extra attendance an administrator asks for, None when there is none.
+    `floor_needed` is the attendance that the kind of session or a ruling asks for, if any.
     """
 
     present: int
@@ -261,6 +261,11 @@ def quorum(base: Base, present: Iterable[str], rules: RuleSet) -> Quorum:
     two_thirds = Threshold.AT_LEAST_TWO_THIRDS.compare(here, base.size)
     floor = rules.share("quorum.attendance_floor")
     floor_needed = None if floor is None else _at_least(floor, base.size)
+    if share := rules.share("quorum.of_summoned"):
+        # An excuse takes a member out of a congress's base, but not out of those summoned.
+        away = (Exclusion.EXCUSED_THROUGHOUT, Exclusion.ABSENT)
+        summoned = base.size + sum(why in away for _, why in base.excluded)
+        floor_needed = max(floor_needed or 0, _at_least(share, summoned))
     return Quorum(
         present=here,
         base=base.size,

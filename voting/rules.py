@@ -9,6 +9,7 @@ from typing import Any
 
 from voting.errors import RuleMissing, RuleNotAdjustable
 from voting.rules_ballots import BALLOTS_UNSAID
+from voting.rules_course import COURSE
 from voting.rules_data import ENTRIES, LABEL
 from voting.rules_open import BEFORE
 from voting.rules_product import ONCE_FIXED, OUTSIDE_SESSIONS
@@ -28,7 +29,7 @@ __all__ = [
 
 
 # What a log means that lacks these entries.
-UNSAID = (*ONCE_FIXED, *OUTSIDE_SESSIONS, *BEFORE, *BALLOTS_UNSAID)
+UNSAID = (*ONCE_FIXED, *OUTSIDE_SESSIONS, *COURSE, *BEFORE, *BALLOTS_UNSAID)
 
 
 @cache

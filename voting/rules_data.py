@@ -9,6 +9,7 @@ rules_renewed does both.
 from datetime import date
 
 from voting.rules_ballots import BALLOTS
+from voting.rules_course import COURSE
 from voting.rules_open import OPEN
 from voting.rules_product import PRODUCT
 from voting.rules_renewed import renewed
@@ -380,5 +381,5 @@ _SESSION = (
 )
 
 ENTRIES: tuple[Rule, ...] = tuple(
-    renewed((*_ONLINE, *_ELECTORATE, *_DECISIONS, *BALLOTS, *_SESSION, *PRODUCT, *OPEN))
+    renewed((*_ONLINE, *_ELECTORATE, *_DECISIONS, *BALLOTS, *_SESSION, *COURSE, *PRODUCT, *OPEN))
 )

@@ -11,7 +11,8 @@ from typing import Any, Self
 from voting.errors import RuleMissing, RuleNotAdjustable
 from voting.signing import statement_hash
 
-_SHARES = frozenset({"quorum.attendance_floor"})  # settings such as "2/3"; None sets none
+# Settings such as "2/3"; None sets none.
+_SHARES = frozenset({"quorum.attendance_floor", "kind.committee.quorum", "kind.group.quorum"})
 _SHARE = re.compile(r"[0-9]{1,3}(/[1-9][0-9]{0,2})?")
 _MOST = 7200  # two hours in seconds, five days in minutes: no number a body may set needs more
 

@@ -3,12 +3,13 @@
 from collections.abc import Callable, Iterable
 from typing import Any
 
-from server.convening.models import AgendaItemBody, SessionBody
+from server.convening.models import SessionBody
 from server.http.errors import BadInput, Conflict
 from server.texts import say
 from server.written import one_line, paragraphs, without_number
-from voting.decision import DecisionKind, OnlineBar, motion_bars
+from voting.decision import Content, DecisionKind, OnlineBar, bars_in
 from voting.errors import RuleMissing
+from voting.kinds import may_decide
 from voting.rules import RuleSet
 
 MAX_ITEMS = 40
@@ -24,23 +25,31 @@ def checked_session(body: SessionBody) -> dict[str, Any]:
         raise BadInput("bad_place")
     if body.starts_at.tzinfo is None or body.starts_at.year not in YEARS:
         raise BadInput("bad_start")
-    return {"title": title, "starts_at": body.starts_at, "place": place, "mode": body.mode}
+    return {
+        "title": title,
+        "starts_at": body.starts_at,
+        "place": place,
+        "mode": body.mode,
+        "kind": body.kind,
+    }
 
 
 def checked_items(
-    bodies: list[AgendaItemBody], known: Iterable[str], rules: RuleSet, new_id: Callable[[], str]
+    draft: SessionBody, known: Iterable[str], rules: RuleSet, new_id: Callable[[], str]
 ) -> list[dict[str, Any]]:
     """Rows of the agenda in order; `known` are the ids the draft already has.
 
     Raises BadInput for what is incomplete, Conflict for what is barred online by the rules.
     """
-    if len(bodies) > MAX_ITEMS:
+    if len(draft.items) > MAX_ITEMS:
         raise BadInput("too_many_items", most=MAX_ITEMS)
     left = set(known)
     items = []
-    for number, body in enumerate(bodies, 1):
+    for number, body in enumerate(draft.items, 1):
         title = without_number(one_line(body.title))
         motion = paragraphs(body.motion or "")
+        if Content.STATE_SECRET in body.contents:  # whatever was sent, none of it is kept
+            title, motion = say("course.secret.title"), say("course.secret.words")
         if not 3 <= len(title) <= 300:
             raise BadInput("bad_item_title", number=number)
         if not 1 <= body.minutes <= MAX_MINUTES:
@@ -58,20 +67,21 @@ def checked_items(
             "minutes": body.minutes,
             "motion": motion if body.kind == "vote" else None,
             "decision": body.decision if body.kind == "vote" else "ordinary",
+            "contents": sorted(set(body.contents)),
         }
-        if bars := item_bars(item, rules):
+        if bars := item_bars(item, draft.mode, rules):
             raise Conflict("item_barred", number=number, why=bars[0])
+        if body.kind == "vote" and not may_decide(draft.kind, body.decision, rules):
+            raise Conflict("item_for_the_cell", number=number)
         items.append(item)
     return items
 
 
-def item_bars(item: Any, rules: RuleSet) -> list[str]:
-    """Why an item may not be voted online, each with the rule's source, as sentences."""
-    if item["kind"] != "vote":
-        return []
+def item_bars(item: Any, mode: str, rules: RuleSet) -> list[str]:
+    """Why an item may not be held in that mode, each with the rule's source, as sentences."""
     try:
         kind = DecisionKind(item["decision"])
-        bars = motion_bars(kind, (), rules)
+        bars = bars_in(mode, kind, [Content(name) for name in item["contents"]], rules)
     except (ValueError, RuleMissing):
         return [say("convening.decision_unknown", decision=str(item["decision"])[:40])]
     return [

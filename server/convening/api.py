@@ -8,6 +8,7 @@ from starlette.responses import Response
 from server.convening import documents as papers
 from server.convening import models as m
 from server.convening.agenda import checked_items, checked_session
+from server.convening.kinds import checked_participants
 from server.convening.preparation import (
     Preparation,
     convened,
@@ -22,6 +23,7 @@ from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound
 from server.http.model import Done
 from server.outgoing.queue import tell
+from server.session.log.events import CONVENER
 from server.session.log.stages import GATHERING, RUNNING, Stage
 from server.store import access
 from server.store import convening as store
@@ -57,7 +59,8 @@ async def create_session(call: Call) -> m.SessionDetail:
     values |= {"id": session_id, "cell_id": call.path["cell_id"], "stage": "draft"}
 
     def create(conn: Connection) -> None:
-        items = checked_items(body.items, (), rules_on(conn, day), call.services.new_id)
+        items = checked_items(body, (), rules_on(conn, day), call.services.new_id)
+        values["participants"] = checked_participants(conn, values["cell_id"], body)
         store.create_session(conn, {**values, "created_at": call.now})
         store.put_agenda(conn, session_id, items)
         call.actor.audit(conn, "session.create", values["title"])
@@ -73,7 +76,9 @@ async def change_session(call: Call) -> m.SessionDetail:
     def change(conn: Connection) -> None:
         papers.require_draft(store.lock_session(conn, session_id))
         known = [row["id"] for row in store.agenda(conn, session_id)]
-        items = checked_items(body.items, known, rules_on(conn, day), call.services.new_id)
+        items = checked_items(body, known, rules_on(conn, day), call.services.new_id)
+        papers.require_none_secret(conn, session_id, items)
+        values["participants"] = checked_participants(conn, call.principal.cell_id or "", body)
         store.change_session(conn, session_id, values)
         store.put_agenda(conn, session_id, items)
         call.actor.audit(conn, "session.change", values["title"])
@@ -139,7 +144,7 @@ async def convene(call: Call) -> m.SessionDetail:
             seal_spki=to_base64url(services.keys.seal.public.spki),
             web_bundle=services.web_bundle,
         )
-        actor = prepared.pseudonyms[call.principal.member_id or ""]
+        actor = prepared.pseudonyms.get(call.principal.member_id or "", CONVENER)
         await services.session.convene(session_id, first, actor, call.now)
     await services.database.write(_finish_convening, call)
     return await _detail(call, session_id)

@@ -22,11 +22,11 @@ async def copy_session(call: Call) -> SessionDetail:
     """Who is summoned follows from the roster when the draft is convened, as for any other."""
     services, old_id, body = call.services, call.path["session_id"], call.body
     old, agenda, documents = await services.database.read(_called_off, old_id)
-    values = checked_session(_as_body(old, body))
+    draft = _as_body(old, agenda, body)
+    values = checked_session(draft) | {"participants": old["participants"]}
     rules = await services.database.read(rules_on, vietnamese_day(body.starts_at))
     late = _late_reason(body, documents, rules, call)
-    titles = [_item_body(row) for row in agenda]
-    items = checked_items(titles, (), rules, services.new_id)
+    items = checked_items(draft, (), rules, services.new_id)
     new_id = services.new_id()
     values |= {"id": new_id, "cell_id": old["cell_id"], "stage": "draft", "created_at": call.now}
     item_ids = {row["id"]: item["id"] for row, item in zip(agenda, items, strict=True)}
@@ -62,13 +62,14 @@ def _called_off(conn: Connection, session_id: str) -> tuple[Line, list[Line], li
     return session, list(store.agenda(conn, session_id)), list(documents)
 
 
-def _as_body(old: Line, body: CopyBody) -> SessionBody:
+def _as_body(old: Line, agenda: list[Line], body: CopyBody) -> SessionBody:
     return SessionBody(
         title=old["title"],
         starts_at=body.starts_at,
         place=old["place"],
         mode=old["mode"],
-        items=[],
+        kind=old["kind"],
+        items=[_item_body(row) for row in agenda],
     )
 
 
@@ -85,7 +86,7 @@ def _late_reason(body: CopyBody, documents: list[Line], rules: RuleSet, call: Ca
 
 
 def _item_body(row: Line) -> AgendaItemBody:
-    names = ("kind", "title", "minutes", "motion", "decision")
+    names = ("kind", "title", "minutes", "motion", "decision", "contents")
     return AgendaItemBody(**{name: row[name] for name in names})
 
 
@@ -95,7 +96,7 @@ def _document_row(
     return {
         "id": new_id,
         "item_id": items.get(row["item_id"] or ""),
-        **{name: row[name] for name in ("name", "pages", "size", "sha256")},
+        **{name: row[name] for name in ("name", "pages", "size", "sha256", "contents")},
         "uploaded_at": call.now,
         "uploaded_by": call.principal.account_id,
         "late_reason": late,

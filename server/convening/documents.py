@@ -29,6 +29,7 @@ from server.http.ranges import file_answer
 from server.services import Services
 from server.session.law.case import Events
 from server.session.law.convened import add_document, needs_late_reason
+from server.session.law.kinds import content_bars
 from server.session.log.events import DocumentLine
 from server.session.log.state import State
 from server.store import convening as store
@@ -36,6 +37,7 @@ from server.store.database import Connection
 from server.store.people import Line
 from server.store.rulings import rules_on
 from server.written import one_line
+from voting.decision import Content
 
 MAX_DOCUMENTS = 60  # of one session
 # Drawing takes a whole core, which the meetings need, and the file some fifty megabytes of memory.
@@ -54,6 +56,7 @@ class Upload:
     late_reason: str | None
     replaces: str | None  # a paper of the convened session
     reason: str  # why it is replaced
+    contents: list[str]  # as declared
 
 
 @asynccontextmanager
@@ -61,7 +64,7 @@ async def uploaded(request: Request) -> AsyncIterator[Upload]:
     """The files of a multipart form that make one paper, and the fields beside them. Raises
     BadInput."""
     try:
-        form = await request.form(max_files=MAX_PHOTOS, max_fields=4)
+        form = await request.form(max_files=MAX_PHOTOS, max_fields=5)
     except (MultiPartException, HTTPException):
         raise BadInput("bad_upload") from None
     try:
@@ -79,6 +82,8 @@ def _checked(form: FormData) -> Upload:
         options = DocumentOptions.model_validate(fields)
     except ValidationError:
         raise BadInput("bad_upload") from None
+    if options.content == Content.STATE_SECRET:
+        raise Conflict("secret_paper")
     late = one_line(options.late_reason or "")
     if late and not 3 <= len(late) <= 500:
         raise BadInput("bad_late_reason")
@@ -94,6 +99,7 @@ def _checked(form: FormData) -> Upload:
         late_reason=late or None,
         replaces=options.replaces,
         reason=reason,
+        contents=[options.content] if options.content else [],
     )
 
 
@@ -115,6 +121,7 @@ async def take_document(call: Call, upload: Upload) -> str:
         "uploaded_at": call.now,
         "uploaded_by": call.principal.account_id,
         "late_reason": upload.late_reason,
+        "contents": upload.contents,
     }
 
     def add(conn: Connection) -> None:
@@ -243,6 +250,14 @@ def require_draft(stage: str | None) -> None:
         raise Conflict("already_convened")
 
 
+def require_none_secret(conn: Connection, session_id: str, items: list[dict[str, Any]]) -> None:
+    """An item becomes secret only once its papers have left the server."""
+    secret = {i["id"]: i["number"] for i in items if Content.STATE_SECRET in i["contents"]}
+    for paper in store.documents(conn, session_id, None):
+        if number := secret.get(paper["item_id"]):
+            raise Conflict("secret_item_has_paper", number=number, name=paper["name"])
+
+
 def file_blob(document_id: str) -> str:
     return f"document/{document_id}/file.pdf"
 
@@ -266,9 +281,14 @@ def _require_place(conn: Connection, session_id: str, upload: Upload, call: Call
     assert session is not None
     if len(store.documents(conn, session_id, None)) >= MAX_DOCUMENTS + bool(upload.replaces):
         raise Conflict("too_many_documents", most=MAX_DOCUMENTS)
-    if upload.item_id and all(i["id"] != upload.item_id for i in store.agenda(conn, session_id)):
+    declared = {item["id"]: item["contents"] for item in store.agenda(conn, session_id)}
+    if Content.STATE_SECRET in declared.get(upload.item_id, ()):
+        raise Conflict("secret_paper")
+    if upload.item_id and upload.item_id not in declared:
         raise BadInput("item_unknown", number=0)
     rules = rules_on(conn, vietnamese_day(session["starts_at"]))
+    if bars := content_bars(session["mode"], upload.contents, rules):
+        raise Conflict("paper_barred", why=bars[0].text_vi)
     if needs_late_reason(rules, session["starts_at"], call.now) and not upload.late_reason:
         raise Conflict("late_reason_needed", days=rules.number("materials.lead_days"))
     return session

@@ -3,10 +3,13 @@
 from datetime import datetime
 from typing import Literal
 
+from pydantic import Field
+
 from server.http.model import Model
+from server.session.log.events import Declared, SessionMode
+from voting.kinds import SessionKind
 
 ItemKind = Literal["report", "discussion", "vote", "other"]
-SessionMode = Literal["online", "hybrid"]
 # Of a session that has a log, as lists and the upper committee see it.
 LoggedStage = Literal[
     "convened", "waiting", "open", "roll_call", "agenda", "items", "concluding", "minutes",
@@ -22,6 +25,7 @@ class AgendaItemBody(Model):
     motion: str | None = None  # the text to vote on
     decision: str = "ordinary"  # decision kind of the rule set
     id: str | None = None
+    contents: list[Declared] = Field(default_factory=list, max_length=4)
 
 
 class SessionBody(Model):
@@ -32,6 +36,9 @@ class SessionBody(Model):
     place: str
     mode: SessionMode
     items: list[AgendaItemBody]
+    kind: SessionKind = "monthly"
+    # Member ids of a committee or a group; the first of a group presides.
+    participants: list[str] = Field(default_factory=list, max_length=1000)
 
 
 class AgendaItem(Model):
@@ -42,6 +49,7 @@ class AgendaItem(Model):
     minutes: int
     motion: str | None
     decision: str
+    contents: list[Declared] = Field(default_factory=list)
 
 
 class Document(Model):
@@ -64,6 +72,7 @@ class DocumentOptions(Model):
     late_reason: str | None = None
     replaces: str | None = None  # id of the paper whose place this one takes, once convened
     reason: str | None = None  # why it is replaced
+    content: Declared | None = None
 
 
 class ReadBody(Model):
@@ -139,6 +148,7 @@ class SessionListed(Model):
     starts_at: datetime
     place: str
     mode: SessionMode
+    kind: SessionKind = "monthly"
     stage: Stage
     cancelled: bool  # abandoned before it was opened
     documents: int
@@ -162,6 +172,8 @@ class SessionDetail(Model):
     starts_at: datetime
     place: str
     mode: SessionMode
+    kind: SessionKind = "monthly"
+    participants: list[str] = Field(default_factory=list)
     stage: Stage
     items: list[AgendaItem]
     documents: list[Document]

@@ -6,6 +6,7 @@ from datetime import date, datetime
 
 from server.convening.agenda import item_bars
 from server.convening.crowding import REACH, Span, has_room, other_hours
+from server.convening.kinds import against_groups, group_months, taking_part
 from server.people.roster import (
     cell_eligibility,
     eligibility_sentence,
@@ -14,6 +15,7 @@ from server.people.roster import (
     standing_of,
 )
 from server.session.law.convened import needs_late_reason
+from server.session.law.kinds import content_bars, kind_bars
 from server.session.log import events as e
 from server.session.log.rosters import COUNTING, compared
 from server.session.log.state import State
@@ -31,6 +33,7 @@ from voting.electorate import (
     official_members,
 )
 from voting.eligibility import Eligibility
+from voting.kinds import ONE_ROOM, PARTIAL, held_under
 from voting.rules import RuleSet
 
 _STANDING = ("title", *COUNTING)  # who counts and votes, and who presides
@@ -44,10 +47,24 @@ class Preparation:
     session: Line
     items: Sequence[Line]
     documents: Sequence[Line]
-    members: Sequence[Line]  # current ones, in roster order
+    members: Sequence[Line]  # current ones whose session it is, in roster order
     roles: Sequence[Line]
     authorisation: Line | None  # in force on the session's day
     rules: RuleSet  # of that day
+    cell_members: int
+    group_months: frozenset[int]
+
+    @property
+    def held(self) -> RuleSet:
+        return held_under(self.rules, self.session["kind"], self.session["mode"])
+
+    @property
+    def one_room(self) -> bool:
+        return bool(self.session["mode"] == ONE_ROOM)
+
+    @property
+    def eligible(self) -> bool:
+        return self.one_room or self.eligibility.eligible
 
     @property
     def day(self) -> date:
@@ -59,9 +76,7 @@ class Preparation:
 
     @property
     def authorised(self) -> bool:
-        return self.authorisation is not None or not self.rules.flag(
-            "online.authorisation_required"
-        )
+        return self.authorisation is not None or not self.held.flag("online.authorisation_required")
 
     def holds(self, row: Line, role: str) -> bool:
         return any(
@@ -74,6 +89,16 @@ class Preparation:
     def leaders(self, role: str) -> list[Line]:
         """Members who hold that role and can act in it."""
         return [row for row in self.summoned if self.holds(row, role)]
+
+    @property
+    def presiding(self) -> list[Line]:
+        """The chair, then who may take their place."""
+        leaders = [*self.leaders("secretary"), *self.leaders("deputy")]
+        if self.session["kind"] != "group":
+            return leaders
+        first = self.session["participants"][:1]
+        chair = [row for row in self.summoned if row["id"] in first and row["kind"] == "official"]
+        return chair and [*chair, *(row for row in leaders if row not in chair)]
 
     @property
     def summoned(self) -> list[Line]:
@@ -105,10 +130,12 @@ def prepare(conn: Connection, session: Line) -> Preparation:
         session=session,
         items=store.agenda(conn, session["id"]),
         documents=store.documents(conn, session["id"], None),
-        members=in_roster_order(members, roles),
+        members=in_roster_order(taking_part(session, members, roles), roles),
         roles=roles,
         authorisation=people.authorisation_on(conn, session["cell_id"], day),
         rules=rules_on(conn, day),
+        cell_members=sum(row["temporary"] != "here" for row in members),
+        group_months=group_months(conn, session, day),
     )
 
 
@@ -125,8 +152,9 @@ def obstacles(conn: Connection, prepared: Preparation, now: datetime, at_once: i
     if not prepared.items:
         found.append(say("convening.no_items"))
     found += against_the_rules(prepared)
-    if not prepared.leaders("secretary") and not prepared.leaders("deputy"):
-        found.append(say("convening.no_chair"))
+    if not prepared.presiding:
+        group = session["kind"] == "group"
+        found.append(say("course.no_group_chair" if group else "convening.no_chair"))
     for document in prepared.documents:
         if prepared.late(document) and not document["late_reason"]:
             found.append(say("convening.document_late", name=document["name"]))
@@ -135,7 +163,7 @@ def obstacles(conn: Connection, prepared: Preparation, now: datetime, at_once: i
 
 def too_many(conn: Connection, prepared: Preparation, now: datetime, at_once: int) -> list[str]:
     """That the machine has no room at that hour, with the hours at which it has."""
-    if not at_once:
+    if not at_once or prepared.one_room:
         return []
     session, minutes = prepared.session, sum(item["minutes"] for item in prepared.items)
     starts_at = session["starts_at"]
@@ -148,13 +176,21 @@ def too_many(conn: Connection, prepared: Preparation, now: datetime, at_once: in
 
 def against_the_rules(prepared: Preparation) -> list[str]:
     """What the rules of its day have against the session: agenda, cell, permission."""
-    rules = prepared.rules
+    rules, kind, mode = prepared.held, prepared.session["kind"], prepared.session["mode"]
     found = [
         say("convening.item", number=item["number"], why=why)
         for item in prepared.items
-        for why in item_bars(item, rules)
+        for why in item_bars(item, mode, rules)
     ]
-    if not prepared.eligibility.eligible:
+    found += [
+        say("course.paper_barred", name=paper["name"], why=bar.text_vi)
+        for paper in prepared.documents
+        for bar in content_bars(mode, paper["contents"], rules)
+    ]
+    found += [say("course.kind_barred", why=bar.text_vi) for bar in kind_bars(kind, mode, rules)]
+    if kind == "group":
+        found += against_groups(prepared.cell_members, prepared.group_months, rules)
+    if not prepared.eligible:
         found.append(eligibility_sentence(prepared.eligibility))
     if not prepared.authorised:
         found.append(say("convening.not_authorised", day=f"{prepared.day:%d/%m/%Y}"))
@@ -162,7 +198,8 @@ def against_the_rules(prepared: Preparation) -> list[str]:
     if not can_decide(standings, rules):
         needed = rules.number("cell.min_official_members")
         official = official_members(standings, rules)
-        found.append(say("convening.too_few", official=official, needed=needed))
+        key = "course.part_too_few" if kind in PARTIAL else "convening.too_few"
+        found.append(say(key, official=official, needed=needed))
     return found
 
 
@@ -171,8 +208,7 @@ def convened(
 ) -> e.Convened:
     """The first event of the log. Call it only when nothing stands in the way."""
     session, names = prepared.session, prepared.pseudonyms
-    secretaries, deputies = prepared.leaders("secretary"), prepared.leaders("deputy")
-    chair, *others = [names[row["id"]] for row in (*secretaries, *deputies)]
+    chair, *others = [names[row["id"]] for row in prepared.presiding]
     return e.Convened(
         installation=installation,
         seal_key=seal_key,
@@ -195,6 +231,8 @@ def convened(
         rules=prepared.rules.to_data(),
         web_bundle=web_bundle,
         law=e.LAW,
+        kind=session["kind"],
+        cell_members=prepared.cell_members,
     )
 
 
@@ -246,6 +284,7 @@ def _agenda_line(row: Line) -> e.AgendaLine:
         minutes=row["minutes"],
         motion=row["motion"],
         decision=row["decision"],
+        contents=tuple(row["contents"]),
     )
 
 
@@ -260,6 +299,7 @@ def document_line(row: Line) -> e.DocumentLine:
         sha256=row["sha256"],
         uploaded_at=to_text(row["uploaded_at"]),
         late_reason=row["late_reason"],
+        contents=tuple(row["contents"]),
     )
 
 

@@ -51,7 +51,7 @@ def _detail(
     own = ("id", "cell_id", "cell_name", "committee", "title", "starts_at", "place", "mode")
     return m.SessionDetail.model_validate(
         {
-            **{name: session[name] for name in (*own, "stage")},
+            **{name: session[name] for name in (*own, "stage", "kind", "participants")},
             "items": agenda_items(store.agenda(conn, session_id)),
             "documents": documents(store.documents(conn, session_id, viewer.member_id)),
             "summons": [_summons(row, news) for row in summonses],
@@ -92,7 +92,7 @@ def _move(state: State, move: Move) -> m.Rescheduling:
     return m.Rescheduling(
         starts_at=move.starts_at,
         place=move.place,
-        by=state.name(move.by),
+        by=state.name(move.by) or say("course.convener"),
         reason=move.reason,
         at=move.at,
         rule_version=move.rule_version,
@@ -104,7 +104,7 @@ def _withdrawal(state: State, gone: Withdrawal) -> m.WithdrawnDocument:
         id=gone.document.id,
         name=gone.document.name,
         sha256=gone.document.sha256,
-        by=state.name(gone.by),
+        by=state.name(gone.by) or say("course.convener"),
         reason=gone.reason,
         replaced_by=gone.replaced_by,
         at=gone.at,
@@ -121,7 +121,7 @@ def _readiness(
     if prepared is None:  # it was convened, so all this held
         return {"eligible": True, "authorised": True, "obstacles": []}
     return {
-        "eligible": prepared.eligibility.eligible,
+        "eligible": prepared.eligible,
         "authorised": prepared.authorised,
         "obstacles": obstacles(conn, prepared, now, at_once),
     }

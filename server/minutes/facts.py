@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from server.minutes.course_facts import CourseFacts, course_facts
 from server.session.law.recording import reason_text
 from server.session.log import events as e
 from server.session.log.attendance import Figures, counts, seconds_present, tally_of
@@ -180,6 +181,7 @@ class Facts:
     minutes_hash: str
     minutes_agreed_at: datetime | None
     recording: RecordingFacts
+    course: CourseFacts
     rule_version: str
     web_bundle: str
     head_seq: int
@@ -313,6 +315,7 @@ def facts(state: State, ended_at: datetime, log: Sequence[Logged] = ()) -> Facts
         minutes_hash=state.minutes_hash,
         minutes_agreed_at=_agreed_at(log) if state.stage is Stage.CLOSED else None,
         recording=_recording(state, log),
+        course=course_facts(state),
         rule_version=state.rules.version,
         web_bundle=told.web_bundle,
         head_seq=state.seq,

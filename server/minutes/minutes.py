@@ -8,6 +8,7 @@ import hashlib
 from collections.abc import Iterable
 from datetime import date
 
+from server.minutes import course
 from server.minutes.document import (
     Document,
     Paragraph,
@@ -36,6 +37,7 @@ from server.session.log.attendance import Figures
 from server.session.log.state import State
 from server.session.log.times import from_text
 from server.texts import UnknownText, in_former_words, say
+from voting.kinds import ONE_ROOM
 
 
 def text_hash(words: str) -> str:
@@ -102,6 +104,8 @@ def grouped(digits: str) -> str:
 
 
 def manner(facts: Facts) -> str:
+    if facts.mode == ONE_ROOM:
+        return course.text("one_room", place=facts.place)
     if facts.mode == "hybrid":
         return say("reports.hybrid", place=facts.place)
     return say("reports.online")
@@ -163,18 +167,23 @@ def _as_before(facts: Facts) -> Iterable[Paragraph]:
     yield from _end(facts)
 
 
-def _told(facts: Facts) -> Iterable[Paragraph]:
+def _permitted(facts: Facts) -> str:
+    if facts.mode == ONE_ROOM:
+        return course.text("unrecorded")
     permit = facts.authorisation
     year, month, day = permit.date.split("-")
-    yield paragraph(
-        text(
-            "authorised",
-            number=permit.number,
-            date=f"{day}/{month}/{year}",
-            issuer=permit.issuer,
-            eligibility=facts.eligibility.rstrip("."),
-        )
+    return text(
+        "authorised",
+        number=permit.number,
+        date=f"{day}/{month}/{year}",
+        issuer=permit.issuer,
+        eligibility=facts.eligibility.rstrip("."),
     )
+
+
+def _told(facts: Facts) -> Iterable[Paragraph]:
+    yield paragraph(_permitted(facts))
+    yield from course.kind_paragraphs(facts)
     yield paragraph(
         text(
             "chair",
@@ -234,7 +243,7 @@ def _attendance(facts: Facts) -> Iterable[Paragraph]:
         told = {"since": time_vi(since), "until": time_vi(until)}
         yield paragraph(text("struck", name=name, **told))
     yield from map(paragraph, standings(facts))
-    if facts.in_room:
+    if facts.in_room and facts.mode != ONE_ROOM:
         yield paragraph(text("in_room", count=facts.in_room))
     if facts.absent_with_reason:
         away = names(map(_absence, facts.absent_with_reason))

@@ -16,6 +16,7 @@ from server.session.log.times import stamp_vi
 from server.texts import say
 from server.verify.chain import Line
 from server.verify.findings import Finding, Level
+from voting.kinds import PARTIAL
 
 MOST_NAMED = 5  # of each kind of change
 BROKEN_OFF = ("adjourned", "abandoned")
@@ -44,7 +45,8 @@ def findings(log: Sequence[Line], beside: Beside) -> Iterator[Finding]:
         return
     then = {"at": stamp_vi(datetime.fromisoformat(beside.before[0].data["starts_at"]))}
     changes = "; ".join(_told(compared(_roster(beside.before), _roster(log))))
-    if changes:
+    kinds = {log[0].data.get("kind"), beside.before[0].data.get("kind")}
+    if changes and not kinds & PARTIAL:
         yield Finding("note", _say("roster", **then, changes=changes))
     yield from _numbers(_register(beside.before), _register(log), then)
 

@@ -31,7 +31,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     The nonce changes when a vote opens and closes: the recorder then states at once where it is.
     """
     services, jobs = call.services, []
-    running = frozenset(await services.database.read(sessions.running))
+    running = frozenset(await services.database.read(sessions.to_record))
     mine = running
     asked = call.request.query_params
     recorder = asked.get("recorder", "")

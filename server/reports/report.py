@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from server.minutes import course
 from server.minutes.document import (
     Block,
     Document,
@@ -33,6 +34,7 @@ from server.minutes.minutes import (
 from server.minutes.numbers import shown
 from server.session.log.times import from_text
 from server.texts import say
+from voting.kinds import ONE_ROOM
 
 WEIGHTS = (2, 9, 3, 3, 3, 3, 2, 4)
 
@@ -42,7 +44,7 @@ def text(key: str, **params: object) -> str:
 
 
 def report(facts: Facts) -> Document:
-    signs = (text("on_behalf"), facts.chair_title.upper()) if facts.chair_title else ()
+    signs = (course.on_behalf(facts), facts.chair_title.upper()) if facts.chair_title else ()
     return Document(
         kind="report",
         superior=superior_of(facts.committee),
@@ -59,7 +61,7 @@ def report(facts: Facts) -> Document:
             text("recipient_committee", committee=facts.committee),
             text("recipient_keep"),
         ),
-        right=Signature(signs or (text("on_behalf"),), facts.chair),
+        right=Signature(signs or (course.on_behalf(facts),), facts.chair),
         footer=footer(facts),
     )
 
@@ -96,6 +98,7 @@ def _session(facts: Facts) -> Iterable[Block]:
             secretary=comrade(facts.secretary) if facts.secretary else say("reports.none"),
         )
     )
+    yield from course.kind_paragraphs(facts)
     yield paragraph(" ".join(_attendance(facts)))
     yield from map(paragraph, standings(facts))
     done = sum(item.state == "done" for item in facts.items)
@@ -209,6 +212,8 @@ def _evidence(facts: Facts) -> Iterable[Block]:
                 checkpoint=grouped(recording.last_checkpoint[:16]),
             )
         )
+    elif facts.mode == ONE_ROOM:
+        yield paragraph(course.text("unrecorded"))
     else:
         yield paragraph(text("not_recorded"))
     if recording.gaps:

@@ -10,6 +10,7 @@ from server.store.peer_tables import outbox, peer
 from server.store.people import Line
 from server.store.sessions import NOT_ENDED
 from server.store.tables import agenda_item, cell, document, member, read_mark, session, summons
+from voting.kinds import ONE_ROOM
 
 
 def create_session(conn: Connection, values: Line) -> None:
@@ -34,8 +35,20 @@ def held_around(
         session.c.stage.in_(NOT_ENDED),
         session.c.starts_at.between(at - reach, at + reach),
         session.c.id != but,
+        session.c.mode != ONE_ROOM,
     )
     return [(starts_at, minutes) for starts_at, minutes in conn.execute(query)]
+
+
+def by_groups(conn: Connection, cell_id: str, but: str) -> Sequence[datetime]:
+    """The hours of the cell's sessions of party groups that are summoned or were held."""
+    query = select(session.c.starts_at).where(
+        session.c.cell_id == cell_id,
+        session.c.kind == "group",
+        session.c.stage.in_((*NOT_ENDED, "closed")),
+        session.c.id != but,
+    )
+    return conn.execute(query).scalars().all()
 
 
 def summoned(conn: Connection, cell_id: str) -> Sequence[Line]:

@@ -21,6 +21,7 @@ from server.store.tables import (
     sign_in,
     summons,
 )
+from voting.kinds import ONE_ROOM
 
 GOING_ON = tuple(str(stage) for stage in (*RUNNING, Stage.WAITING))
 NOT_ENDED = tuple(str(stage) for stage in Stage if stage not in ENDED)
@@ -29,6 +30,12 @@ NOT_ENDED = tuple(str(stage) for stage in Stage if stage not in ENDED)
 def running(conn: Connection) -> list[str]:
     """Sessions between the first arrival and the end."""
     return list(conn.execute(select(session.c.id).where(session.c.stage.in_(GOING_ON))).scalars())
+
+
+def to_record(conn: Connection) -> list[str]:
+    """Those of them that are not held in one room."""
+    query = select(session.c.id).where(session.c.stage.in_(GOING_ON), session.c.mode != ONE_ROOM)
+    return list(conn.execute(query).scalars())
 
 
 def titles(conn: Connection, stages: Sequence[str]) -> list[str]:

@@ -234,6 +234,8 @@ session = Table(
     at("starts_at"),
     text("place"),
     Column("mode", Word(20), nullable=False),
+    Column("kind", Word(20), nullable=False, server_default="monthly"),
+    Column("participants", JSON, nullable=False, server_default="[]"),  # of a committee or group
     Column("stage", Word(20), nullable=False),  # copy of the fold, for lists
     at("created_at"),
     at("convened_at", nullable=True),
@@ -256,6 +258,7 @@ agenda_item = Table(
     Column("minutes", Integer, nullable=False),
     Column("motion", Text),
     Column("decision", Word(40), nullable=False, server_default="ordinary"),
+    Column("contents", JSON, nullable=False, server_default="[]"),
 )
 
 document = Table(
@@ -271,6 +274,7 @@ document = Table(
     at("uploaded_at"),
     Column("uploaded_by", Word(40), nullable=False),
     Column("late_reason", Text),
+    Column("contents", JSON, nullable=False, server_default="[]"),
 )
 
 read_mark = Table(
@@ -321,6 +325,7 @@ event = Table(
     Column("actor", Word(40), nullable=False),
     Column("payload_hash", Word(64), nullable=False),
     Column("hash", Word(64), nullable=False),
+    Index("ix_event_type", "session_id", "type"),
 )
 
 event_payload = Table(

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 SYSTEM, RECORDER, UPPER = "system", "recorder", "upper"  # what the log calls those who are nobody
 ITSELF = (SYSTEM, RECORDER, UPPER)
 LEADERLESS = "leaderless"
+CONVENER = "convener"  # a leader of the cell who is not of the party group that meets
 
 # chair, secretary (of the session), deputy: as the lines before say; self: whom the line is about;
 # leaderless: the secretary, or the application, once nobody entitled to the chair has been

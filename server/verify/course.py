@@ -3,10 +3,11 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from server.verify.authors import AUTHORS, ITSELF
+from server.verify.authors import AUTHORS, CONVENER, ITSELF
 from server.verify.chain import Line
 from server.verify.people import Roll
 from server.verify.vacancy import BEFORE_OPENING, Vacancy, moment
+from voting.kinds import ONE_ROOM
 
 _RECESS_FROM = ("agenda", "items", "concluding", "minutes")
 # kind of line: the stages it may stand in, and the one that it leads to
@@ -59,6 +60,8 @@ class Course:
         self.chair, self.deputy = str(first["chair"]), first["deputy"]
         self.convened_chair = self.chair
         self.vacancy = Vacancy(first, roll)
+        self.one_room = first["mode"] == ONE_ROOM
+        self.leaders = {*roll.people, *([CONVENER] if first.get("kind") == "group" else [])}
         self.breaking_off = False  # somebody without the chair has begun to end the session
         self.secretary: str | None = None
         self.stage, self.resume_to = "convened", "items"
@@ -112,10 +115,10 @@ class Course:
                     own = line.type != "note-added" or data["kind"] == "reserved"
                     allowed = own and line.actor == person
                 case "leader":
-                    allowed = line.actor in self.roll.people
+                    allowed = line.actor in self.leaders
                 case "leader before the opening":
                     early = self.stage in BEFORE_OPENING
-                    allowed = early and line.actor in self.roll.people
+                    allowed = early and line.actor in self.leaders
                 case "leaderless":
                     allowed = self.vacancy.lets_end(line, self.stage, self.secretary)
                     self.breaking_off = self.breaking_off or allowed
@@ -138,7 +141,7 @@ class Course:
         if named and person not in self.roll.people and not room:
             return "nêu người không có trong danh sách"
         match line.type:
-            case "convened" | "rescheduled" if data.get("eligibility") is not None:
+            case "convened" | "rescheduled" if data.get("eligibility") and not self.one_room:
                 reckoned = data["eligibility"]
                 unfit = (
                     reckoned["eligible"] is not True or reckoned["cannot_meet"] < reckoned["needed"]
@@ -150,6 +153,7 @@ class Course:
                 vouched = offices <= self.vouchers.get(person, set()) or not self.vouching_known
                 checks = [
                     (data["place"] != place, "ghi cách điểm danh không có ở nơi đó"),
+                    (self.one_room and place != "in_room", "ghi dự trực tuyến khi họp tập trung"),
                     (
                         data["how"] == "vouch" and not vouched,
                         "ghi có mặt khi chủ trì và thư ký chưa cùng xác nhận",

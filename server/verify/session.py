@@ -14,6 +14,7 @@ from server.verify.rules import tell_decisions, tell_rules
 from server.verify.votes import Count
 from voting.electorate import quorum, voting_base
 from voting.errors import VotingError
+from voting.kinds import ONE_ROOM, held_under
 from voting.rules import RuleSet, rules_of_log
 from voting.signing import PublicKey
 
@@ -80,7 +81,9 @@ class Reader:
     def __init__(self, log: Sequence[Line], rules: RuleSet) -> None:
         first = log[0].data or {}
         self.log = log
-        self.rules = rules
+        self.kind, self.mode = first.get("kind", "monthly"), first["mode"]
+        self.written_rules = rules
+        self.rules = rules = held_under(rules, self.kind, self.mode)
         self.heads = [line.hash for line in log]
         self.roll = Roll(first)
         self.count = Count(rules, self.roll, log[0].session, self.heads)
@@ -198,6 +201,7 @@ class Reader:
         rules = rules_of_log(data["rules"])
         if rules.version != data["rule_version"]:
             self.faults.append(f"Bộ quy định ghi ở dòng {line.seq} không đúng phiên bản nêu ở đó.")
+        self.written_rules, rules = rules, held_under(rules, self.kind, self.mode)
         self.rules = self.count.rules = self.course.vacancy.rules = rules
 
     def _corrected(self, line: Line, data: Mapping[str, Any]) -> None:
@@ -217,7 +221,10 @@ class Reader:
         standings = [person.standing for person in self.roll.people.values()]
         here = self.roll.present
         base = voting_base(standings, here, self.rules, came=self.roll.came)
-        found = quorum(base, here, self.rules).present
+        count = quorum(base, here, self.rules)
+        found = count.present
+        if self.rules.share("quorum.of_summoned") and not count.floor_met:
+            self.faults.append(f"Dòng {line.seq} kết thúc điểm danh khi chưa đủ tỷ lệ dự họp.")
         if data["present"] != found:
             self.faults.append(
                 f"Dòng {line.seq} ghi {data['present']} đồng chí được biểu quyết có mặt; "
@@ -284,7 +291,12 @@ class Reader:
         self._verdict(findings, self.course.faults, fine)
         if self.course.blind:
             findings.note("Các dòng sau chỗ đã hủy nội dung không kiểm được người ghi và trình tự.")
-        tell_rules(self.rules, self.course.vacancy.starts_at.astimezone(VIETNAM).date(), findings)
+        day = self.course.vacancy.starts_at.astimezone(VIETNAM).date()
+        tell_rules(self.written_rules, day, findings)
+        if self.mode == ONE_ROOM:
+            findings.note(
+                "Buổi họp tập trung, không ghi âm, ghi hình: ai có mặt chỉ dựa vào điểm danh."
+            )
         tell_decisions(self.log, self.rules, findings)
         for told in self.noted:
             findings.note(told)

@@ -22,6 +22,7 @@ from server.session.law.case import (
     nothing_pending,
     present_member,
 )
+from server.session.law.kinds import require_competent
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import Item, ItemStage, MotionStage, State
@@ -61,6 +62,7 @@ def proposal(
     state: State, item: str, text: str, decision: str, attempt: int = 1, repeats: str | None = None
 ) -> e.MotionProposed:
     """A motion under the next id of this session; its hash is what every ballot signs."""
+    require_competent(state, decision)
     return e.MotionProposed(
         f"m{len(state.motions) + 1}",
         item,

@@ -10,9 +10,11 @@ from server.session.law import (
     chair,
     closing,
     devices,
+    kinds,
     leaderless,
     opening,
     report,
+    secrets,
     standing,
     votes,
 )
@@ -58,27 +60,37 @@ LAWS: Laws = {
         opening.ready_for_roll_call,
         makes=e.RollCallStarted,
     ),
-    "check-in": Law(_ANY, COUNTED, b.CheckIn, opening.check_in, useful=use.not_remote, vital=True),
+    "check-in": Law(
+        _ANY,
+        COUNTED,
+        b.CheckIn,
+        opening.check_in,
+        kinds.ready_over_a_line,
+        useful=use.not_remote,
+        vital=True,
+    ),
     "check-in-by-code": Law(
         _ANY,
         COUNTED,
         b.CheckInByCode,
         opening.check_in_by_code,
-        opening.ready_hybrid,
+        opening.ready_with_room,
         useful=use.not_in_room,
         vital=True,
     ),
-    "mark-in-room": Law(_BOTH, COUNTED, b.MarkInRoom, opening.mark_in_room, opening.ready_hybrid),
+    "mark-in-room": Law(
+        _BOTH, COUNTED, b.MarkInRoom, opening.mark_in_room, opening.ready_with_room
+    ),
     "strike-check-in": Law(
         _BOTH,
         COUNTED,
         b.PersonCommand,
         opening.strike_check_in,
-        opening.ready_hybrid,
+        opening.ready_with_room,
         asks=_EXCUSES,
     ),
     "mark-absent": Law(_BOTH, COUNTED, b.MarkAbsent, opening.mark_absent),
-    "vouch": Law(_BOTH, COUNTED, b.PersonCommand, opening.vouch),
+    "vouch": Law(_BOTH, COUNTED, b.PersonCommand, opening.vouch, kinds.ready_over_a_line),
     "finish-roll-call": Law(
         _CHAIR,
         _only(Stage.ROLL_CALL),
@@ -298,7 +310,7 @@ def decide(command: str, case: Case) -> Events:
     """
     law = LAWS[command]
     check(law, case)
-    return law.decide(case)
+    return law.decide(secrets.withheld(command, case))
 
 
 def _has(role: As, case: Case) -> bool:

@@ -3,6 +3,7 @@
 from datetime import date, datetime, timedelta
 
 from server.session.law.case import Events
+from server.session.law.kinds import require_fit_kind
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import ENDED, GATHERING, Stage
@@ -10,13 +11,14 @@ from server.session.log.state import State, standing
 from server.session.log.times import VIETNAM, from_text
 from server.texts import say
 from voting.electorate import can_decide, official_members
+from voting.kinds import held_under
 from voting.rules import RuleSet, rules_of_log
 
 
 def require_convenable(convened: e.Convened, now: datetime) -> None:
     """The law of the first event. Raises Unlawful."""
     ids = [line.id for line in convened.roster]
-    rules = rules_of_log(convened.rules)
+    rules = held_under(rules_of_log(convened.rules), convened.kind, convened.mode)
     known = convened.chair in ids and (convened.deputy is None or convened.deputy in ids)
     once = len(ids) == len(set(ids)) == len({line.member_id for line in convened.roster})
     if not once or not known or rules.version != convened.rule_version:
@@ -25,7 +27,8 @@ def require_convenable(convened: e.Convened, now: datetime) -> None:
     if not can_decide(standings, rules):
         needed = rules.number("cell.min_official_members")
         raise Unlawful("cell_too_small", official=official_members(standings, rules), needed=needed)
-    if not convened.eligibility.eligible:
+    require_fit_kind(convened, rules)
+    if not convened.eligibility.eligible and not convened.one_room:
         raise Unlawful("not_eligible", sentence=convened.eligibility.sentence)
     starts_at, permit = from_text(convened.starts_at), convened.authorisation
     if rules.flag("online.authorisation_required"):
@@ -96,7 +99,7 @@ def _standing(state: State, document_id: str) -> e.DocumentLine:
 
 
 def _leader(state: State, actor: str) -> None:
-    if state.members[actor].shut_out:
+    if actor != e.CONVENER and state.members[actor].shut_out:
         raise Unlawful("not_participant")
 
 

@@ -79,8 +79,9 @@ def name_secretary(case: Case) -> Events:
         raise Unlawful("secretary_is_chair")
     if member.attendance is Attendance.REMOVED:
         raise Unlawful("person_removed", name=name)
-    if not member.connected and not member.present:
+    if not member.connected and not member.present and not case.state.convened.one_room:
         raise Unlawful("secretary_not_here", name=name)
+    require_may_attend(member)
     require_here(case.state, body.person)
     if body.person == case.state.secretary:
         return []
@@ -150,8 +151,8 @@ def require_factor(case: Case, member: Member) -> None:
         raise Unlawful("factor_stale", minutes=minutes)
 
 
-def ready_hybrid(case: Case) -> None:
-    if case.state.convened.mode != "hybrid":
+def ready_with_room(case: Case) -> None:
+    if not case.state.convened.has_room:
         raise Unlawful("no_meeting_room")
 
 

@@ -126,6 +126,8 @@ def statement_events(
 
 def silence_events(state: State, heard: datetime | None, now: datetime) -> Events:
     """The recorder was last heard at `heard`, too long ago: the log says so, once."""
+    if state.convened.one_room:
+        return []
     if state.stage not in RUNNING or state.recorder.stage is RecorderStage.STOPPED:
         return []
     limit = 2 * timedelta(seconds=state.rules.number("recording.confirm_seconds")) + LATENESS

@@ -41,6 +41,8 @@ def require_fit_cell(state: State) -> None:
     if all(member.noted is None for member in state.members.values()):
         return
     require_enough_members(state)
+    if state.convened.one_room:
+        return
     people = [
         MemberCircumstance(member.standing, Circumstance(member.line.circumstance))
         for member in state.members.values()

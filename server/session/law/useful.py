@@ -85,7 +85,7 @@ def may_cast(case: Case) -> bool:
 
 
 def hands_to_enter(case: Case) -> bool:
-    return case.state.convened.mode == "hybrid" and vote_open(case)
+    return case.state.convened.has_room and vote_open(case)
 
 
 def vote_pending(case: Case) -> bool:

@@ -22,6 +22,7 @@ from server.session.log.events_votes import *
 
 SYSTEM = "system"  # actor of what the application notices by itself
 RECORDER = "recorder"
+CONVENER = "convener"  # a leader of the cell who convenes a party group and is not of it
 UPPER = "upper"  # the upper committee's installation
 
 Event = ConvenedEvent | CourseEvent | ItemEvent | PeopleEvent | RecordEvent | VoteEvent

@@ -3,7 +3,12 @@
 from dataclasses import dataclass
 from typing import Any, ClassVar, Literal
 
+from voting.kinds import ONE_ROOM, SessionKind
+
 LAW = 1  # raised with every change of the law that refuses what it took before
+
+SessionMode = Literal["online", "hybrid", "in_room"]
+Declared = Literal["state_secret", "discipline", "personnel", "election"]  # by whoever adds it
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -32,6 +37,11 @@ class AgendaLine:
     minutes: int
     motion: str | None = None  # the text to vote on
     decision: str = "ordinary"
+    contents: tuple[Declared, ...] = ()
+
+    @property
+    def secret(self) -> bool:
+        return "state_secret" in self.contents
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,6 +54,7 @@ class DocumentLine:
     sha256: str
     uploaded_at: str
     late_reason: str | None = None
+    contents: tuple[Declared, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -82,7 +93,7 @@ class Convened:
     title: str
     starts_at: str
     place: str
-    mode: Literal["online", "hybrid"]
+    mode: SessionMode
     chair: str
     deputy: str | None
     roster: tuple[RosterLine, ...]
@@ -94,6 +105,17 @@ class Convened:
     rules: dict[str, Any]
     web_bundle: str  # SHA-256 of the web bundle that members load
     law: int = 0  # by which the session is held: `LAW`; earlier versions named none
+    kind: SessionKind = "monthly"
+    cell_members: int = 0  # of the whole cell, where the roster is a part of it
+
+    @property
+    def one_room(self) -> bool:
+        """Nobody takes part over a line, and nothing is recorded."""
+        return self.mode == ONE_ROOM
+
+    @property
+    def has_room(self) -> bool:
+        return self.mode != "online"
 
 
 @dataclass(frozen=True, slots=True)

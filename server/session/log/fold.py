@@ -25,6 +25,7 @@ from server.session.log.state import (
     Withdrawal,
 )
 from server.session.log.times import from_text
+from voting.kinds import held_under
 from voting.rules import RuleSet, rules_of_log
 
 
@@ -45,7 +46,7 @@ def begin(session: str, logged: Logged) -> State:
     first = logged.event
     if not isinstance(first, e.Convened) or logged.seq != 1:
         raise BrokenLog("a log begins with its convening")
-    rules = _rules(first.rules, first.rule_version)
+    rules = _rules(first, first.rules, first.rule_version)
     return State(
         session=session,
         convened=first,
@@ -66,11 +67,11 @@ def begin(session: str, logged: Logged) -> State:
     )
 
 
-def _rules(data: dict[str, Any], version: str) -> RuleSet:
+def _rules(first: e.Convened, data: dict[str, Any], version: str) -> RuleSet:
     rules = rules_of_log(data)
     if rules.version != version:
         raise BrokenLog("the rules do not have the version that is named")
-    return rules
+    return held_under(rules, first.kind, first.mode)
 
 
 def apply(state: State, logged: Logged) -> State:
@@ -271,7 +272,7 @@ def _moved(state: State, to: e.Rescheduled, logged: Logged) -> State:
         place=to.place,
         authorisation=to.authorisation,
         eligibility=to.eligibility or state.eligibility,
-        rules=state.rules if to.rules is None else _rules(to.rules, version),
+        rules=state.rules if to.rules is None else _rules(state.convened, to.rules, version),
         moves=(*state.moves, moved),
     )
 

@@ -60,6 +60,8 @@ async def media_token(call: Call) -> m.MediaToken:
     session, session_id = call.services.session, call.path["session_id"]
     person = await session.person(session_id, call.principal)
     state = await session.state(session_id)
+    if state.convened.one_room:
+        raise Unlawful("one_room")
     early = state.stage is Stage.CONVENED and call.now < waiting_opens_at(state)
     if state.stage in ENDED or early:
         raise Unlawful("media_not_open")

@@ -39,6 +39,8 @@ async def make_code(call: Call) -> m.RoomPairing:
     """A one-time code that makes a device the meeting room's camera and microphone."""
     services, session_id = call.services, call.path["session_id"]
     state, person = await _keeper(call)
+    if state.convened.one_room:
+        raise Unlawful("one_room")
     if state.convened.mode != "hybrid":
         raise Unlawful("no_meeting_room")
     if state.stage in ENDED:

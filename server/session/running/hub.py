@@ -267,7 +267,7 @@ class Hub:
         return await self._database.read(recounted, state), now
 
     def _room_code(self, state: State, now: datetime) -> str | None:
-        if state.convened.mode != "hybrid" or state.stage in ENDED | GATHERING:
+        if not state.convened.has_room or state.stage in ENDED | GATHERING:
             return None
         return room_code(self._keys, state.session, now)
 

@@ -99,6 +99,8 @@ def devices(conn: Connection, session_id: str, now: datetime) -> Devices:
 
 def admitted(state: State, identity: str, known: Devices) -> bool:
     """Whether whoever bears this identity may be in the session's media room now."""
+    if state.convened.one_room:
+        return False
     if identity == RECORDER:
         return True
     if state.stage in ENDED:

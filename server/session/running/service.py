@@ -313,7 +313,9 @@ class SessionService:
 
         Raises NotFound for who is not on the roster, Unlawful when the law forbids it.
         """
-        actor = (await self.log.state(session_id)).person_of(member_id or "")
+        before = await self.log.state(session_id)
+        outside = e.CONVENER if before.convened.kind == "group" else None
+        actor = before.person_of(member_id or "") or outside
         if actor is None:
             raise NotFound
         done = await self.log.append(

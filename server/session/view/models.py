@@ -5,10 +5,11 @@ from typing import Any, Literal
 
 from pydantic import Field
 
-from server.convening.models import AgendaItem, Document, SessionMode, Stage
+from server.convening.models import AgendaItem, Document, Stage
 from server.http.model import Model
-from server.session.log.events import Choice, NoteKind
+from server.session.log.events import Choice, NoteKind, SessionMode
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
+from voting.kinds import SessionKind
 
 Attendance = Literal["expected", "present", "dropped", "left", "absent_reason", "absent", "removed"]
 Place = Literal["remote", "in_room"]
@@ -228,6 +229,7 @@ class SessionView(Model):
     committee: str
     title: str
     mode: SessionMode
+    kind: SessionKind = "monthly"
     stage: Stage
     starts_at: datetime
     opened_at: datetime | None

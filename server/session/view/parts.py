@@ -46,6 +46,7 @@ class Parts:
             "committee": told.committee,
             "title": told.title,
             "mode": told.mode,
+            "kind": told.kind,
             "stage": word(state.stage),
             "starts_at": state.starts_at,
             "opened_at": state.opened_at,
@@ -173,6 +174,7 @@ def _items(state: State) -> list[m.ItemState]:
             minutes=line.minutes,
             motion=line.motion,
             decision=line.decision,
+            contents=list(line.contents),
         )
         shown.append(
             m.ItemState(

@@ -56,7 +56,7 @@ class Cell:
         path = "/api/cells/{cell_id}/sessions"
         return await self.desk("POST", path, draft_body(**more), cell_id=self.id)
 
-    async def upload(self, session_id: str, content: bytes, **fields: str) -> Any:
+    async def upload(self, session_id: str, content: bytes, /, **fields: str) -> Any:
         name = fields.pop("filename", "Dự thảo nghị quyết.pdf")
         boundary = "-a-boundary-of-our-own-"
         parts = [

@@ -352,6 +352,9 @@ async def test_what_the_rules_bar_online_is_refused_with_its_source(
         "motion": "Thông qua.",
         "decision": decision,
     }
+    if mode == "hybrid" and decision in ("elect_committee", "classify_member"):
+        await cell.draft(mode=mode, items=[item])  # its room votes on paper
+        return
     with pytest.raises(Conflict) as refusal:
         await cell.draft(items=[item], mode=mode)
     assert why in refusal.value.message

@@ -63,6 +63,7 @@ def convened(
     seal: PrivateKey | None = None,
     rules: Mapping[str, RuleValue] | None = None,
     starts_at: datetime = START,
+    **more: Any,
 ) -> e.Convened:
     """A convening of fictional members p01 (secretary of the cell), p02 (deputy), p03, ..."""
     count = official + probationary + exempt
@@ -82,7 +83,7 @@ def convened(
     in_force = rules_at(starts_at.date()).adjusted(rules or {}, "cấp ủy")
     lapses = starts_at + timedelta(days=28)
     key = seal or PrivateKey.generate()
-    made: dict[str, Any] = {"mode": mode}
+    made: dict[str, Any] = {"mode": mode, **more}
     return e.Convened(
         installation="installation1",
         seal_key=key.key_id,
@@ -129,9 +130,9 @@ class Meeting:
         self.keys: dict[str, PrivateKey] = {}
         self.counters: dict[str, int] = {}
         self.recording: RecorderFacts | None = None
-        self.recorder_on = True
+        self.recorder_on = not first.one_room
         self.factor_at: datetime | None = None
-        self.code_good = False
+        self.code_good = first.one_room
         self.switched_on: frozenset[tuple[str, str]] = frozenset()
         self.changed: tuple[str, ...] = ()
         self.excuses: dict[str, str] = {}
@@ -266,6 +267,10 @@ class Meeting:
         return self
 
     def check_in(self, person: str, **change: Any) -> "Meeting":
+        if self.state.convened.one_room:
+            if person not in self.keys:
+                self.certify(person)
+            return self.give(person, "check-in-by-code", code="000000")
         return self.give(person, "check-in", **self.check_in_of(person, **change))
 
     def check_in_of(self, person: str, **change: Any) -> dict[str, Any]:

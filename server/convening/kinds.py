@@ -1,0 +1,61 @@
+"""Whom a session of the cell's committee or of a party group summons, and how often groups meet."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from server.convening.models import SessionBody
+from server.http.errors import BadInput
+from server.session.log.times import VIETNAM
+from server.store import convening as store
+from server.store import people
+from server.store.database import Connection
+from server.store.people import Line
+from server.texts import say
+from voting.kinds import PARTIAL
+from voting.ruleset import RuleSet
+
+
+def checked_participants(conn: Connection, cell_id: str, body: SessionBody) -> list[str]:
+    """Raises BadInput when one of them is not of the cell."""
+    if body.kind not in PARTIAL:
+        return []
+    if not set(body.participants) <= {row["id"] for row in people.current_members(conn, cell_id)}:
+        raise BadInput("participant_unknown")
+    return list(dict.fromkeys(body.participants))
+
+
+def taking_part(session: Line, members: Sequence[Line], roles: Sequence[Line]) -> list[Line]:
+    """Of the cell's members; secretary and deputy are of its committee without being named."""
+    if session["kind"] not in PARTIAL:
+        return list(members)
+    leading = {
+        held["account_id"]
+        for held in roles
+        if session["kind"] == "committee"
+        and held["role"] in ("secretary", "deputy")
+        and held["cell_id"] == session["cell_id"]
+    }
+    named = session["participants"]
+    return [row for row in members if row["id"] in named or row["account_id"] in leading]
+
+
+def group_months(conn: Connection, session: Line, day: date) -> frozenset[int]:
+    """The other months of that year in which the cell meets by groups; all groups of a month are
+    one time."""
+    if session["kind"] != "group":
+        return frozenset()
+    hours = store.by_groups(conn, session["cell_id"], session["id"])
+    days = [at.astimezone(VIETNAM) for at in hours]
+    return frozenset(one.month for one in days if one.year == day.year) - {day.month}
+
+
+def against_groups(members: int, months: frozenset[int], rules: RuleSet) -> list[str]:
+    found = []
+    if members < (least := rules.number("eligibility.party_group_min_members")):
+        found.append(
+            say("session.refused.too_few_for_groups.reason", members=members, needed=least)
+        )
+    if len(months) >= (most := rules.number("eligibility.party_group_max_per_year")):
+        told = ", ".join(map(str, sorted(months)))
+        found.append(say("course.groups_too_often", most=most, months=told))
+    return found

@@ -1,0 +1,43 @@
+"""The law of what a kind of session may hold and decide, and of the session in one room."""
+
+from collections.abc import Iterable
+
+from server.session.law.case import Case
+from server.session.law.refusal import Unlawful
+from server.session.log import events as e
+from server.session.log.state import State
+from server.texts import say
+from voting.decision import Content, DecisionKind, OnlineBar, bars_in
+from voting.kinds import may_decide
+from voting.ruleset import RuleSet
+
+
+def content_bars(mode: str, contents: Iterable[str], rules: RuleSet) -> tuple[OnlineBar, ...]:
+    """Why what was declared may not even be discussed in a session of that mode."""
+    return bars_in(mode, DecisionKind.ORDINARY, [Content(name) for name in contents], rules)
+
+
+def kind_bars(kind: str, mode: str, rules: RuleSet) -> tuple[OnlineBar, ...]:
+    return content_bars(mode, [Content.CONGRESS] if kind == "congress" else [], rules)
+
+
+def require_fit_kind(convened: e.Convened, rules: RuleSet) -> None:
+    declared = [name for item in convened.items for name in item.contents]
+    declared += [name for paper in convened.documents for name in paper.contents]
+    mode = convened.mode
+    if bars := (*kind_bars(convened.kind, mode, rules), *content_bars(mode, declared, rules)):
+        raise Unlawful("barred_online", why=bars[0].text_vi)
+    least = rules.number("eligibility.party_group_min_members")
+    if convened.kind == "group" and convened.cell_members < least:
+        raise Unlawful("too_few_for_groups", members=convened.cell_members, needed=least)
+
+
+def require_competent(state: State, decision: str) -> None:
+    kind = state.convened.kind
+    if not may_decide(kind, decision, state.rules):
+        raise Unlawful("for_the_whole_cell", kind=say(f"course.kind.{kind}"))
+
+
+def ready_over_a_line(case: Case) -> None:
+    if case.state.convened.one_room:
+        raise Unlawful("one_room")

@@ -1,0 +1,70 @@
+"""Each kind of session by its own quorum and base; one room without a recording; secrets."""
+
+from dataclasses import replace
+
+from server.minutes.facts import told_by
+from server.reports.html import html
+from server.reports.report import report
+from server.session.law.replay import breaches
+from server.session.log.attendance import base_now
+from tests.server.session.meeting import AGENDA, Meeting, at_vote, meeting
+from tests.server.verify.evidence import faults
+
+YES = {"p01": "approve", "p02": "approve", "p03": "approve"}
+
+
+def reported(m: Meeting) -> str:
+    """The report of an ended session, in which law and verifier find nothing."""
+    log = [entry.logged() for entry in m.entries]
+    assert faults(m.entries) == []
+    assert list(breaches("s1", log)) == []
+    return html(report(told_by("s1", log).ended)).decode()
+
+
+def test_one_room_is_held_to_its_close_without_a_recorder() -> None:
+    m = at_vote(mode="in_room").wait(600).tick()
+    assert m.refused("p04", "check-in", **m.check_in_of("p04")).code == "one_room"
+    m.voted(**YES).to_close()
+    assert "không ghi âm, ghi hình" in reported(m)
+    assert "gián đoạn" not in m.state.minutes_text
+    assert "họp trực tuyến" not in m.state.minutes_text
+
+
+def test_a_congress_needs_two_thirds_of_those_summoned_excused_or_not() -> None:
+    m = meeting(mode="in_room", kind="congress", official=9, probationary=0)
+    m.gather("p02", "p03", "p04", "p05").open().give("p01", "start-roll-call")
+    for person in m.connected():
+        m.check_in(person)
+    for person in ("p08", "p09"):
+        m.give("p01", "mark-absent", person=person, with_reason=True, reason="Ốm")
+    assert m.refused("p01", "finish-roll-call").params["needed"] == 6
+    m.give("p03", "mark-in-room", person="p06").give("p01", "finish-roll-call")
+    assert base_now(m.state).size == 7
+    m.to_items().to_vote().voted(**YES, p04="approve").to_close()
+    assert all(words in reported(m) for words in ("4/7", "T/M ĐẠI HỘI", "ít nhất 2/3"))
+
+
+def test_a_committee_takes_no_decision_of_the_cell() -> None:
+    m = meeting(kind="committee", official=3, probationary=0, items=AGENDA[:1], cell_members=20)
+    m.gather().open().roll_call().to_items().item("i1")
+    motion = {"item": "i1", "text": "Thông qua dự thảo"}
+    refusal = m.refused("p01", "propose-motion", **motion, decision="resolution")
+    assert refusal.code == "for_the_whole_cell"
+    m.give("p01", "propose-motion", **motion).voted(**YES).give("p01", "abandon", reason="Mất điện")
+    assert "3 đồng chí của chi ủy; chi bộ có 20" in reported(m)
+
+
+def test_no_word_about_a_secret_item_reaches_the_log() -> None:
+    items = (replace(AGENDA[0], contents=("state_secret",)),)
+    m = meeting(mode="in_room", items=items).gather().open().roll_call().to_items().item("i1")
+    words = "kho X9"
+    m.give("p01", "allow-chat", allowed=True)
+    assert m.refused("p03", "note", text=words).code == "secret_words"
+    assert m.refused("p04", "say", text=words).code == "secret_words"
+    assert m.refused("p01", "finish-item", item="i1", conclusion=words).code == "secret_words"
+    m.give("p01", "propose-motion", item="i1", text=words).voted(**YES)
+    m.give("p04", "reserve-opinion", text=words).give("p01", "finish-item", item="i1")
+    assert m.refused("p03", "note", item="i1", text=words).code == "secret_words"
+    m.give("p01", "abandon", reason="Mất điện")
+    assert not [entry.seq for entry in m.entries if words in entry.body]
+    assert "Ý kiến bảo lưu của đồng chí Đảng viên 04" in reported(m)

@@ -1,0 +1,54 @@
+"""Kinds of session, and what each changes of the rules by which a monthly one is held."""
+
+from dataclasses import replace
+from typing import Literal
+
+from voting.ruleset import RuleSet, RuleValue
+
+SessionKind = Literal[
+    "monthly",
+    "thematic",
+    "monthly_thematic",  # one after the other in one sitting
+    "extraordinary",
+    "congress",  # đại hội đảng viên
+    "committee",  # chi ủy; secretary and deputy where there is none
+    "group",  # tổ đảng
+]
+ONE_ROOM = "in_room"  # the mode of a session in which nobody takes part over a line
+
+REGULAR = frozenset({"monthly", "monthly_thematic"})
+THEMATIC = frozenset({"thematic", "monthly_thematic"})
+PARTIAL = frozenset({"committee", "group"})  # only some of the cell are summoned
+SCORED = REGULAR | {"group"}
+
+
+def held_under(rules: RuleSet, kind: str, mode: str) -> RuleSet:
+    """The rules as they hold for such a session, under the same version.
+
+    Whoever counts a base or a quorum asks these, and need not know the kind.
+    """
+    values: dict[str, RuleValue] = {}
+    if mode == ONE_ROOM:
+        values |= {"recording.required": False, "online.authorisation_required": False}
+    if kind == "congress":
+        values["base.clause_e_ordinary"] = True
+    if kind == "congress" or kind in PARTIAL:
+        values["quorum.of_summoned"] = rules.rule(f"kind.{kind}.quorum").value
+    if kind in PARTIAL:
+        values["cell.min_official_members"] = rules.number("kind.part_min_members")
+    if not values:
+        return rules
+    entries = (replace(rule, value=values.get(rule.key, rule.value)) for rule in rules.entries)
+    return replace(rules, entries=tuple(entries))
+
+
+def may_decide(kind: str, decision: str, rules: RuleSet) -> bool:
+    """A part of the cell takes none of the decisions that are the cell's."""
+    return kind not in PARTIAL or decision in rules.names("kind.part_decisions")
+
+
+def least_minutes(kind: str, rules: RuleSet) -> int:
+    """How long such a session must last; 0 where nothing is asked."""
+    if kind == "monthly_thematic":
+        return rules.number("session.min_minutes_with_theme")
+    return rules.number("session.min_minutes") if kind in SCORED else 0
