@@ -9,6 +9,7 @@ from fractions import Fraction
 from typing import Any, Self
 
 from voting.errors import RuleMissing, RuleNotAdjustable
+from voting.points import worth_the_same
 from voting.signing import statement_hash
 
 # Settings such as "2/3"; None sets none.
@@ -180,6 +181,8 @@ def _fits(old: Rule, value: RuleValue) -> bool:
             return True
         case int():
             return 0 < value <= _MOST
+        case str():
+            return worth_the_same(str(old.value), value)
         case tuple():
             return isinstance(old.value, tuple) and set(value) <= set(old.value)
         case _:

@@ -15,6 +15,7 @@ from server.convening.preparation import (
     obstacles,
     prepare,
     vietnamese_day,
+    with_open_work,
 )
 from server.convening.telling import queue_schedule
 from server.convening.views import detail, documents, listed
@@ -199,7 +200,7 @@ def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
         for row in prepared.summoned
     ]
     store.put_summonses(conn, session_id, rows)
-    return prepared
+    return with_open_work(conn, prepared)
 
 
 def _finish_convening(conn: Connection, call: Call) -> None:

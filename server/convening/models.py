@@ -6,7 +6,7 @@ from typing import Literal
 from pydantic import Field
 
 from server.http.model import Model
-from server.session.log.events import Declared, SessionMode
+from server.session.log.events import AnswerLine, Declared, SessionMode, TaskLine
 from voting.kinds import SessionKind
 
 ItemKind = Literal["report", "discussion", "vote", "other"]
@@ -176,6 +176,8 @@ class SessionDetail(Model):
     participants: list[str] = Field(default_factory=list)
     stage: Stage
     items: list[AgendaItem]
+    tasks: list[TaskLine] = Field(default_factory=list)  # of earlier sessions, still open
+    answers: list[AnswerLine] = Field(default_factory=list)  # to their petitions
     documents: list[Document]
     summons: list[Summons]  # leaders see all, a member their own
     not_summoned: list[str]  # leaders: who of the roster is not, and why, as sentences

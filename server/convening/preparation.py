@@ -7,6 +7,7 @@ from datetime import date, datetime
 from server.convening.agenda import item_bars
 from server.convening.crowding import REACH, Span, has_room, other_hours
 from server.convening.kinds import against_groups, group_months, taking_part
+from server.followup.open_work import tasks_for
 from server.people.roster import (
     cell_eligibility,
     eligibility_sentence,
@@ -53,6 +54,8 @@ class Preparation:
     rules: RuleSet  # of that day
     cell_members: int
     group_months: frozenset[int]
+    tasks: tuple[e.TaskLine, ...] = ()  # what a draft would bring back
+    answers: tuple[e.AnswerLine, ...] = ()
 
     @property
     def held(self) -> RuleSet:
@@ -137,6 +140,10 @@ def prepare(conn: Connection, session: Line) -> Preparation:
         cell_members=sum(row["temporary"] != "here" for row in members),
         group_months=group_months(conn, session, day),
     )
+
+
+def with_open_work(conn: Connection, prepared: Preparation) -> Preparation:
+    return replace(prepared, tasks=tasks_for(conn, prepared.session, prepared.pseudonyms))
 
 
 def obstacles(conn: Connection, prepared: Preparation, now: datetime, at_once: int) -> list[str]:
@@ -231,6 +238,8 @@ def convened(
         rules=prepared.rules.to_data(),
         web_bundle=web_bundle,
         law=e.LAW,
+        tasks=prepared.tasks,
+        answers=prepared.answers,
         kind=session["kind"],
         cell_members=prepared.cell_members,
     )

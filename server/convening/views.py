@@ -6,7 +6,13 @@ from datetime import datetime
 
 from server.caller import Principal
 from server.convening import models as m
-from server.convening.preparation import Preparation, changed_since, obstacles, prepare
+from server.convening.preparation import (
+    Preparation,
+    changed_since,
+    obstacles,
+    prepare,
+    with_open_work,
+)
 from server.http.authorise import leads
 from server.http.call import Call
 from server.http.errors import NotFound
@@ -42,6 +48,7 @@ def _detail(
         raise NotFound()
     i_lead = leads(viewer, session["cell_id"])
     prepared = prepare(conn, session) if session["stage"] == "draft" else None
+    work = with_open_work(conn, prepared) if prepared else state and state.convened
     news = messages.newest_news(conn, session_id)
     summonses = [
         row
@@ -58,6 +65,8 @@ def _detail(
             **_readiness(conn, prepared, now, at_once),
             **_since_convening(conn, session, state, i_lead),
             "not_summoned": _not_summoned(prepared, state) if i_lead else [],
+            "tasks": list(work.tasks) if work else [],
+            "answers": list(work.answers) if work else [],
             "i_lead": i_lead,
             "cancelled": _cancelled(session),
         }

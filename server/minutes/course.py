@@ -1,10 +1,13 @@
 """What minutes and report say of a session's kind, and of the work that follows from it."""
 
 from collections.abc import Iterable
+from datetime import date
 
-from server.minutes.document import Paragraph, paragraph
+from server.minutes.course_facts import ReviewFacts, ScoreFacts
+from server.minutes.document import Block, Paragraph, Table, paragraph, sentence, time_vi
 from server.minutes.facts import Facts
 from server.texts import say
+from voting.score import FRAME, ScoreLine
 
 
 def text(key: str, /, **params: object) -> str:
@@ -26,3 +29,97 @@ def on_behalf(facts: Facts) -> str:
     kind = facts.course.kind
     own = kind in ("congress", "committee", "group")
     return text(f"on_behalf.{kind}") if own else say("reports.report.on_behalf")
+
+
+def step_paragraphs(facts: Facts, item: int) -> Iterable[Paragraph]:
+    for one in facts.course.steps:
+        if one.item == item:
+            told = text(f"step.{one.step}", time=time_vi(one.at))
+            names = "; ".join(say("reports.comrade", name=name) for name in one.speakers)
+            spoke = say("reports.minutes.spoke", names=names)
+            yield paragraph(f"{told} {spoke}" if names else told)
+
+
+def brought_back(facts: Facts) -> Iterable[Paragraph]:
+    """What earlier sessions left to this one, as it is read out."""
+    if facts.course.reviewed:
+        yield paragraph("", text("reviewed"))
+    for number, one in enumerate(facts.course.reviewed, 1):
+        task = {"text": one.text.rstrip(". "), "name": one.name, "due": _day(one.due)}
+        yield paragraph(text("review", number=number, **task, outcome=_outcome(one)))
+    for said in facts.course.answers:
+        yield paragraph(text("answer", text=said.text.rstrip(". "), answer=said.answer))
+
+
+def following(facts: Facts) -> Iterable[Paragraph]:
+    """What this one leaves, as it is read out."""
+    if facts.course.tasks:
+        yield paragraph("", text("tasks"))
+    for number, one in enumerate(facts.course.tasks, 1):
+        told = text("task", number=number, name=one.name, text=one.text, due=_day(one.due))
+        yield paragraph(f"{told} {text('decided', item=one.item)}" if one.item else told)
+    yield from petition_paragraphs(facts)
+    if score := facts.course.score:
+        groups = "; ".join(
+            f"{text(f'group.{group}')} {points}/{most}" for group, points, most in _groups(score)
+        )
+        yield paragraph(f"{groups}. {_sum(score)}", text("score"))
+
+
+def petition_paragraphs(facts: Facts) -> Iterable[Paragraph]:
+    if facts.course.petitions:
+        yield paragraph("", text("petitions"))
+    for number, one in enumerate(facts.course.petitions, 1):
+        key = "petition_of" if one.name else "petition"
+        yield paragraph(text(key, number=number, name=one.name, text=one.text))
+
+
+def review_table(facts: Facts) -> Iterable[Block]:
+    rows = tuple((r.text, r.name, _day(r.due), _outcome(r)) for r in facts.course.reviewed)
+    if rows:
+        yield Table((6, 4, 3, 6), _head("earlier", "who", "due", "outcome"), rows)
+
+
+def task_table(facts: Facts) -> Iterable[Block]:
+    if rows := tuple((one.text, one.name, _day(one.due)) for one in facts.course.tasks):
+        yield Table((11, 5, 3), _head("task", "who", "due"), rows)
+
+
+def score_blocks(facts: Facts) -> Iterable[Block]:
+    if score := facts.course.score:
+        rows = tuple((one.label, _ground(one), f"{one.points}/{one.most}") for one in score.lines)
+        yield paragraph(_sum(score), text("score"))
+        yield Table((10, 6, 2), _head("criterion", "ground", "points"), rows)
+
+
+def _head(*columns: str) -> tuple[str, ...]:
+    return tuple(text(f"column.{name}") for name in columns)
+
+
+def _day(iso: str) -> str:
+    return f"{date.fromisoformat(iso):%d/%m/%Y}"
+
+
+def _outcome(task: ReviewFacts) -> str:
+    later = text("new_due", due=_day(task.new_due)) if task.new_due else ""
+    told = (text(f"outcome.{task.outcome or 'none'}"), sentence(task.result), later)
+    return " ".join(filter(None, told))
+
+
+def _groups(score: ScoreFacts) -> Iterable[tuple[str, int, int]]:
+    for group in FRAME:
+        lines = [line for line in score.lines if line.group == group]
+        yield group, sum(line.points for line in lines), sum(line.most for line in lines)
+
+
+def _sum(score: ScoreFacts) -> str:
+    terms = " + ".join(str(points) for _, points, _ in _groups(score))
+    told = text("sum", terms=terms, total=score.total, grade=text(f"grade.{score.grade}"))
+    return f"{told} {text('agreed' if score.agreed else 'not_agreed')}"
+
+
+def _ground(line: ScoreLine) -> str:
+    if not line.whole:
+        return text("judged")
+    key = "unexcused" if line.forfeited else line.key
+    return text(f"measured.{key}", part=line.part, whole=line.whole)

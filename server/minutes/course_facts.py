@@ -1,23 +1,114 @@
-"""The kind of a session and the work that follows from it, as plain data for its documents."""
+"""The kind of a session and the work that follows from it, as plain data for documents and screens.
 
+Dates are ISO dates.
+"""
+
+from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import datetime
+from itertools import zip_longest
+from typing import Literal
 
+from server.session.log import events as e
 from server.session.log.state import State
+from voting.score import Grade, ScoreLine
+
+
+@dataclass(frozen=True, slots=True)
+class TaskFacts:
+    id: str
+    name: str
+    text: str
+    due: str
+    item: int | None  # the number of the item whose decision gave it
+
+
+@dataclass(frozen=True, slots=True)
+class ReviewFacts:
+    """An earlier task that was brought back; no `outcome` when nothing was said of it."""
+
+    id: str
+    name: str
+    text: str
+    due: str
+    given_on: str
+    outcome: e.TaskOutcome | Literal[""]
+    result: str
+    new_due: str | None
+
+
+@dataclass(frozen=True, slots=True)
+class PetitionFacts:
+    id: str
+    name: str  # empty: of the whole session
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class ScoreFacts:
+    lines: tuple[ScoreLine, ...]
+    total: int
+    grade: Grade
+    agreed: bool
+
+
+@dataclass(frozen=True, slots=True)
+class StepFacts:
+    item: int
+    step: e.Step
+    at: datetime
+    speakers: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class CourseFacts:
-    kind: str = "monthly"
-    quorum: str = ""  # the share of those summoned that this kind asks to attend
-    cell_members: int = 0  # of whom a committee or a group is a part
-    secret_items: tuple[int, ...] = ()  # their numbers
+    kind: str
+    quorum: str  # the share of those summoned that this kind asks to attend
+    cell_members: int  # of whom a committee or a group is a part
+    secret_items: tuple[int, ...]  # their numbers
+    steps: tuple[StepFacts, ...]
+    reviewed: tuple[ReviewFacts, ...]
+    answers: tuple[e.AnswerLine, ...]
+    tasks: tuple[TaskFacts, ...]
+    petitions: tuple[PetitionFacts, ...]
+    score: ScoreFacts | None
 
 
 def course_facts(state: State) -> CourseFacts:
-    told = state.convened
+    told, work, claim = state.convened, state.work, state.work.score
     return CourseFacts(
         kind=told.kind,
         quorum=str(state.rules.share("quorum.of_summoned") or ""),
         cell_members=told.cell_members,
         secret_items=tuple(item.number for item in told.items if item.secret),
+        steps=tuple(_steps(state)),
+        reviewed=tuple(_review(line, work.reviews.get(line.id)) for line in told.tasks),
+        answers=told.answers,
+        tasks=tuple(_task(state, task) for task in work.tasks.values()),
+        petitions=tuple(
+            PetitionFacts(one.id, state.name(one.person), one.text)
+            for one in work.petitions.values()
+        ),
+        score=claim and ScoreFacts(claim.lines, claim.total, claim.grade, work.score_agreed),
     )
+
+
+def _task(state: State, task: e.TaskGiven) -> TaskFacts:
+    item = state.items[state.motions[task.motion].item].line.number if task.motion else None
+    return TaskFacts(task.id, state.name(task.person), task.text, task.due, item)
+
+
+def _review(line: e.TaskLine, said: e.TaskReviewed | None) -> ReviewFacts:
+    given = (line.id, line.name, line.text, line.due, line.given_on)
+    if said is None:
+        return ReviewFacts(*given, "", "", None)
+    return ReviewFacts(*given, said.outcome, said.result, said.due)
+
+
+def _steps(state: State) -> Iterator[StepFacts]:
+    for name, item in state.items.items():
+        steps = [one for one in state.work.steps if one.item == name]
+        for one, after in zip_longest(steps, steps[1:]):
+            turns = state.turns[one.turns_before : after.turns_before if after else None]
+            speakers = dict.fromkeys(state.name(t.person) for t in turns if t.item == name)
+            yield StepFacts(item.line.number, one.step, one.at, tuple(speakers))

@@ -70,6 +70,11 @@ def paragraph(text: str, lead: str = "") -> Paragraph:
     return Paragraph((*runs, Run(text)) if text else runs)
 
 
+def sentence(words: str) -> str:
+    """What somebody typed, ended by a stop."""
+    return words if words.rstrip()[-1:] in (".", "!", "?", "…", "") else words.rstrip() + "."
+
+
 def plain(paragraph: Paragraph) -> str:
     return "".join(run.text for run in paragraph.runs)
 

@@ -22,6 +22,7 @@ from server.minutes.document import (
     superior_of,
     time_vi,
 )
+from server.minutes.document import sentence as sentence
 from server.minutes.facts import (
     Absence,
     Attender,
@@ -121,11 +122,6 @@ def names(people: Iterable[str]) -> str:
     return "; ".join(people)
 
 
-def sentence(words: str) -> str:
-    """What somebody typed, ended by a stop."""
-    return words if words.rstrip()[-1:] in (".", "!", "?", "…", "") else words.rstrip() + "."
-
-
 def quoted(words: str) -> str:
     """The same between quotation marks, where the stop is the sentence's around it."""
     return words.rstrip(". ")
@@ -203,14 +199,16 @@ def _told(facts: Facts) -> Iterable[Paragraph]:
         at = facts.agenda_approved_at
         agreed = text("agenda_approved", time=time_vi(at)) if at else text("agenda_open")
         yield paragraph(f"{told} {agreed}")
+    yield from course.brought_back(facts)
     for item in facts.items:
-        yield from _item(item)
+        yield from _item(item, course.step_paragraphs(facts, item.number))
     if facts.speakers:
         yield paragraph(text("spoke_besides", names=names(map(comrade, facts.speakers))))
     for said in facts.said:
         yield paragraph(spoken(said))
     if facts.conclusion:
         yield paragraph(sentence(facts.conclusion), text("chair_conclusion"))
+    yield from course.following(facts)
 
 
 def _numbered(facts: Facts) -> Iterable[Paragraph]:
@@ -349,7 +347,7 @@ def _left(who: Attender, key: str = "") -> str:
     return text(key, name=who.name, time=time_vi(who.left_at), reason=sentence(who.reason))
 
 
-def _item(item: ItemFacts) -> Iterable[Paragraph]:
+def _item(item: ItemFacts, steps: Iterable[Paragraph]) -> Iterable[Paragraph]:
     lead = text("item", number=item.number, title=item.title.rstrip("."))
     postponed = item.state == "postponed"
     put_off = text("postponed", reason=sentence(item.postponed_why)) if postponed else ""
@@ -360,6 +358,7 @@ def _item(item: ItemFacts) -> Iterable[Paragraph]:
     if item.speakers:
         told += " " + text("spoke", names=names(map(comrade, item.speakers)))
     yield paragraph(told, lead)
+    yield from steps
     for said in item.said:
         yield paragraph(spoken(said))
     for vote in item.votes:
@@ -381,6 +380,9 @@ def spoken(said: Said) -> str:
             return text("task" if who else "task_nobody", who=who, text=words)
         case "conclusion":
             return text("conclusion", text=words)
+        case "question" | "reply" | "self_criticism" | "criticism":
+            what = course.text(f"note.{said.kind}")
+            return course.text("said" if who else "said_nobody", what=what, who=who, text=words)
         case other:
             raise ValueError(f"unknown kind of note {other}")
 

@@ -193,7 +193,7 @@ class RuleListed(Model):
     effective_from: Day
     note: str
     # What a body may decide: a value of that kind, merely that it stands as it is, or nothing.
-    open_to: Literal["number", "share", "one", "several", "confirmation"] | None
+    open_to: Literal["number", "share", "points", "one", "several", "confirmation"] | None
     unit: str  # of a number: "phút"
     choices: list[RuleChoice]  # for one or several
     rulings: list[RulingListed]

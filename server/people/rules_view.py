@@ -10,6 +10,7 @@ from server.store.people import Line
 from server.store.rulings import cited, rules_on, standing_rulings, value_of
 from server.texts import UnknownText, say
 from voting.eligibility import Circumstance
+from voting.points import entries, scale
 from voting.rules import Rule, RuleValue, rules_at
 
 
@@ -61,6 +62,8 @@ def _open_to(rule: Rule) -> dict[str, Any]:
             kind, choices = "several", [(name,) for name in rule.value]
         case int():
             kind, unit = "number", say(f"rule_number.{rule.key}", n="").strip()
+        case str() if entries(rule.value):
+            kind = "points"
         case _:
             kind = "share"
     named = [RuleChoice(value=plain(one), words=shown(rule.key, one)) for one in choices]
@@ -105,6 +108,8 @@ def shown(key: str, value: RuleValue) -> str:
             return _counted(key, value)
         case tuple():
             return "; ".join(_word(key, name) for name in value) or say("rule_value.nothing")
+        case str() if steps := scale(value):
+            return "; ".join(say("course.step", least=least, points=n) for least, n in steps)
         case str():
             return _word(key, value)
 

@@ -73,12 +73,16 @@ def _capital(words: str) -> str:
 def _blocks(facts: Facts) -> Iterable[Block]:
     yield Heading(text("section_session"))
     yield from _session(facts)
+    yield from course.score_blocks(facts)
     yield Heading(text("section_votes"))
     yield from _votes(facts)
     yield Heading(text("section_tasks"))
     yield from _tasks(facts)
+    yield from course.review_table(facts)
+    yield from course.task_table(facts)
     yield Heading(text("section_opinions"))
     yield from _opinions(facts)
+    yield from course.petition_paragraphs(facts)
     yield Heading(text("section_evidence"))
     yield from _evidence(facts)
 
@@ -166,7 +170,7 @@ def _row(number: str, vote: VoteFacts) -> tuple[str, ...]:
 
 
 def _tasks(facts: Facts) -> Iterable[Block]:
-    found = False
+    found = bool(facts.course.tasks or facts.course.reviewed)
     for item in facts.items:
         said = [s for s in item.said if s.kind in ("task", "conclusion")]
         for one in said:
@@ -197,7 +201,9 @@ def _opinions(facts: Facts) -> Iterable[Block]:
         for vote in facts.votes
         for name, words in vote.objections
     ]
-    for line in lines or [text("no_opinions")]:
+    if not lines and not facts.course.petitions:
+        yield paragraph(text("no_opinions"))
+    for line in lines:
         yield paragraph(line)
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from server.verify import work
 from server.verify.authors import AUTHORS, CONVENER, ITSELF
 from server.verify.chain import Line
 from server.verify.people import Roll
@@ -31,6 +32,8 @@ _STAGES: Mapping[str, tuple[str, ...]] = {
     "item-started": ("items",),
     "item-finished": ("items",),
     "item-postponed": ("items",),
+    "score-claimed": ("concluding", "minutes"),
+    "score-agreed": ("concluding", "minutes"),
     "minutes-agreed": ("minutes",),
     "documents-numbered": ("ended",),
 }
@@ -60,6 +63,7 @@ class Course:
         self.chair, self.deputy = str(first["chair"]), first["deputy"]
         self.convened_chair = self.chair
         self.vacancy = Vacancy(first, roll)
+        self.work = work.Work(first, roll, self.vacancy)
         self.one_room = first["mode"] == ONE_ROOM
         self.leaders = {*roll.people, *([CONVENER] if first.get("kind") == "group" else [])}
         self.breaking_off = False  # somebody without the chair has begun to end the session
@@ -80,7 +84,7 @@ class Course:
         self.read_lines = 0
 
     def lack(self, kind: str) -> None:
-        self.blind = self.blind or kind in _FOLLOWED or kind in _MOVES
+        self.blind = self.blind or kind in _FOLLOWED or kind in _MOVES or kind in work.LINES
         self.vouching_known = self.vouching_known and kind != "vouched"
 
     def read(self, line: Line) -> None:
@@ -97,6 +101,7 @@ class Course:
         if self.breaking_off and line.type not in _BREAKING_OFF:
             self._fault(line, "chen vào giữa lúc kết thúc buổi họp không có chủ trì")
         self._follow(line, data)
+        self.work.follow(line, data)
         self.vacancy.read(line, data)
 
     def _fault(self, line: Line, why: str) -> None:
@@ -140,6 +145,8 @@ class Course:
         named = data.get("person") is not None  # a note may be of nobody
         if named and person not in self.roll.people and not room:
             return "nêu người không có trong danh sách"
+        if line.type in work.LINES:
+            return self.work.contradiction(line, data, self.current)
         match line.type:
             case "convened" | "rescheduled" if data.get("eligibility") and not self.one_room:
                 reckoned = data["eligibility"]

@@ -14,6 +14,7 @@ from server.verify.source import Source
 KINDS = {"minutes": "Biên bản", "report": "Báo cáo"}
 READ = "minutes-read.txt"
 CONCLUSION = "kết luận"
+OPINION = "ý kiến"
 MOST_QUOTED = 120  # characters
 _MARKUP = re.compile(r"<[^<>]*>")
 
@@ -86,7 +87,7 @@ def _data(log: Sequence[Line]) -> Iterator[tuple[int, str, str]]:
 def _written(log: Sequence[Line], kind: str) -> Iterator[tuple[int, str, str]]:
     """What stands in the page, whatever is written around it."""
     for seq, what, words in said(log):
-        if what == CONCLUSION or kind == "minutes":
+        if what != OPINION or kind == "minutes":
             yield seq, what, words
     motions = {
         line.data["motion"]: line.data["text"]
@@ -100,16 +101,22 @@ def _written(log: Sequence[Line], kind: str) -> Iterator[tuple[int, str, str]]:
 
 
 def said(log: Sequence[Line]) -> Iterator[tuple[int, str, str]]:
-    """Conclusions and opinions: the line, which of the two, and the words."""
+    """Conclusions, opinions, tasks and petitions that stand: the line, which, and the words."""
     fields = {
         "item-finished": (CONCLUSION, "conclusion"),
         "concluded": (CONCLUSION, "text"),
-        "note-added": ("ý kiến", "text"),
+        "note-added": (OPINION, "text"),
+        "note-corrected": (OPINION, "text"),
+        "task-given": ("việc giao", "text"),
+        "petition-made": ("kiến nghị", "text"),
     }
+    undoing = {"note-corrected": "note", "task-withdrawn": "task", "petition-withdrawn": "petition"}
+    undone = {x.data[undoing[x.type]]: x.seq for x in log if x.data and x.type in undoing}
     for line in log:
         if line.data and line.type in fields:
             what, name = fields[line.type]
-            if words := line.data[name]:
+            stands = undone.get(line.data.get("id") or line.data.get("note"), 0) <= line.seq
+            if stands and (words := line.data[name]):
                 yield line.seq, what, words
 
 

@@ -3,24 +3,25 @@
 import hashlib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, timedelta, timezone
+from datetime import date
 from typing import Any
 
+from server.verify import work
 from server.verify.chain import Line
 from server.verify.course import Course
 from server.verify.findings import Finding, Findings, Level, fingerprint
 from server.verify.people import Roll
 from server.verify.rules import tell_decisions, tell_rules
 from server.verify.votes import Count
+from server.verify.work import VIETNAM
 from voting.electorate import quorum, voting_base
 from voting.errors import VotingError
 from voting.kinds import ONE_ROOM, held_under
 from voting.rules import RuleSet, rules_of_log
 from voting.signing import PublicKey
 
-VIETNAM = timezone(timedelta(hours=7))
 # Their content decides nothing that is recomputed here.
-UNCOUNTED = frozenset(
+UNCOUNTED = work.LINES | frozenset(
     """document-added document-withdrawn waiting-opened secretary-named vouched
     agenda-approved item-started item-finished item-postponed floor-asked floor-withdrawn
     floor-given floor-ended muted note-added vote-extended objection-raised chat-allowed

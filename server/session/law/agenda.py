@@ -11,6 +11,7 @@ from server.session.law.bodies import (
     PersonCommand,
     PostponeItem,
     RemovePerson,
+    ReserveOpinion,
     Say,
 )
 from server.session.law.case import (
@@ -194,15 +195,18 @@ def add_note(case: Case) -> Events:
 def _note(
     state: State, item: str | None, person: str | None, text: str, kind: e.NoteKind
 ) -> e.NoteAdded:
-    return e.NoteAdded(f"n{len(state.notes) + 1}", item, person, text.strip(), kind)
+    number = len(state.notes) + state.work.notes_struck + 1
+    return e.NoteAdded(f"n{number}", item, person, text.strip(), kind)
 
 
 def reserve_opinion(case: Case) -> Events:
-    body: Say = case.body
+    body: ReserveOpinion = case.body
     present_member(case.state, case.actor)
     if not body.text.strip():
         raise Unlawful("text_missing")
-    return [_note(case.state, case.state.current, case.actor, body.text, "reserved")]
+    if body.item and (item := item_of(case.state, body.item)).started_at is None:
+        raise Unlawful("item_not_current", number=item.line.number)
+    return [_note(case.state, body.item or case.state.current, case.actor, body.text, "reserved")]
 
 
 def allow_chat(case: Case) -> Events:

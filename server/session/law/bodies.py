@@ -161,6 +161,10 @@ class Say(Command):
     text: Paragraphs = Field(min_length=1, max_length=1000)
 
 
+class ReserveOpinion(Say):
+    item: str | None = None  # one that was begun; else the one at hand
+
+
 class Reason(Command):
     reason: OneLine = Field(min_length=3, max_length=500)
 

@@ -14,9 +14,11 @@ from server.session.law import (
     leaderless,
     opening,
     report,
+    scoring,
     secrets,
     standing,
     votes,
+    work,
 )
 from server.session.law import bodies as b
 from server.session.law import useful as use
@@ -27,6 +29,7 @@ from server.session.log.stages import COUNTED, ENDED, GATHERING, RUNNING, WORKIN
 
 _LATE = frozenset({Stage.ITEMS, Stage.CONCLUDING, Stage.MINUTES})
 _SPEAKING = frozenset({Stage.ROLL_CALL, Stage.AGENDA}) | _LATE
+_SCORING = frozenset({Stage.CONCLUDING, Stage.MINUTES})
 _ITEMS = frozenset({Stage.ITEMS})
 
 
@@ -157,8 +160,35 @@ LAWS: Laws = {
         makes=e.DeviceKeyRevoked,
     ),
     "leave": Law(_ANY, RUNNING, b.Command, opening.leave, useful=use.may_go),
+    "begin-step": Law(
+        _CHAIR, _ITEMS, work.BeginStep, work.begin_step, useful=use.at_item, makes=e.StepBegun
+    ),
+    "give-task": Law(_BOTH, _LATE, work.GiveTask, work.give_task, makes=e.TaskGiven),
+    "withdraw-task": Law(_BOTH, _LATE, work.TaskCommand, work.withdraw_task, makes=e.TaskWithdrawn),
+    "review-task": Law(_BOTH, _LATE, work.ReviewTask, work.review_task, makes=e.TaskReviewed),
+    "petition": Law(_BOTH, _LATE, work.MakePetition, work.make_petition, makes=e.PetitionMade),
+    "withdraw-petition": Law(
+        _BOTH, _LATE, work.PetitionCommand, work.withdraw_petition, makes=e.PetitionWithdrawn
+    ),
+    "claim-score": Law(
+        _BOTH,
+        _SCORING,
+        scoring.ClaimScore,
+        scoring.claim_score,
+        scoring.ready_to_score,
+        makes=e.ScoreClaimed,
+    ),
+    "agree-score": Law(
+        _CHAIR,
+        _SCORING,
+        scoring.AgreeScore,
+        scoring.agree_score,
+        useful=scoring.to_agree,
+        makes=e.ScoreAgreed,
+    ),
+    "correct-note": Law(_BOTH, COUNTED, work.CorrectNote, work.correct_note, makes=e.NoteCorrected),
     "note": Law(_BOTH, COUNTED, b.AddNote, agenda.add_note),
-    "reserve-opinion": Law(_ANY, _LATE, b.Say, agenda.reserve_opinion, useful=use.here),
+    "reserve-opinion": Law(_ANY, _LATE, b.ReserveOpinion, agenda.reserve_opinion, useful=use.here),
     "propose-motion": Law(
         _CHAIR, _ITEMS, b.ProposeMotion, votes.propose_motion, useful=use.at_item
     ),

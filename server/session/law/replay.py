@@ -21,6 +21,7 @@ from server.session.law.case import Case, Facts, RecorderFacts
 from server.session.law.commands import LAWS, decide
 from server.session.law.convened import require_convenable
 from server.session.law.refusal import Unlawful
+from server.session.law.secrets import withholds
 from server.session.log import events as e
 from server.session.log.chain import Entry
 from server.session.log.events import Event, Logged
@@ -212,8 +213,10 @@ def _about_items(state: State, actor: str, now: datetime, events: Sequence[Event
             return "start-item", {"item": item}
         case e.FloorEnded():
             return ("end-floor" if actor == state.chair else "leave-floor"), {}
-        case e.NoteAdded(_, item, person, text, "reserved") if person == actor:
-            return "reserve-opinion", {"text": text}
+        case e.NoteAdded(_, item, person, text, "reserved") if person == actor and (
+            actor not in (state.chair, state.secretary) or withholds(state, item)
+        ):
+            return "reserve-opinion", {"text": text, "item": item}
         case e.NoteAdded(_, item, person, text, kind):
             return "note", {"item": item, "person": person, "text": text, "kind": kind}
         case _:

@@ -7,6 +7,8 @@ from dataclasses import replace
 
 from server.session.law.case import Case
 from server.session.law.refusal import Unlawful
+from server.session.log.events import AgendaLine
+from server.session.log.state import State
 from server.texts import say
 
 _WORDS = ("text", "conclusion", "result")
@@ -14,11 +16,16 @@ _WORDS = ("text", "conclusion", "result")
 _RIGHTS = ("propose-motion", "object", "reserve-opinion")
 
 
+def withholds(state: State, item: str | None) -> AgendaLine | None:
+    """The secret item, if that one is or the one at hand."""
+    about = (state.items.get(name or "") for name in (state.current, item))
+    return next((one.line for one in about if one and one.line.secret), None)
+
+
 def withheld(command: str, case: Case) -> Case:
     """The command without words about a secret item. Raises Unlawful where words are all of it."""
-    state, body = case.state, case.body
-    about = (state.items.get(item or "") for item in (state.current, getattr(body, "item", None)))
-    secret = next((item.line for item in about if item and item.line.secret), None)
+    body = case.body
+    secret = withholds(case.state, getattr(body, "item", None))
     if secret is None or not any(getattr(body, name, "") for name in _WORDS):
         return case
     if command not in _RIGHTS:

@@ -19,13 +19,14 @@ from server.session.log.events_items import *
 from server.session.log.events_people import *
 from server.session.log.events_record import *
 from server.session.log.events_votes import *
+from server.session.log.events_work import *
 
 SYSTEM = "system"  # actor of what the application notices by itself
 RECORDER = "recorder"
 CONVENER = "convener"  # a leader of the cell who convenes a party group and is not of it
 UPPER = "upper"  # the upper committee's installation
 
-Event = ConvenedEvent | CourseEvent | ItemEvent | PeopleEvent | RecordEvent | VoteEvent
+Event = ConvenedEvent | CourseEvent | ItemEvent | WorkEvent | PeopleEvent | RecordEvent | VoteEvent
 
 BY_TYPE: dict[str, type[Event]] = {kind.TYPE: kind for kind in Event.__args__}
 

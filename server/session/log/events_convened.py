@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Any, ClassVar, Literal
 
+from server.session.log.events_work import AnswerLine, TaskLine
 from voting.kinds import ONE_ROOM, SessionKind
 
 LAW = 1  # raised with every change of the law that refuses what it took before
@@ -107,6 +108,8 @@ class Convened:
     law: int = 0  # by which the session is held: `LAW`; earlier versions named none
     kind: SessionKind = "monthly"
     cell_members: int = 0  # of the whole cell, where the roster is a part of it
+    tasks: tuple[TaskLine, ...] = ()
+    answers: tuple[AnswerLine, ...] = ()
 
     @property
     def one_room(self) -> bool:

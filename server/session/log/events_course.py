@@ -3,7 +3,9 @@
 from dataclasses import dataclass
 from typing import ClassVar, Literal
 
-NoteKind = Literal["opinion", "reserved", "task", "conclusion"]
+NoteKind = Literal[
+    "opinion", "reserved", "task", "conclusion", "question", "reply", "self_criticism", "criticism"
+]
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from server.session.log import events as e
-from server.session.log import fold_items, fold_people, fold_votes
+from server.session.log import fold_items, fold_people, fold_votes, fold_work
 from server.session.log.events import Logged
 from server.session.log.ledger import LogLedger
 from server.session.log.stages import Stage, move
@@ -101,7 +101,14 @@ def _heard(question: Question | None, actor: str) -> Question | None:
 
 
 def _changed(state: State, logged: Logged) -> State:
-    for part in (fold_people.changed, fold_items.changed, fold_votes.changed, _course, _record):
+    for part in (
+        fold_people.changed,
+        fold_items.changed,
+        fold_votes.changed,
+        _course,
+        _record,
+        fold_work.changed,
+    ):
         if (new := part(state, logged)) is not None:
             return new
     raise BrokenLog(f"no fold for {logged.event.TYPE}")
@@ -216,7 +223,8 @@ def _record(state: State, logged: Logged) -> State | None:
         case e.Rescheduled() as to:
             return _moved(state, to, logged)
         case e.NoteAdded(note_id, item, person, text, kind):
-            note = Note(note_id, item, person, text, logged.time, kind)
+            own = kind == "reserved" and person == logged.actor
+            note = Note(note_id, item, person, text, logged.time, kind, own)
             return replace(state, notes=(*state.notes, note), minutes_stale=True)
         case e.ChatAllowed(allowed):
             return replace(state, chat_allowed=allowed)

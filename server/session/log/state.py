@@ -23,6 +23,7 @@ from server.session.log.events import (
 )
 from server.session.log.ledger import LogLedger
 from server.session.log.stages import Stage
+from server.session.log.work import Work
 from voting.ballot import Choice
 from voting.decision import DecisionKind, DecisionRule
 from voting.electorate import Base, Category, Exclusion, MemberStanding
@@ -248,6 +249,7 @@ class Note:
     text: str
     at: datetime
     kind: NoteKind
+    own: bool = False  # an opinion reserved in the member's own words
 
 
 @dataclass(frozen=True, slots=True)
@@ -363,6 +365,7 @@ class State:
     chat_allowed: bool = False
     chat: tuple[Message, ...] = ()
     notes: tuple[Note, ...] = ()
+    work: Work = field(default_factory=Work)
     conclusion: str = ""
     minutes_text: str = ""  # as last read out
     minutes_hash: str = ""

@@ -9,6 +9,7 @@ from server.convening.models import AgendaItem, Document, Stage
 from server.http.model import Model
 from server.session.log.events import Choice, NoteKind, SessionMode
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
+from server.session.view.work import WorkShown
 from voting.kinds import SessionKind
 
 Attendance = Literal["expected", "present", "dropped", "left", "absent_reason", "absent", "removed"]
@@ -170,6 +171,9 @@ class Note(Model):
     text: str
     at: datetime
     kind: NoteKind
+    own: bool = False  # the member's own words, which nobody corrects
+    said_at: datetime | None = None  # the turn at the floor that it is about
+    said_until: datetime | None = None
 
 
 class Act(Model):
@@ -258,6 +262,7 @@ class SessionView(Model):
     chat_allowed: bool
     chat: list[Message]
     notes: list[Note]
+    work: WorkShown
     documents: list[Document]
     room_code: str | None  # rotating check-in code, only to the room's screen, chair and secretary
     minutes_draft: str  # plain text shown and read out

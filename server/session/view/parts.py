@@ -20,6 +20,7 @@ from server.session.view import models as m
 from server.session.view.evidence_models import CorrectionShown, Review, Witnessed
 from server.session.view.motions import Sight, motion_seen
 from server.session.view.surroundings import PersonLive, Surroundings
+from server.session.view.work import work_shown
 from server.texts import say
 from voting.electorate import may_vote
 
@@ -68,6 +69,7 @@ class Parts:
             "spoke_on_item": len({t.person for t in state.turns if t.item == state.current}),
             "contributions": _contributions(state),
             "recorder": _recorder(state, around, self.now),
+            "work": work_shown(state),
             "chat_allowed": state.chat_allowed,
             "chat": _chat(state),
             "minutes_agreed": state.minutes_agreed,

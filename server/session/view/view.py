@@ -42,7 +42,7 @@ def view_of(parts: Parts, viewer: Viewer) -> m.SessionView:
         my_roles=_roles(state, me),
         motion=next((s for s in shown if s.id == matters(state)), None),
         motions=shown,
-        notes=[_note(n) for n in state.notes if presides or n.person == me],
+        notes=[_note(state, n) for n in state.notes if presides or n.person == me],
         documents=_documents(around, state.members[me].line.member_id if me else None),
         room_code=around.room_code if presides else None,
         minutes_draft=text,
@@ -72,7 +72,9 @@ def _roles(state: State, me: str | None) -> list[m.ViewerRole]:
     return roles
 
 
-def _note(note: Note) -> m.Note:
+def _note(state: State, note: Note) -> m.Note:
+    theirs = (t for t in reversed(state.turns) if (t.person, t.item) == (note.person, note.item))
+    turn = next((t for t in theirs if t.began_at <= note.at), None)
     return m.Note(
         id=note.id,
         item_id=note.item,
@@ -80,6 +82,9 @@ def _note(note: Note) -> m.Note:
         text=note.text,
         at=note.at,
         kind=note.kind,
+        own=note.own,
+        said_at=turn.began_at if turn else None,
+        said_until=turn.ended_at if turn else None,
     )
 
 

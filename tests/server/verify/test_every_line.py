@@ -14,6 +14,7 @@ from server.session.log.times import to_text
 from server.verify.authors import AUTHORS
 from server.verify.session import UNCOUNTED
 from tests.server.session.meeting import START, Meeting, at_vote, convened
+from tests.server.session.working import worked
 from tests.server.verify.evidence import faults, forged
 
 PAPER = e.DocumentLine(
@@ -93,7 +94,7 @@ def sessions() -> tuple[tuple[Entry, ...], ...]:
     """Logs that have every kind of line between them."""
     put_off = begun().give("p01", "adjourn", reason="Mất điện", until=LATER)
     broken_off = begun().give("p01", "abandon", reason="Không còn ai")
-    return tuple(tuple(m.entries) for m in (reported(), put_off, broken_off))
+    return tuple(tuple(m.entries) for m in (reported(), put_off, broken_off, worked()))
 
 
 def with_kind(kind: str) -> list[Entry]:
@@ -107,7 +108,7 @@ def test_the_verifier_knows_every_kind_of_line_and_no_others() -> None:
 
 
 def test_lawful_sessions_are_without_fault() -> None:
-    assert [faults(list(log)) for log in sessions()] == [[], [], []]
+    assert [faults(list(log)) for log in sessions()] == [[]] * len(sessions())
 
 
 def leaderless(by: str, minutes: float, voting: bool = True) -> list[Entry]:
@@ -230,6 +231,16 @@ UNTRUE: list[tuple[str, dict[str, Any]]] = [
     ("item-postponed", {"item": "i1"}),
     ("floor-given", {"person": "p06"}),
     ("floor-ended", {"person": "p02"}),
+    ("task-given", {"id": "t7"}),
+    ("task-given", {"motion": "m9"}),
+    ("task-given", {"due": "2026-01-01"}),
+    ("task-reviewed", {"task": "s0:t9"}),
+    ("task-withdrawn", {"task": "t9"}),
+    ("petition-withdrawn", {"petition": "k9"}),
+    ("step-begun", {"item": "i2"}),
+    ("score-claimed", {"grade": "good"}),
+    ("score-agreed", {"total": 100}),
+    ("note-corrected", {"note": "n9"}),
     ("note-added", {"id": "n5"}),
     ("note-added", {"item": "i9"}),
     ("vote-extended", {"closes_at": "2026-01-01T00:00:00.000Z"}),

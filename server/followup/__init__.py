@@ -1,0 +1,1 @@
+"""What follows from a cell's sessions: open tasks, petitions and their answers, the calendar."""

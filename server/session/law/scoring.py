@@ -1,0 +1,98 @@
+"""The law of a session's score: what the log knows is measured, the rest is claimed and agreed."""
+
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+
+from pydantic import Field
+
+from server.session.law.bodies import Command
+from server.session.law.case import Case, Events
+from server.session.law.convened import needs_late_reason
+from server.session.law.refusal import Unlawful
+from server.session.log import events as e
+from server.session.log.state import Attendance, State
+from server.session.log.times import VIETNAM, from_text
+from voting.electorate import not_expected
+from voting.kinds import SCORED, least_minutes
+from voting.score import Measure, ScoreLine, grade, score_lines
+
+
+class ClaimScore(Command):
+    """Points by the key of each criterion that is not measured."""
+
+    points: dict[str, int] = Field(max_length=80)
+
+
+class AgreeScore(Command):
+    total: int
+
+
+def counted_from(state: State) -> datetime:
+    """The opening, later by every recess that is over: a recess makes no session longer."""
+    rested = (one.end - one.start for one in state.recesses if one.end)
+    return (state.opened_at or state.starts_at) + sum(rested, timedelta())
+
+
+def sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[ScoreLine, ...]:
+    expected = [m for m in state.members.values() if not not_expected(m.standing)]
+    unexcused = any(m.attendance is Attendance.ABSENT and not m.attended for m in expected)
+    came = {person for person, m in state.members.items() if m.attended}
+    # In a meeting room people speak without asking for the floor; the secretary writes it down.
+    noted = {note.person for note in state.notes if note.kind not in ("task", "conclusion")}
+    late = [
+        needs_late_reason(state.rules, state.starts_at, from_text(paper.uploaded_at))
+        for paper in state.documents
+    ]
+    minutes = (now - counted_from(state)) // timedelta(minutes=1)
+    measures = {
+        "length": Measure(max(0, minutes), least_minutes(state.convened.kind, state.rules)),
+        "present": Measure(sum(m.attended for m in expected), len(expected), unexcused),
+        "papers": Measure(late.count(False), len(late)),
+        "speakers": Measure(len(came & (noted | {turn.person for turn in state.turns})), len(came)),
+        "tasks": _tasks(state),
+    }
+    return tuple(score_lines(state.rules, measures, claimed))
+
+
+def _tasks(state: State) -> Measure:
+    """Those done, of those done or due. Neither dropping a task nor a new deadline earns points."""
+    day = state.starts_at.astimezone(VIETNAM).date().isoformat()
+    done = {task for task, review in state.work.reviews.items() if review.outcome == "done"}
+    due = {line.id for line in state.convened.tasks if line.due <= day}
+    return Measure(len(done), len(done | due))
+
+
+def ready_to_score(case: Case) -> None:
+    if case.state.convened.kind not in SCORED:
+        raise Unlawful("kind_not_scored")
+
+
+def claim_score(case: Case) -> Events:
+    body: ClaimScore = case.body
+    lines = sheet(case.state, case.now, body.points)
+    judged = [line for line in lines if not line.whole]
+    if body.points.keys() - {line.key for line in judged}:
+        raise Unlawful("score_is_measured")
+    for line in judged:
+        if not 0 <= body.points.get(line.key, -1) <= line.most:
+            raise Unlawful("points_unfit", label=line.label, most=line.most)
+    total = sum(line.points for line in lines)
+    claim = e.ScoreClaimed(lines, total, grade(total, case.state.rules))
+    return [] if claim == case.state.work.score else [claim]
+
+
+def to_agree(case: Case) -> bool:
+    return case.state.work.score is not None and not case.state.work.score_agreed
+
+
+def agree_score(case: Case) -> Events:
+    body: AgreeScore = case.body
+    work = case.state.work
+    if work.score is None or work.score.total != body.total:
+        raise Unlawful("score_changed")
+    if work.score_agreed:
+        return []
+    now = sheet(case.state, case.now, work.score.points)
+    if [line.points for line in now] != [line.points for line in work.score.lines]:
+        raise Unlawful("score_changed")
+    return [e.ScoreAgreed(body.total)]

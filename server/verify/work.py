@@ -1,0 +1,134 @@
+"""The verifier's own reckoning of tasks, petitions, corrected notes and the score."""
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import asdict
+from datetime import date, timedelta, timezone
+from typing import Any
+
+from server.verify.chain import Line
+from server.verify.people import Roll
+from server.verify.vacancy import Vacancy, moment
+from voting.electorate import not_expected
+from voting.kinds import least_minutes
+from voting.score import Measure, grade, score_lines
+
+VIETNAM = timezone(timedelta(hours=7))
+LINES = frozenset(
+    """task-given task-withdrawn task-reviewed petition-made petition-withdrawn score-claimed
+    score-agreed step-begun note-corrected""".split()  # noqa: SIM905
+)
+_LETTERS = {"task-given": "t", "petition-made": "k"}
+Data = Mapping[str, Any]
+
+
+class Work:
+    """Follows every line. `vacancy` has the hour and the rules as last appointed."""
+
+    def __init__(self, first: Data, roll: Roll, vacancy: Vacancy) -> None:
+        self.roll, self.vacancy = roll, vacancy
+        self.kind = first.get("kind", "monthly")
+        self.brought = {row["id"]: row["due"] for row in first.get("tasks", ())}
+        self.papers = {row["id"]: row["uploaded_at"] for row in first["documents"]}
+        self.outcomes: dict[str, str] = {}
+        self.entered = Counter[str]()
+        self.standing: set[str] = set()  # tasks, petitions and notes that may be taken back
+        self.passed: set[str] = set()
+        self.speakers: dict[str, str] = {}  # by themselves for the floor, else by a note's id
+        self.worked, self.since = timedelta(), vacancy.starts_at
+        self.total: int | None = None
+
+    def contradiction(self, line: Line, data: Data, current: str | None) -> str:
+        """What one of `LINES` says against the lines before it; empty when nothing."""
+        letter = _LETTERS.get(line.type)
+        if letter and data["id"] != f"{letter}{self.entered[line.type] + 1}":
+            return "đánh số không liên tục"
+        match line.type:
+            case "task-given" if data["motion"] not in (None, *self.passed):
+                return "giao việc theo một nội dung chưa được thông qua"
+            case "task-given" | "task-reviewed" if _past(data["due"], line):
+                return "đặt thời hạn vào một ngày đã qua"
+            case "task-reviewed" if data["task"] not in self.brought:
+                return "kiểm điểm một việc không có khi triệu tập"
+            case "task-withdrawn" | "petition-withdrawn" | "note-corrected":
+                return "" if _about(line, data) in self.standing else "sửa điều không được sửa"
+            case "step-begun" if data["item"] != current:
+                return "chuyển bước ở một mục không đang bàn"
+            case "score-claimed" if not self._adds_up(line, data):
+                return "ghi điểm khác với tính lại từ nhật ký"
+            case "score-agreed" if data["total"] != self.total:
+                return "thông qua số điểm không phải số đã chấm"
+            case _:
+                return ""
+
+    def _adds_up(self, line: Line, data: Data) -> bool:
+        rules, claimed = self.vacancy.rules, {row["key"]: row["points"] for row in data["lines"]}
+        lines = list(score_lines(rules, self._measures(line), claimed))
+        total = sum(one.points for one in lines)
+        ours = [{**asdict(one), "label": ""} for one in lines]  # another version has other words
+        return (
+            ours == [{**row, "label": ""} for row in data["lines"]]
+            and all(0 <= one.points <= one.most for one in lines)
+            and (data["total"], data["grade"]) == (total, grade(total, rules))
+        )
+
+    def _measures(self, line: Line) -> dict[str, Measure]:
+        rules, starts_at, people = self.vacancy.rules, self.vacancy.starts_at, self.roll.people
+        expected = [one for one in people.values() if not not_expected(one.standing)]
+        away = [one for one in expected if not one.attended]
+        unexcused = any(not (one.excused or one.removed) for one in away)
+        came = {name for name, one in people.items() if one.attended}
+        latest = starts_at - timedelta(days=rules.number("materials.lead_days"))
+        day = starts_at.astimezone(VIETNAM).date().isoformat()
+        done = [task for task, outcome in self.outcomes.items() if outcome == "done"]
+        owed = [task for task, due in self.brought.items() if due <= day or task in done]
+        minutes = int((self.worked + (line.time - self.since)).total_seconds() // 60)
+        timely = sum(moment(at) <= latest for at in self.papers.values())
+        return {
+            "length": Measure(max(0, minutes), least_minutes(self.kind, rules)),
+            "present": Measure(len(expected) - len(away), len(expected), unexcused),
+            "papers": Measure(timely, len(self.papers)),
+            "speakers": Measure(len(came & set(self.speakers.values())), len(came)),
+            "tasks": Measure(len(done), len(owed)),
+        }
+
+    def follow(self, line: Line, data: Data) -> None:
+        match line.type:
+            case "opened" | "resumed":
+                self.since = line.time
+            case "recess-begun":
+                self.worked += line.time - self.since
+            case "document-added":
+                self.papers[data["document"]["id"]] = data["document"]["uploaded_at"]
+            case "document-withdrawn":
+                self.papers.pop(data["document"]["id"], None)
+            case "floor-given":
+                self.speakers[data["person"]] = data["person"]
+            case "vote-announced" | "count-announced" if data["passed"]:
+                self.passed.add(data["motion"])
+            case "note-added":
+                if data["kind"] not in ("task", "conclusion"):
+                    self.speakers[data["id"]] = data["person"]
+                if (data["kind"], data["person"]) != ("reserved", line.actor):
+                    self.standing.add(data["id"])
+            case "task-given" | "petition-made":
+                self.entered[line.type] += 1
+                self.standing.add(data["id"])
+            case "task-withdrawn" | "petition-withdrawn" | "note-corrected" if not data.get("text"):
+                self.standing.discard(_about(line, data))
+                self.speakers.pop(_about(line, data), None)
+            case "task-reviewed":
+                self.outcomes[data["task"]] = data["outcome"]
+            case "score-claimed":
+                self.total = data["total"]
+            case _:
+                pass
+
+
+def _about(line: Line, data: Data) -> str:
+    """The id of what is taken back or corrected: the field `task` of `task-withdrawn`."""
+    return str(data[line.type.partition("-")[0]])
+
+
+def _past(due: str | None, line: Line) -> bool:
+    return due is not None and date.fromisoformat(due) < line.time.astimezone(VIETNAM).date()

@@ -1,0 +1,61 @@
+"""The frame of the score, its scales, and what a body may make of them."""
+
+import pytest
+
+from voting.errors import RuleNotAdjustable
+from voting.rules import RuleSet
+from voting.score import FRAME, Measure, ScoreLine, grade, score_lines
+
+
+def sheet(rules: RuleSet, **measured: Measure) -> dict[str, ScoreLine]:
+    nothing = dict.fromkeys(FRAME.values(), Measure(0, 0))
+    return {line.key: line for line in score_lines(rules, nothing | measured, {})}
+
+
+def test_the_groups_are_worth_what_the_frame_says(rules: RuleSet) -> None:
+    lines = sheet(rules).values()
+    worth = [sum(line.most for line in lines if line.group == group) for group in FRAME]
+    assert worth == [5, 5, 10, 40, 5, 30, 5]
+
+
+@pytest.mark.parametrize(
+    ("name", "whole", "points"),
+    [
+        ("length", 90, {200: 5, 90: 5, 89: 4, 75: 4, 74: 3, 60: 3, 59: 2, 45: 2, 44: 1}),
+        ("present", 20, {18: 4, 17: 3, 15: 3, 14: 2, 13: 2, 12: 1}),
+        ("speakers", 20, {11: 5, 10: 4, 8: 4, 7: 3, 6: 3, 5: 2}),
+        ("tasks", 10, {9: 30, 8: 27, 7: 24, 6: 20, 5: 15, 4: 10}),
+        ("papers", 3, {3: 2, 2: 0}),
+    ],
+)
+def test_each_step_of_a_scale(
+    rules: RuleSet, name: str, whole: int, points: dict[int, int]
+) -> None:
+    assert {n: sheet(rules, **{name: Measure(n, whole)})[name].points for n in points} == points
+
+
+def test_the_four_grades(rules: RuleSet) -> None:
+    found = [grade(total, rules) for total in (90, 89, 70, 69, 50, 49)]
+    assert found == ["good", "fair", "fair", "average", "average", "poor"]
+
+
+def test_a_body_writes_its_own_criteria(rules: RuleSet) -> None:
+    local = rules.adjusted({"score.criteria.principles": "Dân chủ: 3; Kỷ luật: 2"}, "29-QĐ/TU")
+    line = sheet(local)["principles.2"]
+    assert (line.label, line.most) == ("Kỷ luật", 2)
+
+
+@pytest.mark.parametrize(
+    ("key", "value"),
+    [
+        ("criteria.principles", "Dân chủ: 3; Kỷ luật: 3"),
+        ("criteria.principles", "Dân chủ"),
+        ("scale.present", "90: 5; 0: 1"),
+        ("scale.present", "90: 4; 50: 1"),
+        ("scale.present", "90: 4; 0: 9"),
+        ("scale.present", "Đủ: 4"),
+    ],
+)
+def test_no_body_adds_points_to_the_frame(rules: RuleSet, key: str, value: str) -> None:
+    with pytest.raises(RuleNotAdjustable):
+        rules.adjusted({f"score.{key}": value}, "29-QĐ/TU")

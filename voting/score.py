@@ -1,0 +1,78 @@
+"""A session's score out of 100: the frame of 42-HD/BTCTW, filled with a body's own criteria."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Literal
+
+from voting.points import entries, scale
+from voting.ruleset import RuleSet
+
+Grade = Literal["good", "fair", "average", "poor"]
+
+# The seven groups of the frame, each with what of it can be measured.
+FRAME = {
+    "time": "length",
+    "attendance": "present",
+    "preparation": "papers",
+    "conduct": "speakers",
+    "principles": "",
+    "results": "tasks",
+    "closing": "",
+}
+JUDGED = ("attendance", "preparation", "conduct", "principles", "closing")  # have criteria
+_MEASURES_VI = {
+    "length": "Thời lượng so với quy định",
+    "present": "Tỷ lệ đảng viên dự họp",
+    "papers": "Tài liệu gửi trước đúng hạn",
+    "speakers": "Tỷ lệ đảng viên phát biểu",
+    "tasks": "Hoàn thành việc đã giao",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Measure:
+    part: int
+    whole: int  # 0: there was nothing to measure
+    forfeited: bool = False  # the lowest step, whatever the share
+
+
+@dataclass(frozen=True, slots=True)
+class ScoreLine:
+    """One criterion. `whole` is 0 where the session judges and nothing was measured."""
+
+    key: str
+    group: str
+    label: str
+    most: int
+    points: int
+    part: int = 0
+    whole: int = 0
+    forfeited: bool = False
+
+
+def score_lines(
+    rules: RuleSet, measures: Mapping[str, Measure], claimed: Mapping[str, int]
+) -> Iterator[ScoreLine]:
+    """What was measured has the points of its scale; the rest what is claimed, else none."""
+    for group, name in FRAME.items():
+        if name:
+            yield _measured(rules, group, name, measures[name], claimed.get(name, 0))
+        criteria = entries(rules.text(f"score.criteria.{group}")) if group in JUDGED else ()
+        for number, (label, most) in enumerate(criteria, 1):
+            key = f"{group}.{number}"
+            yield ScoreLine(key, group, label, most, claimed.get(key, 0))
+
+
+def _measured(rules: RuleSet, group: str, name: str, found: Measure, claimed: int) -> ScoreLine:
+    steps = scale(rules.text(f"score.scale.{name}"))
+    label, most = _MEASURES_VI[name], steps[0][1]
+    if not found.whole:
+        return ScoreLine(name, group, label, most, claimed)
+    reached = [points for least, points in steps if found.part * 100 >= least * found.whole]
+    points = reached[-1 if found.forfeited else 0]
+    return ScoreLine(name, group, label, most, points, found.part, found.whole, found.forfeited)
+
+
+def grade(total: int, rules: RuleSet) -> Grade:
+    grades: tuple[Grade, ...] = ("good", "fair", "average")
+    return next((one for one in grades if total >= rules.number(f"score.grade.{one}")), "poor")
