@@ -11,6 +11,7 @@ from server.convening import api as convening
 from server.convening import changes, copying
 from server.convening import models as c
 from server.convening.pdf import MAX_PDF
+from server.films import api as films
 from server.http.call import Call
 from server.http.model import Done
 from server.http.openapi import document
@@ -141,6 +142,17 @@ ROUTES: list[Route] = [
     Route("GET", "/api/sessions/{session_id}/recording/{file}", None, None, Who.SESSION_LEADER_WATCHING, recordings.read_file, rate=WATCH),
     Route("GET", "/api/sessions/{session_id}/access", None, r.SessionAccess, Who.PARTICIPANT, submission.show_access, rate=HEAVY),
     Route("GET", "/api/sessions/{session_id}/verdict", None, r.Verdict, Who.SESSION_LEADER, recordings.show_verdict, rate=HEAVY),
+    # films
+    Route("GET", "/api/sessions/{session_id}/films", None, films.Films, Who.SESSION_LEADER, films.show),
+    Route("POST", "/api/sessions/{session_id}/films/{kind}", None, films.Films, Who.SESSION_LEADER_WATCHING, films.ask, rate=HEAVY),
+    Route("DELETE", "/api/sessions/{session_id}/films/{kind}", None, films.Films, Who.SESSION_LEADER, films.stop),
+    Route("GET", "/api/sessions/{session_id}/films/{kind}", None, None, Who.SESSION_LEADER_WATCHING, films.read, rate=WATCH),
+    Route("GET", "/api/sessions/{session_id}/films/{kind}/parentage", None, None, Who.SESSION_LEADER, films.read_parentage),
+    Route("GET", "/api/officer/sessions/{session_id}/films", None, films.Films, Who.READER, films.show),
+    Route("POST", "/api/officer/sessions/{session_id}/films/{kind}", None, films.Films, Who.READER_WATCHING, films.ask, rate=HEAVY),
+    Route("DELETE", "/api/officer/sessions/{session_id}/films/{kind}", None, films.Films, Who.READER, films.stop),
+    Route("GET", "/api/officer/sessions/{session_id}/films/{kind}", None, None, Who.READER_WATCHING, films.read, rate=WATCH),
+    Route("GET", "/api/officer/sessions/{session_id}/films/{kind}/parentage", None, None, Who.READER, films.read_parentage),
     # reports
     Route("GET", "/api/sessions/{session_id}/reports/{kind}.{form}", None, None, Who.SESSION_LEADER, reports.read_report, rate=HEAVY),
     Route("GET", "/api/sessions/{session_id}/export", None, None, Who.SESSION_LEADER, reports.export_session, rate=HEAVY),

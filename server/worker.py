@@ -18,6 +18,7 @@ from server.blobs import BlobMissing
 from server.composition import build_core
 from server.config import Config
 from server.core import CoreServices
+from server.films.queue import make_next
 from server.operations.backup_times import back_up_when_due
 from server.operations.condition import Condition
 from server.operations.copies import require_original
@@ -90,6 +91,7 @@ class Worker:
             (self._reviews, REVIEWS),
             (self._announce, REVIEWS),
             (self.keeper.look, REVIEWS),
+            (self._film, PEOPLE),
             (self._email, PEOPLE),
             (self._sms, PEOPLE),
             (self._back_up, REVIEWS),
@@ -165,6 +167,9 @@ class Worker:
     async def _send(self) -> None:
         if await self.deliverer.send_due():
             self._something_taken.set()
+
+    async def _film(self) -> None:
+        await make_next(self.services)
 
     async def _email(self) -> None:
         await send_due(self.services, "email")

@@ -1,12 +1,13 @@
 """One file from the blob store as an answer, in whole or in the range asked for (RFC 9110 §14)."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Awaitable, Callable, Mapping
+from functools import partial
 
 from starlette.requests import Request
 from starlette.responses import Response, StreamingResponse
 
-from server.core import Blobs
+from server.core import Blobs, Piece
 
 _ONE = re.compile(r"bytes=(\d*)-(\d*)")  # several ranges at once are answered with the whole file
 
@@ -15,17 +16,27 @@ async def file_answer(
     request: Request, blobs: Blobs, name: str, media_type: str, headers: Mapping[str, str]
 ) -> Response:
     """Streams; no file stands whole in memory. Raises what the store raises."""
+    return await ranged_answer(request, partial(blobs.read, name), media_type, headers)
+
+
+async def ranged_answer(
+    request: Request,
+    read: Callable[[int, int | None], Awaitable[Piece]],
+    media_type: str,
+    headers: Mapping[str, str],
+) -> Response:
+    """`read` gives the bytes from a first to a last one."""
     asked = wanted(request.headers.get("range", ""))
     common = {**headers, "Accept-Ranges": "bytes"}
     if asked is None:
-        piece = await blobs.read(name)
+        piece = await read(0, None)
         length = {"Content-Length": str(piece.size)}
         return StreamingResponse(piece.chunks, 200, {**common, **length}, media_type)
     first, last = asked
     if first is None:  # the last so many bytes
-        size = (await blobs.read(name, 0, -1)).size
+        size = (await read(0, -1)).size
         first, last = max(0, size - (last or 0)), None
-    piece = await blobs.read(name, first, last)
+    piece = await read(first, last)
     end = piece.size - 1 if last is None else min(last, piece.size - 1)
     if first > end:
         return Response(status_code=416, headers={"Content-Range": f"bytes */{piece.size}"})

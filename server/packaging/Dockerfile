@@ -1,9 +1,9 @@
 # After `make wheel`: docker build -f server/packaging/Dockerfile -t chibo .
 FROM debian:bookworm-slim
 
-# pg_dump makes backups.
+# pg_dump makes backups, ffmpeg films.
 RUN apt-get update \
- && apt-get install -y --no-install-recommends python3-venv postgresql-client \
+ && apt-get install -y --no-install-recommends python3-venv postgresql-client ffmpeg \
  && rm -rf /var/lib/apt/lists/*
 RUN useradd --system --user-group --home-dir /var/lib/chibo --create-home chibo
 

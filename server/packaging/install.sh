@@ -20,6 +20,10 @@ if [ -z "${PYTHON:-}" ] && ! python3 -c 'import ensurepip' 2> /dev/null &&
 	apt-get update -q
 	apt-get install -qy --no-install-recommends python3-venv
 fi
+if ! command -v ffmpeg > /dev/null; then
+	{ apt-get update -q && apt-get install -qy --no-install-recommends ffmpeg; } ||
+		echo 'Chưa cài được ffmpeg: chưa dựng được bản ghi thành phim. Các việc khác vẫn chạy.' >&2
+fi
 python=${PYTHON:-python3}
 "$python" -c 'import sys; sys.exit(sys.version_info < (3, 11))' ||
 	fail "Cần Python 3.11 trở lên. Nếu máy có bản khác: sudo PYTHON=python3.12 sh $0 $wheel"

@@ -20,7 +20,9 @@ from server.store import accesses as store
 from server.store.database import Connection
 from voting.signing import canonical_bytes
 
-Act = Literal["looked", "read", "exported", "opened", "played", "accepted", "returned"]
+Act = Literal[
+    "looked", "read", "exported", "opened", "played", "filmed", "film", "accepted", "returned"
+]
 FIRST_PREV = "0" * 64
 ONE_SITTING = 30 * 60  # seconds without a look, after which the same one is written down again
 TRIES = 5  # others may write at the same time

@@ -3,6 +3,7 @@ import type { SessionView } from '../src/lib/api/types.ts';
 import { alarms, audit, followers, grants, health, peers, readings, resets } from './admin.ts';
 import { cells, detail, eligibility, listed, members, permits } from './convene.ts';
 import { demo, installation, me, notices, signIns } from './me.ts';
+import { films } from './archive.ts';
 import { board, brokenVerdict, copy, dossier, openVerdict, rules, verdict } from './officer.ts';
 import { recording } from './recording.ts';
 import { baseView } from './session.ts';
@@ -130,6 +131,7 @@ const bySession: Record<string, (id: string) => unknown> = {
   '': (id) => detail(id === 'soan-thao' ? 'draft' : 'convened'),
   view: (id) => scenes[id]?.(),
   recording: (id) => (id in verdicts ? { ...recording(), marks: [] } : recording()),
+  films,
   verdict: (id) => (verdicts[id] ?? verdict)(),
   copy,
   purpose: () => ({ done: true }),

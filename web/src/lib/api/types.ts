@@ -96,6 +96,7 @@ export type RoomDevice = S['RoomDevice'];
 export type SegmentListed = S['SegmentListed'];
 export type TrackListed = S['TrackListed'];
 export type TimelineMark = S['TimelineMark'];
+export type Films = S['Films'];
 export type Recording = S['Recording'];
 export type HandedRecording = S['HandedRecording'];
 export type Verdict = S['Verdict'];

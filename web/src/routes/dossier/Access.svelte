@@ -44,6 +44,9 @@
 </section>
 
 <style>
+  ul {
+    overflow-wrap: anywhere;
+  }
   section {
     padding: 16px 20px;
   }

@@ -11,7 +11,8 @@
 
 {#if !player.able}
   <div class="notice" role="status">
-    {t('player.unable')} <b>{location.host}{location.pathname}</b>
+    {t('player.unable')}
+    <button onclick={() => document.getElementById('films')?.focus()}>{t('player.film')}</button>
   </div>
 {:else if player.held}
   <div class="notice" role="status">{t('player.held')}</div>
@@ -21,7 +22,7 @@
   <div class="notice" role="status">{t('player.loading')}</div>
 {:else if player.failed}
   <div class="notice" role="status">
-    {t('player.failed')}
+    {player.why || t('player.failed')}
     <button onclick={() => player.retry()}><RefreshCw size={20} />{t('player.retry')}</button>
   </div>
 {/if}
@@ -41,11 +42,6 @@
     font-size: 1rem;
     line-height: 1.4;
     text-align: center;
-  }
-  b {
-    display: block;
-    overflow-wrap: anywhere;
-    user-select: all;
   }
   button {
     display: inline-flex;

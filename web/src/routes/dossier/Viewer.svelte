@@ -9,6 +9,7 @@
   import Button from '$lib/ui/Button.svelte';
   import { desk } from '$texts/vi/desk';
   import FactorPrompt from '../member/FactorPrompt.svelte';
+  import Films from './Films.svelte';
   import { Player } from './player.svelte';
   import Players from './Players.svelte';
   import Points from './Points.svelte';
@@ -56,7 +57,9 @@
     trouble = '';
     try {
       const recording = await get<Recording>(`${base}/recording`);
+      const moment = player ? 0 : Number(new URLSearchParams(location.search).get('luc'));
       player = new Player(recording, player);
+      if (moment) player.seek(moment - Date.parse(recording.started_at));
     } catch (error) {
       if (unproven(error)) prompt = true;
       else trouble = sentence(error);
@@ -65,12 +68,16 @@
     }
   }
 
-  /** A file failed. Only its own address can say that the proof of the second factor has ended. */
+  /** A file failed. Only its own address can say why: it was altered, or the proof has ended. */
   async function inquire(playing: Player) {
     const at = playing.at;
+    playing.why = '';
     try {
       await reach(playing.failed);
+      playing.why = t('player.undecodable');
     } catch (error) {
+      if (error instanceof Refused && error.code.startsWith('recording_'))
+        playing.why = error.message;
       if (!unproven(error) || player !== playing || prompt) return;
       playing.interrupt();
       playing.seek(at); // what passed meanwhile was not seen
@@ -144,6 +151,7 @@
     {#if player}<Points {player} {verdict} />{:else}{@render before?.()}{/if}
   </div>
 </div>
+{#if player}<Films {base} onplay={() => player?.interrupt()} />{/if}
 {#if purpose === 'asked'}
   <Purpose
     {base}

@@ -34,6 +34,8 @@ export class Player {
   loading = $state(false);
   /** The address of a file of this moment that could not be played; '' while all are. */
   failed = $state('');
+  /** Why that file failed, once it is known. */
+  why = $state('');
   /** The browser stopped it, and wants a press. */
   held = $state(false);
   /** This device has a player for recordings. */

@@ -1,6 +1,8 @@
 /** Who may see which dossier, who looked, and what reading was unusual. */
 export const access = {
   'act.looked': 'xem hồ sơ',
+  'act.filmed': 'yêu cầu dựng phim',
+  'act.film': 'xem hoặc tải phim có mã',
   'act.read': 'đọc văn bản',
   'act.exported': 'tải hồ sơ',
   purpose: 'Mục đích: {purpose}',

@@ -81,8 +81,9 @@ export const desk = {
   'player.locked': 'Mời đồng chí nhập lại mã đăng nhập để mở bản ghi.',
   'player.locked.why': 'Nhật ký truy cập ghi ai đã mở và lúc nào.',
   'player.failed': 'Không tải được một đoạn hình hoặc tiếng.',
-  'player.unable':
-    'Máy này không phát được bản ghi. Mời đồng chí mở địa chỉ dưới đây bằng Chrome hoặc Edge trên máy tính. Biên bản và báo cáo vẫn đọc được trên máy này.',
+  'player.unable': 'Máy này không phát được bản ghi. Mời đồng chí xem dưới dạng phim.',
+  'player.film': 'Xem dưới dạng phim',
+  'player.undecodable': 'Máy này chưa phát được đoạn này. Đồng chí có thể dựng phim ở phía dưới.',
   'player.held': 'Trình duyệt đang chặn tiếng. Mời đồng chí bấm Phát.',
   'player.retry': 'Thử lại',
 

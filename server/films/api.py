@@ -1,0 +1,124 @@
+"""Handlers of the film routes, the same for the cell's leaders and the committee's officers."""
+
+import json
+from functools import partial
+from typing import Literal
+
+from starlette.requests import Request
+from starlette.responses import Response
+
+from server.blobs import BlobMissing
+from server.films.footage import file_of, footage_of
+from server.http.call import Call
+from server.http.errors import NotFound
+from server.http.model import Model
+from server.http.ranges import ranged_answer
+from server.portal.dossiers import received
+from server.portal.follows import purpose_of
+from server.recordings import accesses
+from server.store import films as store
+from server.store.accesses import name_of
+from server.store.database import RowMapping
+from server.vault import derived, keys
+
+ENDINGS = {"video": "mp4", "audio": "m4a"}
+
+
+class Film(Model):
+    kind: str  # video, audio
+    state: Literal["none", "making", "stopped", "done"] = "none"
+    percent: int = 0
+    why: str = ""  # it stopped by itself
+    left_out: int = 0  # files of the recording that belong in it and could not be had
+    bytes: int = 0
+    sha256: str = ""
+
+
+class Films(Model):
+    films: list[Film]
+
+
+async def show(call: Call) -> Films:
+    rows = await _rows(call)
+    return Films(films=[_film(rows[kind]) if kind in rows else Film(kind=kind) for kind in ENDINGS])
+
+
+async def ask(call: Call) -> Films:
+    """Has the film made, or made on from where it stopped."""
+    session_id, kind, database = call.path["session_id"], call.path["kind"], call.services.database
+    await _rows(call)
+    if kind not in ENDINGS:
+        raise NotFound
+    await footage_of(call.services, session_id)
+    await accesses.record_sitting(call, "filmed", **await _purpose(call))
+    by = await database.read(name_of, call.principal.account_id or "")
+    await database.write(store.ask, session_id, kind, by, call.now)
+    return await show(call)
+
+
+async def stop(call: Call) -> Films:
+    """What is made of it so far is kept."""
+    if row := await _row(call, "making"):
+        await call.services.database.write(store.change, row, {"state": "stopped"})
+    return await show(call)
+
+
+async def read(call: Call) -> Response:
+    """The film, in the ranges that a player asks for. The access record names it by its hash."""
+    assert isinstance(call.request, Request)
+    row = await _done(call)
+    session_id, kind = row["session_id"], row["kind"]
+    await accesses.record_sitting(call, "film", about=_film(row).sha256, **await _purpose(call))
+    named = {"Content-Disposition": f'inline; filename="{session_id}.{ENDINGS[kind]}"'}
+    pieces = partial(derived.read, call.services, session_id, file_of(kind))
+    try:
+        return await ranged_answer(call.request, pieces, f"{kind}/mp4", named)
+    except BlobMissing:
+        gone = NotFound("film_damaged")
+        lost = {**store.ANEW, "state": "stopped", "why": gone.message}
+        await call.services.database.write(store.change, row, lost)
+        raise gone from None
+
+
+async def read_parentage(call: Call) -> Response:
+    row = await _done(call)
+    name = f"{row['session_id']}.{ENDINGS[row['kind']]}.json"
+    named = {"Content-Disposition": f'attachment; filename="{name}"'}
+    return Response(row["parentage"], headers=named, media_type="application/json")
+
+
+async def _purpose(call: Call) -> dict[str, str]:
+    return {} if keys.is_cell(call.services) else {"purpose": await purpose_of(call)}
+
+
+async def _rows(call: Call) -> dict[str, RowMapping]:
+    """An officer's look at them is on record."""
+    if not keys.is_cell(call.services):
+        await received(call)
+    return await call.services.database.read(store.of_session, call.path["session_id"])
+
+
+async def _row(call: Call, state: str) -> RowMapping | None:
+    row = (await _rows(call)).get(call.path["kind"])
+    return row if row and row["state"] == state else None
+
+
+async def _done(call: Call) -> RowMapping:
+    await keys.require_kept(call.services, call.path["session_id"])
+    row = await _row(call, "done")
+    if row is None:
+        raise NotFound("film_not_made")
+    return row
+
+
+def _film(row: RowMapping) -> Film:
+    made = json.loads(row["parentage"])["record"] if row["parentage"] else {}
+    return Film(
+        kind=row["kind"],
+        state=row["state"],
+        percent=100 if made else 95 * row["parts_done"] // max(row["parts"], 1),
+        why=row["why"],
+        left_out=len(row["left_out"]),
+        bytes=made.get("bytes", 0),
+        sha256=made.get("sha256", ""),
+    )

@@ -1,0 +1,81 @@
+"""What a film is made of: a finished recording and its log, as this installation has them."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Any
+
+from recording import manifest
+from server.aside import aside
+from server.core import CoreServices
+from server.films.script import Script
+from server.http.errors import Conflict, NotFound, Unavailable
+from server.portal.opened import opened
+from server.recordings.timeline import recording_of, segment_name
+from server.session.log.fold import fold
+from server.session.log.state import State
+from server.store import events, handed_files, submission
+from server.vault.reading import Reader, open_recording
+
+MOST_HOURS = 24
+LAST_FILES = timedelta(minutes=10)  # a recorder that has not finished by then never may
+_LOST = ("recording_damaged", "recording_altered", "recording_file_altered")
+
+
+@dataclass(slots=True)
+class Footage:
+    script: Script
+    state: State
+    reader: Reader
+    within_reach: dict[str, tuple[str, int]]  # track and number, by the name in the script
+    at_the_cell: set[str]  # of those, what was not handed over to this committee
+
+    @property
+    def manifest_line(self) -> dict[str, Any]:
+        """The last that lists a file: its hash covers the hashes of all."""
+        last = max(self.reader.records.values(), key=lambda record: record["seq"])
+        return {"seq": last["seq"], "hash": manifest.digest(manifest.encode(last))}
+
+    async def files(self, names: Iterable[str]) -> dict[str, bytes]:
+        """Those that can be had as they were recorded. Raises Refused for what would be so with
+        any file: the key is lacking, the store away."""
+        found = {}
+        for name in names:
+            try:
+                if name in self.within_reach:
+                    found[name] = await self.reader.clear(*self.within_reach[name])
+            except (NotFound, Conflict, Unavailable) as refusal:
+                if refusal.code == "recording_file_elsewhere":  # the cell is waited for once
+                    for other in self.at_the_cell:
+                        self.within_reach.pop(other, None)
+                elif refusal.code not in _LOST:
+                    raise
+        return found
+
+
+async def footage_of(services: CoreServices, session_id: str) -> Footage:
+    """Raises NotFound, Conflict or Unavailable."""
+    reader, read = await open_recording(services, session_id), services.database.read
+    row = await read(submission.received, session_id)
+    state: State | None
+    if row and (ours := await opened(services, row)):
+        handed = await read(handed_files.rows, row["peer_id"], session_id)
+        kept = {one["name"] for one in handed if one["kept_at"]}
+        state, elsewhere = ours.state, {ours.files[name] for name in ours.files.keys() - kept}
+    else:
+        entries = await read(events.entries_after, session_id, 0)
+        state, elsewhere = await aside(fold, session_id, (one.logged() for one in entries)), set()
+    if state is None or state.ended_at is None or not reader.records:
+        raise Conflict("film_too_early")
+    if not reader.timeline.ended and services.clock() - state.ended_at < LAST_FILES:
+        raise Conflict("film_too_early")
+    script = Script(await aside(recording_of, state, reader.timeline, ""))
+    if script.length > MOST_HOURS * 3_600_000:
+        raise Conflict("film_too_long", hours=MOST_HOURS)
+    names = {segment_name(*key): key for key in reader.records}
+    return Footage(script, state, reader, names, elsewhere)
+
+
+def file_of(kind: str, part: int | None = None) -> str:
+    """The name under which the film, or a part of it, is kept."""
+    return f"film-{kind}.mp4" if part is None else f"film-{kind}-{part}.mkv"

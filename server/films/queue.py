@@ -1,0 +1,35 @@
+"""The worker makes the films that were asked for, one at a time."""
+
+import asyncio
+import shutil
+
+from server.core import CoreServices
+from server.store import films as store
+from server.store.database import RowMapping
+
+LOOK = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped the film
+FOLDER = "film-work"  # the one place where a sealed recording is in the clear, while ffmpeg works
+
+
+async def make_next(services: CoreServices) -> None:
+    """Until the first in line is done or stopped. What a killed worker left is cleared away."""
+    folder = services.config.data_dir / FOLDER
+    await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
+    row = await services.database.read(store.first_in_line)
+    if row is None:
+        return
+    from server.films.making import Making  # which a worker need not wait for as it starts
+
+    work = asyncio.create_task(Making(services, row, folder).run())
+    try:
+        while not work.done() and await _wanted(services, row):
+            await asyncio.wait([work], timeout=LOOK)
+    finally:
+        work.cancel()
+        await asyncio.gather(work, return_exceptions=True)
+        await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
+
+
+async def _wanted(services: CoreServices, row: RowMapping) -> bool:
+    now = (await services.database.read(store.of_session, row["session_id"])).get(row["kind"])
+    return now is not None and now["state"] != "stopped" and now["asked_at"] == row["asked_at"]
