@@ -11,6 +11,10 @@ from server.convening import api as convening
 from server.convening import changes, copying
 from server.convening import models as c
 from server.convening.pdf import MAX_PDF
+from server.desk import api as desk
+from server.desk.models import History
+from server.dispatches import at_cell, exchange, sending
+from server.dispatches import models as down
 from server.films import api as films
 from server.http.call import Call
 from server.http.model import Done
@@ -32,6 +36,8 @@ from server.recordings import api as recordings
 from server.recordings import models as r
 from server.recordings import noticed
 from server.reports import api as reports
+from server.search.api import search
+from server.search.models import SearchBody, SearchHits
 from server.session.law.case import Law
 from server.session.law.commands import LAWS
 from server.session.running import api as session
@@ -181,6 +187,29 @@ ROUTES: list[Route] = [
     Route("GET", "/api/peer/sessions/{session_id}/recording", None, r.Recording, Who.PEER, submission.peer_recording, rate=PEER),
     Route("GET", "/api/peer/sessions/{session_id}/recording/{file}", None, None, Who.PEER, submission.peer_recording_file, rate=PEER),
     Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", None, None, Who.PEER, submission.peer_evidence, rate=PEER),
+    # dispatches
+    Route("GET", "/api/officer/tasks", None, down.DeskTasks, Who.OFFICER, sending.list_tasks),
+    Route("GET", "/api/officer/cells", None, down.Addressees, Who.OFFICER, sending.list_cells),
+    Route("POST", "/api/officer/dispatches", down.SendBody, Done, Who.OFFICER, sending.send, max_body=1024 * 1024, rate=HEAVY),
+    Route("POST", "/api/officer/enclosures", None, down.Enclosure, Who.OFFICER, sending.take_enclosure, max_body=sending.MOST_FILE, rate=HEAVY),
+    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/dispatches", None, down.Threads, Who.FOLLOWER, sending.list_of_cell),
+    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.FOLLOWER, exchange.download, rate=HEAVY),
+    Route("GET", "/api/officer/sessions/{session_id}/dispatches", None, down.Threads, Who.READER, sending.list_of_session),
+    Route("POST", "/api/officer/sessions/{session_id}/dispatches", down.RemarkBody, down.Threads, Who.READER, sending.remark, rate=HEAVY),
+    Route("POST", "/api/peer/dispatches", down.DispatchesHere, down.DispatchesThere, Who.PEER, exchange.compare, max_body=1024 * 1024, rate=PEER),
+    Route("GET", "/api/peer/dispatches/{dispatch_id}.{form}", None, None, Who.PEER, exchange.download, rate=PEER),
+    Route("POST", "/api/peer/replies", down.Envelope, Done, Who.PEER, exchange.take_reply, rate=PEER),
+    Route("GET", "/api/cells/{cell_id}/dispatches", None, down.Threads, Who.CELL_LEADER, at_cell.list_dispatches),
+    Route("GET", "/api/cells/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.CELL_LEADER, exchange.download, rate=HEAVY),
+    Route("POST", "/api/cells/{cell_id}/dispatches/{dispatch_id}/answer", down.DispatchAnswerBody, down.Threads, Who.CELL_LEADER, at_cell.answer, rate=HEAVY),
+    # the desk and search
+    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/figures", None, History, Who.FOLLOWER, desk.show_cell),
+    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/figures.{form}", None, None, Who.FOLLOWER, desk.export_cell, rate=HEAVY),
+    Route("GET", "/api/officer/periods/{period}/figures", None, History, Who.OFFICER, desk.show_period, rate=HEAVY),
+    Route("GET", "/api/officer/periods/{period}/figures.{form}", None, None, Who.OFFICER, desk.export_period, rate=HEAVY),
+    Route("GET", "/api/officer/sessions/{session_id}/figures", None, History, Who.READER, desk.show_session),
+    Route("POST", "/api/search", SearchBody, SearchHits, Who.SIGNED_IN, search, rate=HEAVY),
+    Route("GET", "/api/admin/searches", None, r.ReadingRecord, Who.ADMINISTRATOR, noticed.list_searches, rate=HEAVY),
     # officers
     Route("GET", "/api/officer/board", None, f.CellBoard, Who.OFFICER, portal.show_board),
     Route("WS", "/api/officer/live", None, None, Who.OFFICER, portal.live),
@@ -199,6 +228,7 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/grants", None, n.Grants, Who.OFFICER, follows.list_grants),
     Route("POST", "/api/officer/grants", n.AskBody, n.Grants, Who.OFFICER, follows.ask),
     Route("POST", "/api/grants/{grant_id}/decision", n.DecisionBody, n.Grants, Who.GRANTER_STEPPED_UP, follows.decide),
+    Route("POST", "/api/grants/{grant_id}/end", None, n.Grants, Who.GRANTER_STEPPED_UP, follows.end),
     Route("GET", "/api/admin/grants", None, n.Grants, Who.ADMINISTRATOR, follows.list_grants),
     Route("GET", "/api/admin/followers", None, n.Followers, Who.ADMINISTRATOR, follows.list_followers),
     Route("PUT", "/api/admin/followers", n.FollowersBody, n.Followers, Who.ADMINISTRATOR_STEPPED_UP, follows.assign),

@@ -18,6 +18,8 @@ from server.blobs import BlobMissing
 from server.composition import build_core
 from server.config import Config
 from server.core import CoreServices
+from server.desk.indexing import Indexer
+from server.dispatches.fetching import Courier
 from server.films.queue import make_next
 from server.operations.backup_times import back_up_when_due
 from server.operations.condition import Condition
@@ -40,6 +42,7 @@ from server.submission.witness import BadCountersignature, Witness
 LEASE, RENEW = 6, 2.0  # seconds; another worker takes over this soon after a kill
 LOOK = 0.5  # seconds between two looks at the database; the close of a session is seen this soon
 REVIEWS = 30.0  # seconds
+DISPATCHES = 10.0  # seconds, between two questions whether the committee has sent anything
 PEOPLE = 2.0  # seconds, between two looks at what they are to be told
 RETRY = 5.0  # seconds, after something failed that may pass by itself
 ENDED_LATELY = timedelta(days=7)
@@ -89,6 +92,8 @@ class Worker:
         jobs: tuple[tuple[Callable[[], Awaitable[None]], float], ...] = (
             (self._witness, LOOK),
             (self._reviews, REVIEWS),
+            (Courier(self.services, self.client).exchange, DISPATCHES),
+            (Indexer(self.services).index, PEOPLE),
             (self._announce, REVIEWS),
             (self.keeper.look, REVIEWS),
             (self._film, PEOPLE),

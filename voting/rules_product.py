@@ -40,6 +40,26 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
         "Cán bộ cấp trên không theo dõi chi bộ được cho xem hồ sơ nhiều nhất bấy nhiêu ngày.",
     ),
     _choice(
+        "desk.attendance_percent",
+        85,
+        "Tỷ lệ có mặt dưới mức này thì lưu ý cán bộ cấp trên.",
+    ),
+    _choice(
+        "desk.fall_percent",
+        15,
+        "Tỷ lệ có mặt giảm quá mức này so với nửa năm trước đó thì lưu ý cán bộ cấp trên.",
+    ),
+    _choice(
+        "desk.speakers_percent",
+        20,
+        "Tỷ lệ người dự có phát biểu dưới mức này thì lưu ý cán bộ cấp trên.",
+    ),
+    _choice(
+        "desk.left_percent",
+        20,
+        "Tỷ lệ người dự rời họp trước khi kết thúc trên mức này thì lưu ý cán bộ cấp trên.",
+    ),
+    _choice(
         "reading.many_dossiers",
         20,
         "Một người xem từ bấy nhiêu hồ sơ trở lên trong thời gian ngắn thì báo người quản trị.",

@@ -217,6 +217,14 @@ async def officer(s: CoreServices, path: Path, principal: Principal, now: dateti
     return principal
 
 
+async def follower(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
+    principal = await officer(s, path, principal, now)
+    today = now.astimezone(VIETNAM).date()
+    sight = await s.database.read(need_to_know.sight, principal.account_id or "", today)
+    _let(sight.whole((path["peer_id"], path["cell_id"])), "dossier_of_others")
+    return principal
+
+
 async def reader(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
     principal = await officer(s, path, principal, now)
     asked = principal.account_id or "", path["session_id"], now.astimezone(VIETNAM).date()
@@ -339,6 +347,7 @@ CHECKS: dict[Who, Check] = {
     Who.KEEPER_OF_MEMBER: keeper_of_member,
     Who.INVITER_OF_MEMBER: inviter_of_member,
     Who.OFFICER: officer,
+    Who.FOLLOWER: follower,
     Who.READER: reader,
     Who.READER_STEPPED_UP: _and_proven(reader, step_up_lasts),
     Who.READER_WATCHING: _and_proven(reader, watching_lasts),

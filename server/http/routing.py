@@ -26,6 +26,7 @@ class Who(Enum):
     SECRETARY_OF_MEMBER = "secretary_of_member"  # that leader, if the cell keeps the account
     INVITER_OF_MEMBER = "inviter_of_member"  # the same, or an administrator
     OFFICER = "officer"  # of the upper committee
+    FOLLOWER = "follower"  # officer who may see all of {cell_id} at {peer_id}
     READER = "reader"  # officer who follows the cell of {session_id}, or was granted to see it
     READER_STEPPED_UP = "reader_stepped_up"  # and proved the second factor lately, by the rules
     READER_WATCHING = "reader_watching"

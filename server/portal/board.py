@@ -56,15 +56,18 @@ def board(
     waiting: list[CellTile] = []
     reported: set[tuple[str, str]] = set()
     dossiers = defaultdict[tuple[str, str], list[DossierListed]](list)
+    month = month_start(now)
     for row in sessions:
-        tile = _tile(row, deadline_days, now)
-        key = (tile.peer_id, tile.cell_id)
+        key = (row["peer_id"], row["cell_id"])
         if row["review"] is not None:
-            dossiers[key].append(_dossier(row))
+            listed = _dossier(row)
+            for whose in {key, (row["peer_id"], "")}:
+                dossiers[whose].append(listed)
+        if row["review"] == "accepted" and row["starts_at"] < month:
+            continue  # done, and of a month that is over
+        tile = _tile(row, deadline_days, now)
         if tile.to_review or tile.state in ("late", "returned"):
             waiting.append(tile)
-        if row["review"] == "accepted" and row["starts_at"] < month_start(now):
-            continue  # done, and of a month that is over
         if tile.state == "reported":
             reported.add(key)
         if key not in tiles or _rank(tile, now) < _rank(tiles[key], now):
@@ -109,13 +112,8 @@ def _with_dossiers(
     tile: CellTile, of: Mapping[tuple[str, str], Sequence[DossierListed]]
 ) -> CellTile:
     """An installation that has nothing now shows those of all its cells."""
-    found = [
-        one
-        for (peer_id, cell_id), listed in of.items()
-        if peer_id == tile.peer_id and tile.cell_id in ("", cell_id)
-        for one in listed
-        if one.session_id != tile.session_id
-    ]
+    listed = of.get((tile.peer_id, tile.cell_id), ())
+    found = [one for one in listed if one.session_id != tile.session_id]
     newest = sorted(found, key=lambda one: one.starts_at, reverse=True)
     return tile.model_copy(update={"dossiers": newest[:MOST_DOSSIERS]})
 
@@ -160,6 +158,10 @@ def _tile(row: Mapping[str, Any], deadline_days: int, now: datetime) -> CellTile
         stage=stage.value,
         recorder=status.get("recorder", "") if live else "",
         arithmetic=results[-1]["arithmetic"] if results else "",
+        results=tuple(
+            (str(one.get("title", "")), str(one.get("arithmetic", "")))
+            for one in (results if state == "in_session" else ())
+        ),
         hours_late=late if state == "late" else 0,
         received_at=row["received_at"],
         number=status.get("number", "") if row["review"] is not None else "",

@@ -77,8 +77,7 @@ def _grants(conn: Connection, call: Call) -> Grants:
         cell, mine = (row["peer_id"], row["cell_id"]), row["account_id"] == me
         keeps = every or me in assigned.get(cell, {})
         if keeps or mine:
-            decides = keeps and not mine and row["decided_at"] is None
-            shown.append(_grant(row, names.get(cell, ""), today, decides))
+            shown.append(_grant(row, names.get(cell, ""), today, keeps and not mine))
     return Grants(grants=shown, most_days=_most_days(conn, today))
 
 
@@ -86,7 +85,9 @@ def _most_days(conn: Connection, today: date) -> int:
     return rules_on(conn, today).number("reading.grant_days")
 
 
-def _grant(row: Line, cell_name: str, today: date, to_decide: bool) -> Grant:
+def _grant(row: Line, cell_name: str, today: date, keeps: bool) -> Grant:
+    decided = row["decided_at"] is not None
+    state = "ended" if row["ended_at"] else state_of_grant(decided, row["until"], today)
     return Grant(
         id=row["id"],
         cell_name=cell_name,
@@ -96,10 +97,12 @@ def _grant(row: Line, cell_name: str, today: date, to_decide: bool) -> Grant:
         name=row["name"],
         purpose=row["purpose"],
         asked_at=row["asked_at"],
-        state=state_of_grant(row["decided_at"] is not None, row["until"], today),
+        state=state,
         until=row["until"],
         decided_by=row["decider"] or "",
-        to_decide=to_decide,
+        to_decide=keeps and not decided,
+        to_end=keeps and state == "running",
+        ended_at=row["ended_at"],
     )
 
 
@@ -152,6 +155,20 @@ async def decide(call: Call) -> Grants:
         told = f"{who}, {store.cells(conn).get(cell, '')}"
         told += f", {until:%d/%m/%Y}" if until else ""
         actor.audit(conn, "grant.give" if until else "grant.refuse", told)
+        return _grants(conn, call)
+
+    return await call.services.database.write(write)
+
+
+async def end(call: Call) -> Grants:
+    """Before its last day: the next request of who had it is refused, also a player's."""
+    grant_id, actor = call.path["grant_id"], call.actor
+
+    def write(conn: Connection) -> Grants:
+        if not store.end(conn, grant_id, actor.today, actor.now):
+            raise Conflict("grant_not_running")
+        who, cell = store.asker(conn, grant_id)
+        actor.audit(conn, "grant.end", f"{who}, {store.cells(conn, cell[0]).get(cell, '')}")
         return _grants(conn, call)
 
     return await call.services.database.write(write)

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import time
 
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
@@ -19,6 +20,7 @@ from server.submission.models import CellBoard
 
 ORDINARY = 1000  # close code
 LOOK = 1.0  # seconds between two looks at what was heard
+REST = 4  # times as long as a look took: a large board takes a fifth of the process at most
 
 
 async def current_board(services: Services, account_id: str) -> CellBoard:
@@ -33,10 +35,11 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
             if row["kind"] == "cell" and row["confirmed_at"] is not None
         ]
         days = rules_on(conn, today).number("report.deadline_days")
-        sessions = [dict(row) for row in store.all_followed(conn, month_start(now))]
+        sight = need_to_know.sight(conn, account_id, today)
+        sessions = [dict(row) for row in store.all_followed(conn, month_start(now), sight)]
         whole = board(services.config.name, cells, sessions, days, now)
         of = {row["session_id"]: (row["peer_id"], row["cell_id"]) for row in sessions}
-        return narrowed(whole, need_to_know.sight(conn, account_id, today), of)
+        return narrowed(whole, sight, of)
 
     return await services.database.read(read)
 
@@ -58,12 +61,13 @@ async def serve(call: Call, socket: WebSocket) -> None:
 async def _send(call: Call, socket: WebSocket) -> None:
     sent: CellBoard | None = None
     while True:
+        began = time.monotonic()
         newest = await current_board(call.services, call.principal.account_id or "")
         if sent is None or newest.model_copy(update={"updated_at": sent.updated_at}) != sent:
             with contextlib.suppress(WebSocketDisconnect, RuntimeError):
                 await socket.send_text(newest.model_dump_json())
             sent = newest
-        await asyncio.sleep(LOOK)
+        await asyncio.sleep(max(LOOK, REST * (time.monotonic() - began)))
 
 
 async def _receive(socket: WebSocket) -> None:

@@ -50,6 +50,8 @@ class Grant(Model):
     until: date | None
     decided_by: str
     to_decide: bool  # by who reads this
+    to_end: bool = False
+    ended_at: datetime | None = None  # if somebody ended it early
 
 
 class Grants(Model):

@@ -8,7 +8,7 @@ import hashlib
 import json
 import time
 from collections import OrderedDict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Literal
 
@@ -25,6 +25,7 @@ Act = Literal[
 ]
 FIRST_PREV = "0" * 64
 ONE_SITTING = 30 * 60  # seconds without a look, after which the same one is written down again
+OF_READER = "by-"  # and an account: its own chain. No reported session has such an id.
 TRIES = 5  # others may write at the same time
 _sittings: OrderedDict[tuple[str | None, ...], float] = OrderedDict()
 
@@ -42,25 +43,45 @@ async def record(
     """Writes that the caller does this to the session in the path, and `together` with it, or
     neither when that is False. `more`: what it is `about`, its `purpose`. Raises Unavailable when
     it cannot be written."""
-    session_id, account_id = call.path["session_id"], call.principal.account_id or ""
 
     def write(conn: Connection) -> bool:
         if not together(conn):
             return False
-        last = store.last(conn, session_id)
-        seq, prev = (last["seq"] + 1, last["hash"]) if last else (1, FIRST_PREV)
-        told = {
-            "time": to_text(call.now),
-            "account": account_id,
-            "name": store.name_of(conn, account_id),
-            "act": act,
-            **more,
-        }
-        body = canonical_bytes(told).decode()
-        line = {"session_id": session_id, "seq": seq, "prev": prev, "body": body}
-        store.put(conn, {**line, "hash": _hash(line), "at": call.now})
+        _append(conn, call, call.path["session_id"], act, more)
         return True
 
+    return await _written(call, write)
+
+
+async def record_across(
+    call: Call, act: Literal["searched", "tabled"], about: str, shown: Iterable[str] = ()
+) -> None:
+    """A look across sessions: in the reader's own chain, and in that of each session whose words
+    it has `shown`. Raises Unavailable when it cannot be written."""
+
+    def write(conn: Connection) -> bool:
+        for chain in (f"{OF_READER}{call.principal.account_id}", *sorted(shown)):
+            _append(conn, call, chain, act, {"about": about})
+        return True
+
+    await _written(call, write)
+
+
+def _append(conn: Connection, call: Call, chain: str, act: str, more: Mapping[str, str]) -> None:
+    last, account_id = store.last(conn, chain), call.principal.account_id or ""
+    seq, prev = (last["seq"] + 1, last["hash"]) if last else (1, FIRST_PREV)
+    told = {
+        "time": to_text(call.now),
+        "account": account_id,
+        "name": store.name_of(conn, account_id),
+        "act": act,
+        **more,
+    }
+    line = {"session_id": chain, "seq": seq, "prev": prev, "body": canonical_bytes(told).decode()}
+    store.put(conn, {**line, "hash": _hash(line), "at": call.now})
+
+
+async def _written(call: Call, write: Callable[[Connection], bool]) -> bool:
     for _ in range(TRIES):
         try:
             return await call.services.database.write(write)

@@ -5,7 +5,8 @@ from contextlib import suppress
 from datetime import timedelta
 
 from server.http.call import Call
-from server.recordings.models import UnusualReading, UnusualReadings
+from server.recordings.accesses import OF_READER, shown
+from server.recordings.models import ReadingRecord, UnusualReading, UnusualReadings
 from server.recordings.unusual import Limits, Look, Unusual, unusual
 from server.store import accesses
 from server.store import submission as store
@@ -38,6 +39,22 @@ async def peer_unusual(call: Call) -> UnusualReadings:
     return _shown([one for one in found if one.sessions & theirs], limits)
 
 
+async def list_searches(call: Call) -> ReadingRecord:
+    """The last month's searches and sheets on this server, also those that found nothing."""
+
+    def read(conn: Connection) -> ReadingRecord:
+        since = call.now - BACK
+        chains = {row["session_id"] for row in accesses.since(conn, since)}
+        records = [shown(accesses.lines(conn, one)) for one in chains if one.startswith(OF_READER)]
+        lines = [line for record in records for line in record.lines if line.at >= since]
+        return ReadingRecord(
+            lines=sorted(lines, key=lambda line: line.at),
+            intact=all(record.intact for record in records),
+        )
+
+    return await call.services.database.read(read)
+
+
 def _found(conn: Connection, call: Call) -> tuple[list[Unusual], Limits]:
     rules = rules_on(conn, call.actor.today)
     limits = Limits(
@@ -49,7 +66,9 @@ def _found(conn: Connection, call: Call) -> tuple[list[Unusual], Limits]:
     looks = []
     for row in accesses.since(conn, call.now - BACK):
         told = json.loads(row["body"])
-        looks.append(Look(row["at"], told["account"], told["name"], row["session_id"]))
+        if not row["session_id"].startswith(OF_READER):
+            who, glance = (told["account"], told["name"]), told["act"] == "searched"
+            looks.append(Look(row["at"], *who, row["session_id"], glance))
     return unusual(looks, limits), limits
 
 

@@ -17,6 +17,7 @@ class Look:
     account_id: str
     name: str
     session_id: str
+    glance: bool = False  # a search showed a line of it: one page of hits is not many dossiers
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +57,7 @@ def unusual(looks: Iterable[Look], limits: Limits) -> list[Unusual]:
 
 def _many(looked: Sequence[Look], limits: Limits) -> list[Unusual]:
     """Stretches that overlap are told as one."""
+    looked = [look for look in looked if not look.glance]
     found, begin, within = list[Unusual](), 0, timedelta(minutes=limits.minutes)
     for end, look in enumerate(looked, 1):
         while look.at - looked[begin].at >= within:

@@ -3,7 +3,7 @@
 from sqlalchemy import Column, Date, Table
 
 from server.store.columns import Id, Word, at, ref, text
-from server.store.peer_tables import metadata as metadata
+from server.store.desk_tables import metadata as metadata
 
 cell_officer = Table(  # a cell that has none is followed by every officer
     "cell_officer",
@@ -27,6 +27,7 @@ reading_grant = Table(  # what an officer who does not follow a cell asked to se
     ref("decided_by", "account", nullable=True),
     at("decided_at", nullable=True),
     Column("until", Date),  # the last day; null when decided: refused
+    at("ended_at", nullable=True),  # before its last day was over
 )
 
 stated_purpose = Table(  # what an officer last said a recording is opened for

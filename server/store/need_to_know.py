@@ -3,9 +3,10 @@
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 
-from sqlalchemy import Connection, and_, delete, insert, select, update
+from sqlalchemy import ColumnElement, Connection, Table, and_, delete, func, insert, select, update
 
 from server.sight import Cell, Sight
+from server.store.desk_tables import told_cell
 from server.store.need_tables import cell_officer, reading_grant, stated_purpose
 from server.store.peer_tables import followed, inbox
 from server.store.people import Line
@@ -44,11 +45,13 @@ def assign(conn: Connection, cell: Cell, accounts: Iterable[str], now: datetime)
         conn.execute(insert(cell_officer).values(**values))
 
 
-def cells(conn: Connection) -> dict[Cell, str]:
-    """Every cell that was heard of, by the name it had last."""
-    query = select(followed.c.peer_id, followed.c.cell_id, followed.c.cell_name)
-    rows = conn.execute(query.order_by(followed.c.starts_at))
-    return {(row.peer_id, row.cell_id): row.cell_name for row in rows}
+def cells(conn: Connection, peer_id: str | None = None) -> dict[Cell, str]:
+    """Every cell that was heard of, or those of one installation, by the name it had last."""
+    named = followed.c["peer_id", "cell_id", "cell_name"]
+    met = select(*named).group_by(*named).order_by(func.max(followed.c.starts_at))
+    of = {} if peer_id is None else {"peer_id": peer_id}
+    rows = [*conn.execute(met.filter_by(**of)), *conn.execute(select(told_cell).filter_by(**of))]
+    return {(peer, cell): name for peer, cell, name in rows}
 
 
 def cell_of(conn: Connection, session_id: str) -> Cell | None:
@@ -67,7 +70,9 @@ def cell_of(conn: Connection, session_id: str) -> Cell | None:
 def sight(conn: Connection, account_id: str, today: date) -> Sight:
     """What this officer may see, grants that have not ended included."""
     query = select(reading_grant).where(
-        reading_grant.c.account_id == account_id, reading_grant.c.until >= today
+        reading_grant.c.account_id == account_id,
+        reading_grant.c.until >= today,
+        reading_grant.c.ended_at.is_(None),
     )
     rows = conn.execute(query).all()
     return Sight(
@@ -76,6 +81,13 @@ def sight(conn: Connection, account_id: str, today: date) -> Sight:
         frozenset((row.peer_id, row.cell_id) for row in rows if not row.session_id),
         frozenset(row.session_id for row in rows if row.session_id),
     )
+
+
+def within(seen: Sight, table: Table) -> ColumnElement[bool]:
+    """`Sight.sees` as a condition on a table that names installation, cell and session."""
+    closed = ["/".join(cell) for cell in seen.assigned if not seen.whole(cell)]
+    cell = table.c.peer_id.concat("/").concat(table.c.cell_id)
+    return cell.not_in(closed) | table.c.session_id.in_(seen.sessions)
 
 
 def may_see(conn: Connection, account_id: str, session_id: str, today: date) -> bool | None:
@@ -154,6 +166,13 @@ def decide(conn: Connection, grant_id: str, by: str, until: date | None, now: da
         .values(decided_by=by, decided_at=now, until=until)
     )
     return done.rowcount == 1
+
+
+def end(conn: Connection, grant_id: str, today: date, now: datetime) -> bool:
+    """False unless it was running."""
+    running = (reading_grant.c.until >= today) & reading_grant.c.ended_at.is_(None)
+    change = update(reading_grant).where(reading_grant.c.id == grant_id, running)
+    return conn.execute(change.values(ended_at=now)).rowcount == 1
 
 
 def state_purpose(conn: Connection, values: Line) -> None:

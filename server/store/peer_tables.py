@@ -204,5 +204,7 @@ inbox = Table(
     at("reviewed_at", nullable=True),
 )
 
+Index("ix_followed_session_id", followed.c.session_id)
+Index("ix_inbox_session_id", inbox.c.session_id)
 Index("ix_outbox_due", outbox.c.state, outbox.c.next_try_at)
 Index("ix_handed_file_missing", handed_file.c.peer_id, handed_file.c.kept_at)

@@ -19,6 +19,8 @@ from sqlalchemy import (
 )
 from sqlalchemy.exc import IntegrityError
 
+from server.sight import Sight
+from server.store.need_to_know import within
 from server.store.peer_tables import (
     enrolment_code,
     followed,
@@ -191,9 +193,9 @@ def put_followed(conn: Connection, values: Values) -> None:
         _insert(conn, followed, [values])
 
 
-def all_followed(conn: Connection, since: datetime) -> Sequence[RowMapping]:
-    """Sessions of every cell that begin since then, were reported within a year, or still want
-    something; with their reports."""
+def all_followed(conn: Connection, since: datetime, seen: Sight) -> Sequence[RowMapping]:
+    """Sessions of every cell that begin since then, or still want something, and a year's of those
+    that are `seen`; with their reports."""
     query = (
         select(
             followed,
@@ -220,7 +222,7 @@ def all_followed(conn: Connection, since: datetime) -> Sequence[RowMapping]:
                 followed.c.starts_at >= since,
                 inbox.c.state.is_(None),
                 inbox.c.state != "accepted",
-                followed.c.starts_at >= since - A_YEAR,
+                (followed.c.starts_at >= since - A_YEAR) & within(seen, followed),
             )
         )
         .order_by(followed.c.starts_at, followed.c.session_id)

@@ -250,6 +250,7 @@ class CellTile(Model):
     hours_late: int
     received_at: datetime | None
     number: str = ""  # of the report that was received, as it bears it: Số 05-BC/CB
+    results: tuple[tuple[str, str], ...] = ()  # announced while it runs: motion and arithmetic
     to_review: bool = False  # a dossier is here that no officer has accepted or returned
     corrected: bool = False  # what waits is the cell's answer to a return
     overdue: bool = False  # its hour is past, and it has not begun

@@ -22,7 +22,7 @@ from tests.server.submission.installations import SESSION, Installation, ok
 __all__ = ["media", "recorded"]
 OFFICER = f"/api/officer/sessions/{SESSION}"
 READS = [one for one in ROUTES if one.who.name.startswith("READER")]
-GRANTS = ("none", "asked", "refused", "cell", "session", "another session", "ended")
+GRANTS = ("none", "asked", "refused", "cell", "session", "another session", "ended", "cut short")
 CASES = [
     *itertools.product(("nobody", "me"), ("none", "asked", "cell", "ended")),
     *itertools.product(("another",), GRANTS),
@@ -54,6 +54,7 @@ async def standing(committee: Installation, assigned: str, grant: str) -> None:
         of = {"session": SESSION, "another session": "s0"}.get(grant, "")
         values = {**cell, "id": "g1", "session_id": of, "account_id": me, "asked_at": now}
         decided = {"decided_at": now, "until": until.get(grant, today)}
+        decided["ended_at"] = now if grant == "cut short" else None
         conn.execute(
             reading_grant.insert().values(**values, **({} if grant == "asked" else decided))
         )
@@ -79,6 +80,7 @@ async def urls(committee: Installation) -> list[tuple[str, str]]:
 BODIES: dict[str, Any] = {
     "review": {"sha256": "", "accept": True, "note": ""},
     "purpose": {"purpose": "Thử việc"},
+    "dispatches": {"kind": "finding", "text": "Thử việc"},
 }
 
 
@@ -165,6 +167,10 @@ async def test_an_officer_asks_and_who_follows_the_cell_grants_until_a_day(
         assert (granted["state"], granted["decided_by"]) == ("running", "officer")
         assert (await administrator.post(decision, json=until)).json()["code"] == "grant_decided"
         ok(await other.get(OFFICER))
+        end = f"/api/grants/{mine['id']}/end"
+        assert ok(await follower.post(end))["grants"][0]["state"] == "ended"
+        assert (await other.get(OFFICER)).json()["code"] == "dossier_of_others"
+        assert (await follower.post(end)).json()["code"] == "grant_not_running"
         audit = ok(await administrator.get("/api/admin/audit"))["lines"]
         assert {"followers.assign", "grant.ask", "grant.give"} <= {one["action"] for one in audit}
 

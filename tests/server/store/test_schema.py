@@ -10,6 +10,7 @@ from server.http.errors import BadInput
 from server.store.access import sign_in_by_token
 from server.store.columns import UtcDateTime
 from server.store.database import Connection, Database
+from server.store.desk_tables import FULL_TEXT
 from server.store.factors import passkeys
 from server.store.people import create_account
 from server.store.schema import SchemaBehind, current, head, require_current, upgrade
@@ -20,7 +21,11 @@ async def test_the_migrations_make_exactly_the_tables_that_the_code_uses(
     database: Database,
 ) -> None:
     def differences(conn: Connection) -> object:
-        context = MigrationContext.configure(conn, opts={"compare_type": True})
+        def declared(name: str | None, *_: object) -> bool:
+            return not (name or "").startswith(FULL_TEXT)  # each database's own
+
+        options = {"compare_type": True, "include_name": declared}
+        context = MigrationContext.configure(conn, opts=options)
         return compare_metadata(context, metadata)
 
     assert await database.read(differences) == []

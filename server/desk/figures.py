@@ -1,0 +1,82 @@
+"""What is kept of a session for the desk: numbers and moments from its log, and no names. Pure."""
+
+from datetime import datetime, timedelta
+
+from pydantic import Field
+
+from server.desk.models import SessionFigures
+from server.http.model import Model
+from server.session.log.state import Attendance, Member, State
+from server.session.log.times import from_text
+
+
+class Kept(Model):
+    """The figures, and what anomalies are reckoned from."""
+
+    figures: SessionFigures
+    opened_at: datetime
+    roll_at: datetime | None
+    ended_at: datetime
+    least_minutes: int  # by the session's own rules, as the next
+    least_lead_hours: int
+    unexcused: list[str] = Field(default=[])  # members, by their id at the cell
+    left: list[datetime] = Field(default=[])  # when each went who did not come back
+    gaps: list[tuple[datetime, int]] = Field(default=[])  # of the recording, with their seconds
+    undiscussed: list[tuple[datetime, int, int]] = Field(default=[])  # vote, item, its seconds
+
+
+def kept_of(state: State) -> Kept:
+    """Of a session that was opened and has ended."""
+    opened, ended = state.opened_at, state.ended_at
+    assert opened is not None
+    assert ended is not None
+    own = [member for member in state.members.values() if _expected(member)]
+    came = {member.line.id for member in own if member.attended}
+    paused = sum(((one.end or ended) - one.start for one in state.recesses), timedelta())
+    last_paper = max((from_text(one.uploaded_at) for one in state.documents), default=None)
+    figures = SessionFigures(
+        expected=len(own),
+        attended=len(came),
+        minutes=(ended - opened - paused) // timedelta(minutes=1),
+        speakers=len(came & {person for person, _ in _spoken(state)}),
+        lead_hours=(state.starts_at - last_paper) // timedelta(hours=1) if last_paper else None,
+    )
+    return Kept(
+        figures=figures,
+        opened_at=opened,
+        roll_at=state.roll_at,
+        ended_at=ended,
+        least_minutes=state.rules.number("session.min_minutes"),
+        least_lead_hours=state.rules.number("materials.lead_days") * 24,
+        unexcused=[one.line.member_id for one in own if one.attendance is Attendance.ABSENT],
+        left=sorted(one.since for one in own if one.attendance is Attendance.LEFT and one.since),
+        gaps=[(gap.start, _seconds(gap.start, gap.end or ended)) for gap in state.recorder.gaps],
+        undiscussed=_undiscussed(state),
+    )
+
+
+def _expected(member: Member) -> bool:
+    line = member.line
+    excused = line.exempt or line.temporary == "elsewhere" or member.barred is not None
+    return line.temporary != "here" and (member.attended or not excused)
+
+
+def _spoken(state: State) -> list[tuple[str | None, datetime]]:
+    """In a meeting room people speak without asking for the floor; the secretary writes it down."""
+    noted = [(one.person, one.at) for one in state.notes if one.kind in ("opinion", "reserved")]
+    return [*noted, *((turn.person, turn.began_at) for turn in state.turns)]
+
+
+def _undiscussed(state: State) -> list[tuple[datetime, int, int]]:
+    """Votes before anybody had spoken: a matter is often discussed under an item before its own."""
+    first = min((at for _, at in _spoken(state)), default=None)
+    found = []
+    for motion in state.motions.values():
+        item, at = state.items.get(motion.item), motion.opened_at
+        if item and at and motion.result and (first is None or at < first):
+            found.append((at, item.line.number, _seconds(item.started_at or at, at)))
+    return found
+
+
+def _seconds(begin: datetime, end: datetime) -> int:
+    return round((end - begin).total_seconds())

@@ -1,0 +1,80 @@
+"""The worker's job that keeps figures and passages of every ended session, older ones included."""
+
+import json
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from datetime import timedelta
+from typing import Any
+
+import structlog
+
+from server.aside import aside
+from server.blobs import BlobMissing
+from server.core import CoreServices
+from server.desk.figures import kept_of
+from server.http.errors import Unavailable
+from server.minutes.facts import told_by
+from server.reports.bundle import LOG, PackageUnusable, unpacked
+from server.search.passage import Passage
+from server.search.written import passages_of
+from server.session.log.chain import Entry
+from server.store import events, passages, submission, summaries
+from server.store.database import Connection, RowMapping
+
+RECKONING = 1  # raised when figures or passages are made otherwise: all are then made again
+AT_ONCE = 20  # sessions, before the worker's other jobs have it to themselves again
+AGAIN = timedelta(minutes=10)  # until a report whose file was away is looked for again
+log = structlog.get_logger()
+
+
+@dataclass(frozen=True, slots=True)
+class Derived:
+    figures: Any = None
+    passages: list[Passage] = field(default_factory=list)
+    petitions: dict[str, str] = field(default_factory=dict)
+
+
+class Indexer:
+    def __init__(self, services: CoreServices) -> None:
+        self.services = services
+        self._after, self._since = 0, services.clock()  # receipts up to that one were looked at
+
+    async def index(self) -> None:
+        database = self.services.database
+        for row in await database.read(summaries.own_without, RECKONING, AT_ONCE):
+            await self._keep(row, await database.read(events.entries_after, row["session_id"], 0))
+        if self.services.clock() - self._since > AGAIN:
+            self._after, self._since = 0, self.services.clock()
+        last = await database.read(submission.next_number) - 1
+        rows = await database.read(summaries.reports_without, RECKONING, self._after, AT_ONCE)
+        for row in rows:
+            self._after = row["version"]
+            try:
+                package = await aside(unpacked, await self.services.blobs.get(row["blob"]))
+            except (BlobMissing, PackageUnusable, Unavailable):
+                log.warning("report_not_indexed", session=row["session_id"])
+                continue
+            lines = package.files.get(LOG, b"").splitlines()
+            await self._keep(row, (Entry(**json.loads(line)) for line in lines))
+        if not rows:
+            self._after = last
+
+    async def _keep(self, row: RowMapping, entries: Iterable[Entry]) -> None:
+        session_id = row["session_id"]
+        found = await aside(_derived, session_id, entries)
+
+        def write(conn: Connection) -> None:
+            summaries.put(conn, row, RECKONING, found.figures)
+            summaries.put_petitions(conn, session_id, found.petitions if row["peer_id"] else {})
+            passages.put(conn, session_id, found.passages)
+
+        await self.services.database.write(write)
+
+
+def _derived(session_id: str, entries: Iterable[Entry]) -> Derived:
+    try:
+        state = told_by(session_id, [entry.logged() for entry in entries]).whole
+        return Derived(kept_of(state).model_dump(mode="json"), passages_of(state))
+    except Exception as error:  # another server wrote it; the desk says that it cannot be read
+        log.warning("log_not_indexed", session=session_id, reason=type(error).__name__)
+        return Derived()

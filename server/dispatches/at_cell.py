@@ -1,0 +1,39 @@
+"""A cell's leaders read what came from above, and answer it."""
+
+from server.dispatches import envelopes
+from server.dispatches.exchange import require_room
+from server.dispatches.models import Threads
+from server.http.call import Call
+from server.http.errors import BadInput, NotFound
+from server.store import accesses, people
+from server.store import dispatches as store
+from server.store.database import Connection
+
+
+async def list_dispatches(call: Call) -> Threads:
+    return await call.services.database.read(_threads, call.path["cell_id"])
+
+
+def _threads(conn: Connection, cell_id: str) -> Threads:
+    return Threads(threads=envelopes.threads(store.find(conn, cell_id=cell_id)))
+
+
+async def answer(call: Call) -> Threads:
+    """Signed and kept here; the worker takes it up as soon as there is a line."""
+    cell_id, about = call.path["cell_id"], call.path["dispatch_id"]
+    if not call.body.text:
+        raise BadInput("dispatch_empty")
+
+    def write(conn: Connection) -> Threads:
+        found = store.find(conn, id=about, cell_id=cell_id, kind="finding")
+        cell = people.cell_by_id(conn, cell_id)
+        if not found or cell is None:
+            raise NotFound
+        require_room(conn, about, "answer")
+        by = accesses.name_of(conn, call.principal.account_id or "")
+        said = {"kind": "answer", "text": call.body.text, "issuer": cell["name"], "by": by}
+        made = envelopes.reply(call.services.keys, call.now, found[0], **said)
+        store.put(conn, envelopes.read(made).receiver, made, call.now)
+        return _threads(conn, cell_id)
+
+    return await call.services.database.write(write)

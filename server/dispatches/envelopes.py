@@ -1,0 +1,99 @@
+"""Signing a dispatch, believing one, and putting replies to what they reply to. Pure."""
+
+import hashlib
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence
+from datetime import datetime
+from typing import Any, get_args
+
+from pydantic import ValidationError
+
+from server.dispatches.models import Dispatch, DispatchShown, Envelope, Reply, Thread
+from server.keys import Keyring
+from server.session.log.times import VIETNAM
+from voting.errors import VotingError
+from voting.signing import PublicKey, to_base64url
+
+REPLIES: tuple[str, ...] = get_args(Reply)
+
+
+class Unbelievable(Exception):
+    """Not signed by the other side, not for us, or nothing that this version can read."""
+
+
+def signed(keys: Keyring, now: datetime, **said: Any) -> Envelope:
+    """The same words of the same person on the same day have the same id: who presses again
+    because the answer was lost sends nothing twice."""
+    same = repr((now.astimezone(VIETNAM).date(), sorted(said.items())))
+    named = keys.mac("dispatch", same.encode())[:32]
+    one = Dispatch(id=named, sender=keys.installation_id, at=now, **said)
+    body, spki = one.model_dump_json(exclude_defaults=True), to_base64url(keys.seal.public.spki)
+    return Envelope(body=body, spki=spki, signature=keys.seal.sign(_statement(body)))
+
+
+def reply(keys: Keyring, now: datetime, to: Envelope, **said: Any) -> Envelope:
+    one = read(to)
+    same = {"receiver": one.sender, "cell_id": one.cell_id, "session_id": one.session_id}
+    return signed(keys, now, **same, about=one.id, rests_on={one.id: digest([to.body])}, **said)
+
+
+def read(envelope: Envelope) -> Dispatch:
+    """A newer version may tell more than we know of."""
+    return Dispatch.model_validate_json(envelope.body, extra="ignore")
+
+
+def believed(envelope: Envelope, sender: str, keys: Collection[str], receiver: str) -> Dispatch:
+    """`keys` are the sender's, former ones included. Raises Unbelievable."""
+    if envelope.spki not in keys or not _intact(envelope):
+        raise Unbelievable("signature")
+    try:
+        one = read(envelope)
+    except ValidationError:
+        raise Unbelievable("shape") from None
+    if (one.sender, one.receiver) != (sender, receiver):
+        raise Unbelievable("address")
+    return one
+
+
+def digest(texts: Iterable[str]) -> str:
+    return hashlib.sha256("\n".join(sorted(texts)).encode()).hexdigest()
+
+
+def blob_of(sha256: str) -> str:
+    return f"enclosure/{sha256}.pdf"
+
+
+def threads(envelopes: Sequence[Envelope]) -> list[Thread]:
+    """The newest first."""
+    every = sorted(map(_shown, envelopes), key=lambda one: one.at)
+    settled = {name for one in every if one.kind == "conclusion" for name in one.rests_on}
+    replies = defaultdict[tuple[str, str], list[DispatchShown]](list)
+    for one in every:
+        replies[one.kind, one.about].append(one)
+    return [
+        Thread(
+            dispatch=one,
+            received_at=next((receipt.at for receipt in replies["receipt", one.id]), None),
+            answers=replies["answer", one.id],
+            concluded=all(part.id in settled for part in (one, *replies["answer", one.id])),
+        )
+        for one in reversed(every)
+        if one.kind not in REPLIES
+    ]
+
+
+def _statement(body: str) -> dict[str, Any]:
+    return {"purpose": "dispatch", "body": body}
+
+
+def _intact(envelope: Envelope) -> bool:
+    try:
+        key = PublicKey.from_text(envelope.spki)
+        return key.verify(_statement(envelope.body), envelope.signature)
+    except VotingError:
+        return False
+
+
+def _shown(envelope: Envelope) -> DispatchShown:
+    key_id = PublicKey.from_text(envelope.spki).key_id
+    return DispatchShown(**dict(read(envelope)), key_id=key_id, intact=_intact(envelope))

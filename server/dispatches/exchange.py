@@ -1,0 +1,90 @@
+"""The committee's end of the way: cells ask what there is, fetch it, and bring their replies."""
+
+import hashlib
+from contextlib import suppress
+from dataclasses import replace
+
+from starlette.responses import Response
+
+from server.blobs import BlobMissing
+from server.dispatches import envelopes
+from server.dispatches.envelopes import REPLIES
+from server.dispatches.models import DispatchesThere
+from server.http.call import Call
+from server.http.errors import BadInput, Conflict, NotFound, Unavailable
+from server.http.model import Done
+from server.recordings import accesses
+from server.reports.api import file_response
+from server.store import dispatches as store
+from server.store import peer_keys
+from server.store.database import Connection
+
+MOST_REPLIES = 20  # of one kind to one dispatch
+
+
+async def compare(call: Call) -> DispatchesThere:
+    """Nobody keeps a place in a queue, so that a cell restored from a backup gets all again."""
+    database, peer_id = call.services.database, call.principal.peer_id or ""
+    if await database.read(store.cells_told, peer_id) != call.body.cells:
+        await database.write(store.put_cells, peer_id, call.body.cells)
+    kinds = await database.read(store.kinds, peer_id)
+    if envelopes.digest(kinds) == call.body.digest:
+        return DispatchesThere(same=True)
+    return DispatchesThere(
+        same=False,
+        sent=[one for one in kinds if kinds[one] not in REPLIES],
+        replies=[one for one in kinds if kinds[one] in REPLIES],
+    )
+
+
+async def download(call: Call) -> Response:
+    """The envelope as `json` or its enclosure as `pdf`: of the cell in the path, or of the
+    installation that asks."""
+    name, form = call.path["dispatch_id"], call.path["form"]
+    whose = {key: call.path[key] for key in ("peer_id", "cell_id") if key in call.path}
+    whose = whose or {"peer_id": call.principal.peer_id or ""}
+    found = await call.services.database.read(store.find, id=name, **whose)
+    if not found:
+        raise NotFound
+    one = envelopes.read(found[0])
+    if one.session_id and "peer_id" in call.path:  # an officer, at a part of that dossier
+        await accesses.record_sitting(replace(call, path={"session_id": one.session_id}), "looked")
+    if form == "json":
+        return file_response(f"{name}.json", found[0].model_dump_json().encode())
+    if form != "pdf" or not one.file:
+        raise NotFound
+    with suppress(BlobMissing):
+        data = await call.services.blobs.get(envelopes.blob_of(one.file))
+        if hashlib.sha256(data).hexdigest() == one.file:
+            return file_response(f"{name}.pdf", data)
+    raise Unavailable("dispatch_file_damaged")
+
+
+async def take_reply(call: Call) -> Done:
+    """Only to something that we sent to that very cell."""
+    peer_id, ours = call.principal.peer_id or "", call.services.keys.installation_id
+
+    def write(conn: Connection) -> None:
+        try:
+            one = envelopes.believed(call.body, peer_id, peer_keys.keys_of(conn, peer_id), ours)
+        except envelopes.Unbelievable:
+            raise BadInput("dispatch_unsigned") from None
+        same = {"peer_id": peer_id, "cell_id": one.cell_id, "session_id": one.session_id}
+        sent = store.find(conn, id=one.about, **same)
+        if (
+            one.kind not in REPLIES
+            or one.file
+            or not sent
+            or envelopes.read(sent[0]).kind in REPLIES
+        ):
+            raise NotFound
+        require_room(conn, one.about, one.kind)
+        store.put(conn, peer_id, call.body, call.now)
+
+    await call.services.database.write(write)
+    return Done()
+
+
+def require_room(conn: Connection, about: str, kind: str) -> None:
+    if len(store.find(conn, about=about, kind=kind)) >= MOST_REPLIES:
+        raise Conflict("dispatch_answers", most=MOST_REPLIES)

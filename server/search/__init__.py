@@ -1,0 +1,1 @@
+"""Search over what sessions wrote down, within what the reader may see."""

@@ -1,0 +1,56 @@
+"""The one search, for officers and for a cell's own people."""
+
+from server.http.call import Call
+from server.http.errors import BadInput
+from server.recordings import accesses
+from server.search.folding import excerpt, wanted
+from server.search.models import SearchBody, SearchHit, SearchHits
+from server.store import access, need_to_know, passages
+from server.store.database import Connection, RowMapping
+
+PAGE = 20
+
+
+async def search(call: Call) -> SearchHits:
+    """Nothing is shown before the search stands in the record of each session that it shows."""
+    body: SearchBody = call.body
+    phrases = wanted(body.text)
+    if not phrases:
+        raise BadInput("search_empty")
+
+    def read(conn: Connection) -> list[SearchHit]:
+        reach = _reach(conn, call)
+        return [
+            SearchHit(
+                **{key: row[key] for key in SearchHit.model_fields if key in row},
+                pieces=excerpt(row["text"], phrases),
+                link=_link(row, reach),
+            )
+            for row in passages.find(conn, phrases, reach, body.kind, body.skip, PAGE + 1)
+        ]
+
+    hits = await call.services.database.read(read)
+    shown = {hit.session_id for hit in hits[:PAGE]}
+    await accesses.record_across(call, "searched", body.text, shown)
+    return SearchHits(hits=hits[:PAGE], more=len(hits) > PAGE)
+
+
+def _reach(conn: Connection, call: Call) -> passages.Reach:
+    me, roles = call.principal.account_id or "", call.principal.roles
+    officer = any(role == "officer" for role, _ in roles)
+    summoned = passages.summoned_to(conn, me)
+    return passages.Reach(
+        sight=need_to_know.sight(conn, me, call.actor.today) if officer else None,
+        leads={cell for role, cell in roles if role in access.LEADERS and cell},
+        summoned=set(summoned),
+        shut_out={one for one, person in summoned.items() if access.shut_out(conn, one, person)},
+    )
+
+
+def _link(row: RowMapping, reach: passages.Reach) -> str:
+    session_id, moment = row["session_id"], f"?luc={round(row['at'].timestamp() * 1000)}"
+    if row["peer_id"]:
+        return f"/ho-so/{session_id}{moment}"
+    if row["cell_id"] in reach.leads:
+        return f"/phien/{session_id}/ban-ghi{moment}"
+    return f"/phien/{session_id}"

@@ -1,0 +1,16 @@
+"""What can be found: a few sentences of a session, with their moment."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+
+Kind = Literal["minutes", "resolution", "motion", "opinion", "task", "conclusion", "petition"]
+
+
+@dataclass(frozen=True, slots=True)
+class Passage:
+    kind: Kind
+    text: str
+    at: datetime
+    name: str = ""  # who said it, or is to do it
+    told: bool = True  # to the whole cell; a note is so once the minutes were read with it

@@ -1,0 +1,44 @@
+"""The passages of an ended session's log. Pure."""
+
+from collections.abc import Iterator
+
+from server.search.passage import Passage
+from server.session.log.state import State
+from server.written import one_line
+from voting.decision import DecisionKind
+
+DISTINCT = 12  # characters, from which a text in the minutes is that passage and no chance
+
+
+def passages_of(state: State) -> list[Passage]:
+    """The minutes repeat the rest; what is found with its own moment is not found again there."""
+    found = [one for one in _entered(state) if one.text]
+    told = {line.rstrip(".") for one in found for line in one.text.splitlines()}
+    repeated = [line for line in told if len(line) >= DISTINCT]
+    return found + [
+        Passage("minutes", line, state.opened_at or state.time)
+        for line in state.minutes_text.splitlines()
+        if line.strip() and not any(text in line for text in repeated)
+    ]
+
+
+def _entered(state: State) -> Iterator[Passage]:
+    end = state.ended_at or state.time
+    read = one_line(state.minutes_text).casefold()
+    for item in state.items.values():
+        yield Passage("minutes", item.line.title, item.started_at or end)
+        yield Passage("conclusion", item.conclusion, item.ended_at or end)
+    for note in state.notes:
+        kind = "opinion" if note.kind == "reserved" else note.kind
+        told = one_line(note.text).rstrip(".").casefold() in read
+        yield Passage(kind, note.text, note.at, state.name(note.person), told)
+    for motion in state.motions.values():
+        if motion.opened_at is None:
+            continue
+        resolved = motion.kind is DecisionKind.RESOLUTION and motion.result and motion.result.passed
+        yield Passage("resolution" if resolved else "motion", motion.text, motion.opened_at)
+        for person, text in motion.objections:
+            yield Passage("opinion", text, motion.closed_at or end, state.name(person))
+    yield Passage("conclusion", state.conclusion, end)
+    for correction in state.corrections:
+        yield Passage("minutes", correction.text, end, state.name(correction.person))
