@@ -80,6 +80,8 @@ export const grants = (): Grants => ({
       until: null,
       decided_by: '',
       to_decide: true,
+      to_end: false,
+      ended_at: null,
     },
     {
       id: 'g1',
@@ -94,6 +96,8 @@ export const grants = (): Grants => ({
       until: '2026-12-30',
       decided_by: 'Điêu Chính Quyết',
       to_decide: false,
+      to_end: true,
+      ended_at: null,
     },
   ],
 });

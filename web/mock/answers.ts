@@ -4,6 +4,7 @@ import { alarms, audit, followers, grants, health, peers, readings, resets } fro
 import { cells, detail, eligibility, listed, members, permits } from './convene.ts';
 import { demo, installation, me, notices, signIns } from './me.ts';
 import { films } from './archive.ts';
+import * as desk from './desk.ts';
 import { board, brokenVerdict, copy, dossier, openVerdict, rules, verdict } from './officer.ts';
 import { recording } from './recording.ts';
 import { baseView } from './session.ts';
@@ -115,6 +116,7 @@ const plain: Record<string, () => unknown> = {
   '/api/admin/audit': audit,
   '/api/admin/peers': peers,
   '/api/admin/resets': resets,
+  ...desk.answers,
   '/api/officer/board': board,
   '/api/officer/grants': grants,
   '/api/admin/grants': grants,
@@ -134,12 +136,15 @@ const bySession: Record<string, (id: string) => unknown> = {
   films,
   verdict: (id) => (verdicts[id] ?? verdict)(),
   copy,
+  figures: () => desk.history(1),
+  dispatches: desk.threads,
   purpose: () => ({ done: true }),
   access: () => ({ cell: dossier().access, committee: dossier().access, handover: null }),
 };
 const byCell: Record<string, () => unknown> = {
   members: () => ({ members: members() }),
   eligibility,
+  dispatches: desk.threads,
   authorisations: permits,
   sessions: listed,
 };

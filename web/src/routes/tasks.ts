@@ -15,5 +15,6 @@ export function tasks(me: Me): Task[] {
     if (held.role === 'officer') found.push({ href: '/cap-tren', label: 'Theo dõi các chi bộ' });
     if (held.role === 'administrator') found.push({ href: '/quan-tri', label: 'Quản trị máy chủ' });
   }
+  if (me.member_id) found.push({ href: '/tim-kiem', label: 'Tìm trong các buổi họp' });
   return found;
 }

@@ -16,4 +16,11 @@ export class Loading<T> {
       (error: unknown) => (this.trouble = sentence(error)),
     );
   };
+
+  /** Loads it now, and again while the page is looked at, until what is returned is called. */
+  follow(): () => void {
+    this.load();
+    const timer = setInterval(() => document.hidden || this.load(), 10_000);
+    return () => clearInterval(timer);
+  }
 }

@@ -14,6 +14,7 @@
   import Rows from '$lib/ui/Rows.svelte';
   import Tabs from '$lib/ui/Tabs.svelte';
   import { convene } from '$texts/vi/convene';
+  import FromAbove from '../dispatches/FromAbove.svelte';
   import Eligibility from './Eligibility.svelte';
   import FirstSteps from './FirstSteps.svelte';
   import Members from './Members.svelte';
@@ -50,10 +51,11 @@
     sessions: 'cell.sessions',
     members: 'cell.members',
     permit: 'cell.permit',
+    above: 'cell.above',
   } as const;
   type Part = keyof typeof PARTS;
   /** An administrator keeps the list of members, and no more of a cell. */
-  const parts = $derived<Part[]>(role ? ['sessions', 'members', 'permit'] : ['members']);
+  const parts = $derived<Part[]>(role ? ['sessions', 'members', 'permit', 'above'] : ['members']);
   const asked = $derived(new URLSearchParams(place.search).get('phan') as Part);
   let chosen = $state<Part>('sessions');
   $effect.pre(() => {
@@ -142,6 +144,8 @@
       {/if}
     {:else if tab === 'members'}
       <Members {cell} />
+    {:else if tab === 'above'}
+      <FromAbove {cell} />
     {:else}
       <Eligibility {cell} />
       <Permits {cell} issuer={about?.committee ?? ''} />

@@ -24,6 +24,7 @@
   import { access } from '$texts/vi/access';
   import { desk } from '$texts/vi/desk';
   import Asking from '../officer/Asking.svelte';
+  import Findings from '../officer/Findings.svelte';
   import type { Player } from './player.svelte';
   import Access from './Access.svelte';
   import Copy from './Copy.svelte';
@@ -206,6 +207,7 @@
         {/each}
       {/snippet}
     </Viewer>
+    <Findings {base} {player} />
     <Copy {base} recording={player?.recording ?? null} />
     {#if dossier.access}<Access title={t('access.title')} record={dossier.access} />{/if}
   </main>

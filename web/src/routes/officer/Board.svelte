@@ -19,13 +19,16 @@
   import type { CellTile, Grants } from '$lib/api/types';
   import { access } from '$texts/vi/access';
   import { desk } from '$texts/vi/desk';
+  import { figures } from '$texts/vi/figures';
   import { Loading } from '../admin/loading.svelte';
   import Asking from './Asking.svelte';
   import { closed, countOf, search, shortName, stands, stateOf, STATES, type State } from './board';
   import { BoardFeed } from './feed.svelte';
   import GrantList from './GrantList.svelte';
+  import { cellPath } from './measures';
   import Running from './Running.svelte';
   import Tasks from './Tasks.svelte';
+  import Ways from './Ways.svelte';
 
   const t = texts(desk);
   const asks = texts(access);
@@ -120,7 +123,17 @@
     {/snippet}
   </DeskHeader>
   <main class="board">
+    <aside aria-label={t('board.running')}>
+      <Tasks {board} />
+      <Running tiles={board.tiles} />
+      {#if grants.value?.grants.length}
+        <h2>{asks('grant.title')}</h2>
+        <GrantList grants={grants.value} ondecided={grants.load} />
+      {/if}
+      <Button small kind="quiet" href="/quy-dinh">{t('board.rules')}</Button>
+    </aside>
     <section class="cells" aria-labelledby="board-title">
+      <Ways />
       <header>
         <h2 id="board-title">
           {t('board.title', { month: board.month, n: board.tiles.length })}
@@ -168,7 +181,11 @@
                   {asks('grant.ask')}<span class="sr">{tile.name}</span>
                 </button>
               {/if}
-              {#if tile.dossiers.length}
+              {#if tile.followed && tile.cell_id}
+                <a class="call" href="/cap-tren/chi-bo/{cellPath(tile)}">
+                  {texts(figures)('history.short')}<span class="sr">: {shortName(tile.name)}</span>
+                </a>
+              {:else if tile.dossiers.length}
                 <details class="earlier">
                   <summary>{t('board.earlier', { n: tile.dossiers.length })}</summary>
                   {#each tile.dossiers as dossier (dossier.session_id)}
@@ -185,15 +202,6 @@
         </p>
       {/if}
     </section>
-    <aside aria-label={t('board.running')}>
-      <Running tiles={board.tiles} />
-      <Tasks {board} />
-      {#if grants.value?.grants.length}
-        <h2>{asks('grant.title')}</h2>
-        <GrantList grants={grants.value} ondecided={grants.load} />
-      {/if}
-      <Button small kind="quiet" href="/quy-dinh">{t('board.rules')}</Button>
-    </aside>
   </main>
 {/if}
 {#if asking}
@@ -214,7 +222,7 @@
   .board {
     flex: 1;
     display: grid;
-    grid-template-columns: minmax(0, 1fr) 396px;
+    grid-template-columns: 396px minmax(0, 1fr);
   }
   .cells {
     padding: 16px 24px 24px;
@@ -407,7 +415,7 @@
     gap: 10px;
     padding: 16px 20px;
     background: var(--surface);
-    border-left: 1px solid var(--line);
+    border-right: 1px solid var(--line);
   }
   .clock {
     font-size: 1.375rem;
@@ -421,10 +429,8 @@
     .cells {
       padding: 16px var(--side);
     }
-    /* What waits comes before sixty tiles. */
     aside {
-      order: -1;
-      border-left: 0;
+      border-right: 0;
       border-bottom: 1px solid var(--line);
     }
   }

@@ -28,10 +28,12 @@
   const asked = (grant: Grant) =>
     t('grant.by', { name: grant.name, day: day(grant.asked_at), purpose: grant.purpose });
   const standing = (grant: Grant) =>
-    t(`grant.state.${grant.state}`, {
-      by: grant.decided_by,
-      day: grant.until ? day(grant.until) : '',
-    });
+    grant.ended_at
+      ? t('grant.cut', { day: day(grant.ended_at) })
+      : t(`grant.state.${grant.state}`, {
+          by: grant.decided_by,
+          day: grant.until ? day(grant.until) : '',
+        });
 
   function ask(grant: Grant) {
     acting.trouble = '';
@@ -45,6 +47,8 @@
       deciding = null;
       ondecided();
     });
+  const end = (grant: Grant) =>
+    acting.run(() => post(`/api/grants/${grant.id}/end`).then(ondecided));
 </script>
 
 <Rows>
@@ -57,10 +61,13 @@
       </div>
       {#if grant.to_decide}
         <Button small onclick={() => ask(grant)}>{t('grant.decide')}</Button>
+      {:else if grant.to_end}
+        <Button small busy={acting.busy} onclick={() => end(grant)}>{t('grant.end')}</Button>
       {/if}
     </li>
   {/each}
 </Rows>
+{#if !deciding}<Trouble text={acting.trouble} />{/if}
 {#if deciding && !acting.unproven}
   <Dialog
     title={subject(deciding)}

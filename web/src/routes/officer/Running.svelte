@@ -6,6 +6,7 @@
   import type { CellTile } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { desk } from '$texts/vi/desk';
+  import { stages } from '$texts/vi/stages';
   import { closed, shortName } from './board';
 
   let { tiles }: { tiles: CellTile[] } = $props();
@@ -24,20 +25,24 @@
           <span class="rec">
             {#if tile.recorder === 'recording'}
               <i></i>{t('board.recording')}
-            {:else}
+            {:else if tile.recorder}
               <TriangleAlert size={18} />{t('board.not_recording')}
             {/if}
           </span>
         </p>
+        {#if tile.stage && !(tile.item && tile.stage === 'items')}<p class="item">
+            {texts(stages)(tile.stage)}
+          </p>{/if}
         {#if tile.item}<p class="item">{tile.item}</p>{/if}
         <p class="facts">
           <span>
             <Users size={20} />
-            {t('board.present', { present: tile.present ?? 0, base: tile.base ?? 0 })}
+            {tile.present === null
+              ? t('board.silent')
+              : t('board.present', { present: tile.present, base: tile.base ?? 0 })}
           </span>
-          {#if tile.arithmetic}
-            <span>{tile.arithmetic}</span>
-          {:else if tile.needed !== null && tile.present !== null}
+          {#if tile.needed !== null && tile.present !== null}
+            <span>{t('board.needed', { n: tile.needed })}</span>
             <span>
               {#if tile.present >= tile.needed}
                 <Check size={20} />{t('board.enough')}
@@ -49,6 +54,9 @@
             </span>
           {/if}
         </p>
+        {#each tile.results as [motion, arithmetic], i (i)}
+          <p class="item result">{motion} <b>{arithmetic}</b></p>
+        {/each}
       </li>
     {/each}
   </ul>
@@ -91,6 +99,10 @@
     height: 12px;
     border-radius: 50%;
     background: var(--rec);
+  }
+  .result {
+    margin-top: 6px;
+    overflow-wrap: anywhere;
   }
   .item {
     font-size: 1.0625rem;

@@ -2,10 +2,15 @@
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone';
   import Button from '$lib/ui/Button.svelte';
-  import type { CellBoard } from '$lib/api/types';
+  import Trouble from '$lib/ui/Trouble.svelte';
+  import { Acting } from '$lib/acting.svelte';
+  import { post } from '$lib/api/client';
+  import type { CellBoard, CellTile, DeskTasks } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { clock } from '$lib/i18n/format';
+  import { clock, day } from '$lib/i18n/format';
   import { desk } from '$texts/vi/desk';
+  import { dispatches } from '$texts/vi/dispatches';
+  import { Loading } from '../admin/loading.svelte';
   import { shortName } from './board';
 
   let { board }: { board: CellBoard } = $props();
@@ -13,13 +18,31 @@
   const t = texts(desk);
   let whole = $state(false);
   const tasks = $derived(board.waiting);
+  const say = texts(dispatches);
+  const replies = new Loading<DeskTasks>('/api/officer/tasks');
+  $effect(() => replies.follow());
+  const more = $derived(replies.value?.tasks ?? []);
+  const count = $derived(tasks.length + more.length);
+
+  const acting = new Acting();
+  const reminded = $state<CellTile['session_id'][]>([]);
+  const remind = ({ peer_id, cell_id, session_id, title, starts_at }: CellTile) =>
+    acting.run(async () => {
+      await post('/api/officer/dispatches', {
+        kind: 'reminder',
+        cells: [{ peer_id, cell_id }],
+        title: say('remind.title', { title, day: day(starts_at ?? board.updated_at) }),
+      });
+      reminded.push(session_id);
+    });
 </script>
 
 <header>
   <h2>{t('board.tasks')}</h2>
-  <span class="meta">{t('board.tasks.n', { n: tasks.length })}</span>
+  <span class="meta">{t('board.tasks.n', { n: count })}</span>
 </header>
-{#if tasks.length}
+<Trouble text={acting.trouble} />
+{#if count}
   <ul class="tasks">
     {#each whole ? tasks : tasks.slice(0, 5) as tile, i (tile.session_id)}
       <li>
@@ -33,6 +56,13 @@
               })}{/if}{#if tile.number}. <span class="number">{tile.number}</span>{/if}
           </span>
         </div>
+        {#if tile.state === 'late' && reminded.includes(tile.session_id)}
+          <span class="meta" role="status">{say('reminded')}</span>
+        {:else if tile.state === 'late'}
+          <Button small onclick={() => remind(tile)} aria-describedby="task-{tile.session_id}"
+            >{say('remind')}</Button
+          >
+        {/if}
         {#if tile.state === 'late' && tile.phone}
           <Button small href="tel:{tile.phone}" aria-describedby="task-{tile.session_id}">
             {#snippet icon()}<Phone size={20} />{/snippet}
@@ -50,10 +80,26 @@
         {/if}
       </li>
     {/each}
+    {#each whole ? more : more.slice(0, 3) as task, i (i)}
+      <li>
+        <div id="reply-{i}">
+          <b>{shortName(task.cell_name)}</b>
+          <span class="meta"
+            >{say(`task.${task.kind}`, { day: day(task.starts_at), n: task.count })}</span
+          >
+        </div>
+        <Button
+          small
+          kind="quiet"
+          href="/ho-so/{task.session_id}?phan=nhan-xet"
+          aria-describedby="reply-{i}">{say('task.open')}</Button
+        >
+      </li>
+    {/each}
   </ul>
-  {#if !whole && tasks.length > 5}
+  {#if !whole && (tasks.length > 5 || more.length > 3)}
     <Button small kind="quiet" onclick={() => (whole = true)}>
-      {t('board.more', { n: tasks.length })}
+      {t('board.more', { n: count })}
     </Button>
   {/if}
 {:else}
@@ -75,8 +121,8 @@
   .tasks li {
     display: flex;
     align-items: center;
-    justify-content: space-between;
-    gap: 12px;
+    flex-wrap: wrap;
+    gap: 4px 12px;
     padding: 8px 0;
     border-top: 1px solid var(--line);
   }
@@ -86,6 +132,7 @@
     white-space: nowrap;
   }
   .tasks div {
+    flex: 1 1 150px;
     min-width: 0;
     display: flex;
     flex-direction: column;

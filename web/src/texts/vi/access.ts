@@ -1,5 +1,8 @@
 /** Who may see which dossier, who looked, and what reading was unusual. */
 export const access = {
+  searches: 'Các lần tìm kiếm và tải số liệu trong tháng qua',
+  'act.searched': 'tìm kiếm',
+  'act.tabled': 'tải bảng số liệu',
   'act.looked': 'xem hồ sơ',
   'act.filmed': 'yêu cầu dựng phim',
   'act.film': 'xem hoặc tải phim có mã',
@@ -44,6 +47,8 @@ export const access = {
   'grant.decide': 'Trả lời',
   'grant.until': 'Cho xem đến hết ngày',
   'grant.until.hint': 'Nhiều nhất {n} ngày.',
+  'grant.end': 'Thu hồi quyền xem',
+  'grant.cut': 'Đã thu hồi ngày {day}',
   'grant.give': 'Đồng ý',
   'grant.refuse': 'Không đồng ý',
 

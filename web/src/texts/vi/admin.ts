@@ -181,6 +181,8 @@ export const admin = {
   'audit.do.peer.key.refuse': 'Không nhận khóa mới của máy bên kia',
   'audit.do.followers.assign': 'Giao cán bộ theo dõi chi bộ',
   'audit.do.grant.ask': 'Xin xem hồ sơ của chi bộ khác',
+  'audit.do.permit.issue': 'Đồng ý cho sinh hoạt trực tuyến',
+  'audit.do.grant.end': 'Thu hồi quyền xem hồ sơ',
   'audit.do.grant.give': 'Cho xem hồ sơ có thời hạn',
   'audit.do.grant.refuse': 'Không cho xem hồ sơ',
   'audit.do.session.copy': 'Soạn lại buổi họp đã hủy',

@@ -11,6 +11,7 @@ export const convene = {
   'cell.sections': 'Các phần của chi bộ',
   'cell.sessions': 'Buổi họp',
   'cell.members': 'Đảng viên',
+  'cell.above': 'Cấp trên gửi',
   'cell.permit': 'Điều kiện họp',
   'cell.new_session': 'Soạn buổi họp mới',
   'cell.no_sessions': 'Chưa có buổi họp nào.',

@@ -188,6 +188,8 @@ export const desk = {
   'board.recording': 'Đang ghi',
   'board.not_recording': 'Chưa ghi',
   'board.present': '{present}/{base} có mặt',
+  'board.needed': 'Cần {n}',
+  'board.silent': 'Chưa có tin mới từ chi bộ',
   'board.enough': 'Đủ tỷ lệ',
   'board.short': 'Thiếu {n}',
   'board.rules': 'Quy định áp dụng',

@@ -1,0 +1,120 @@
+<!-- Sends a notice, a paper or the permit to meet online: `to` one cell, or to those chosen. -->
+<script lang="ts">
+  import { Acting } from '$lib/acting.svelte';
+  import { post, Refused, upload } from '$lib/api/client';
+  import type { Addressee, Addressees } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
+  import Select from '$lib/ui/Select.svelte';
+  import Ticks from '$lib/ui/Ticks.svelte';
+  import { dispatches } from '$texts/vi/dispatches';
+  import { Loading } from '../admin/loading.svelte';
+  import Part from '../admin/Part.svelte';
+  import Proving from '../member/Proving.svelte';
+  import { cellPath } from '../officer/measures';
+
+  let { to, onsent }: { to?: Addressee; onsent?: () => void } = $props();
+  const t = texts(dispatches);
+  const KINDS = ['notice', 'paper', 'permit', 'reminder'] as const;
+  const BLANK = { title: '', text: '', number: '', until: '' };
+  const acting = new Acting();
+  const known = new Loading<Addressees>('/api/officer/cells');
+  let step = $state<'closed' | 'open' | 'sent'>('closed');
+  let kind = $state<(typeof KINDS)[number]>('notice');
+  let whom = $state<'all' | 'some'>('some');
+  let chosen = $state<string[]>([]);
+  let said = $state({ ...BLANK });
+  let files = $state.raw<FileList | null>(null);
+
+  async function enclose(): Promise<string> {
+    if (!files?.length) return '';
+    const form = new FormData();
+    for (const file of Array.from(files)) form.append('file', file);
+    return (await upload<{ sha256: string }>('/api/officer/enclosures', form, () => {})).sha256;
+  }
+
+  async function send() {
+    const cells = to
+      ? [to]
+      : known.value?.cells.filter((one) => whom === 'all' || chosen.includes(cellPath(one)));
+    if (!cells?.length) throw new Refused('nobody', t('send.nobody'));
+    const own = kind === 'permit' ? { title: t('kind.permit') } : { until: null };
+    await post('/api/officer/dispatches', { ...said, ...own, kind, cells, file: await enclose() });
+    said = { ...BLANK };
+    step = 'sent';
+    onsent?.();
+  }
+
+  function open() {
+    files = null;
+    acting.trouble = '';
+    step = 'open';
+  }
+</script>
+
+<Button small onclick={open}>{t('send')}</Button>
+{#if step === 'sent'}<span role="status">{t('send.done')}</span>{/if}
+{#if step === 'open' && !acting.unproven}
+  <FormDialog
+    title={t('send')}
+    act={t('send.go')}
+    cancel={t('cancel')}
+    {acting}
+    onact={send}
+    onclose={() => (step = 'closed')}
+  >
+    <Select
+      label={t('send.kind')}
+      options={KINDS.map((value) => ({ value, label: t(`kind.${value}`) }))}
+      bind:value={kind}
+    />
+    <Field
+      label={t('send.number')}
+      maxlength={160}
+      required={kind === 'permit'}
+      bind:value={said.number}
+    />
+    {#if kind === 'permit'}
+      <Field type="date" label={t('send.until')} required bind:value={said.until} />
+    {:else}
+      <Field label={t('send.title')} maxlength={300} required bind:value={said.title} />
+    {/if}
+    <Field label={t('text')} hint={t('final')} rows={3} maxlength={4000} bind:value={said.text} />
+    <label>
+      <b>{t('send.file')}</b>
+      <input type="file" accept="application/pdf,.pdf,image/*,.heic,.heif" multiple bind:files />
+    </label>
+    {#if !to}
+      <Part of={known}>
+        {#snippet children({ cells })}
+          <Select
+            label={t('send.to')}
+            options={[
+              { value: 'some', label: t('send.some') },
+              { value: 'all', label: t('send.all', { n: cells.length }) },
+            ]}
+            bind:value={whom}
+          />
+          {#if whom === 'some'}
+            <Ticks
+              label={t('send.cells')}
+              options={cells.map((one) => ({ value: cellPath(one), label: one.name }))}
+              bind:chosen
+            />
+          {/if}
+        {/snippet}
+      </Part>
+    {/if}
+  </FormDialog>
+{/if}
+<Proving {acting} />
+
+<style>
+  input {
+    width: 100%;
+    min-height: 48px;
+    padding-top: 8px;
+  }
+</style>

@@ -1,0 +1,58 @@
+<!-- Asks for the words of a dispatch. Those not sent are still there when it opens again. -->
+<script lang="ts">
+  import { Acting } from '$lib/acting.svelte';
+  import { texts } from '$lib/i18n';
+  import Field from '$lib/ui/Field.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
+  import Unsaved from '$lib/ui/Unsaved.svelte';
+  import { dispatches } from '$texts/vi/dispatches';
+  import Proving from '../member/Proving.svelte';
+
+  interface Asked {
+    /** Tells one draft from another. */
+    draft: string;
+    title: string;
+    about?: string;
+    send: (text: string) => Promise<unknown>;
+  }
+  const t = texts(dispatches);
+  const acting = new Acting();
+  const drafts = $state<Record<string, string>>({});
+  let asked = $state.raw<Asked | null>(null);
+  let draft = $state('');
+
+  export function open(what: Asked) {
+    acting.trouble = '';
+    draft = what.draft;
+    drafts[draft] ??= '';
+    asked = what;
+  }
+
+  async function send() {
+    await asked?.send(drafts[draft] ?? '');
+    drafts[draft] = '';
+    asked = null;
+  }
+</script>
+
+<Unsaved when={() => Object.values(drafts).some(Boolean)} />
+{#if asked && !acting.unproven}
+  <FormDialog
+    title={asked.title}
+    act={t('send.go')}
+    cancel={t('cancel')}
+    {acting}
+    onact={send}
+    onclose={() => (asked = null)}
+  >
+    {#if asked.about}<p>{asked.about}</p>{/if}
+    <Field
+      label={t('text')}
+      hint={t('final')}
+      rows={5}
+      maxlength={4000}
+      bind:value={drafts[draft]}
+    />
+  </FormDialog>
+{/if}
+<Proving {acting} />

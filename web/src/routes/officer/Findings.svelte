@@ -1,0 +1,103 @@
+<!-- In a dossier: what stands out, the officer's findings, the cell's answers, the conclusion. -->
+<script lang="ts">
+  import { post } from '$lib/api/client';
+  import type { History, RemarkBody, Threads } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { clockSeconds } from '$lib/i18n/format';
+  import { place } from '$lib/router.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Rows from '$lib/ui/Rows.svelte';
+  import Trouble from '$lib/ui/Trouble.svelte';
+  import { dispatches } from '$texts/vi/dispatches';
+  import { Loading } from '../admin/loading.svelte';
+  import ThreadList from '../dispatches/ThreadList.svelte';
+  import Write from '../dispatches/Write.svelte';
+  import type { Player } from '../dossier/player.svelte';
+  import Summary from './Summary.svelte';
+
+  let { base, player }: { base: string; player: Player | null } = $props();
+  const t = texts(dispatches);
+  const figures = $derived(new Loading<History>(`${base}/figures`));
+  const sent = $derived(new Loading<Threads>(`${base}/dispatches`));
+  $effect(() => figures.load());
+  $effect(() => sent.follow());
+  let write: Write;
+  let section: HTMLElement;
+
+  const threads = $derived(sent.value?.threads ?? []);
+  const wanted = $derived(!!sent.value && place.search.includes('nhan-xet'));
+  $effect(() => {
+    if (wanted) section.scrollIntoView();
+  });
+  const moment = $derived(
+    player && new Date(Date.parse(player.recording.started_at) + player.at).toISOString(),
+  );
+  const finding = $derived(moment ? t('find.at', { time: clockSeconds(moment) }) : t('find'));
+
+  const ask = (title: string, body: Partial<RemarkBody>, about = '') =>
+    write.open({
+      draft: `${body.kind} ${body.petition}`,
+      title,
+      about,
+      send: (text) => post(sent.path, { ...body, text }).finally(sent.load),
+    });
+
+  function conclude() {
+    const findings = threads.filter((one) => one.dispatch.kind === 'finding');
+    const seen = threads.flatMap((one) => [one.dispatch, ...one.answers]).map((one) => one.id);
+    const n = findings.filter((one) => !one.answers.length && !one.concluded).length;
+    ask(t('conclude'), { kind: 'conclusion', seen }, n ? t('conclude.open', { n }) : '');
+  }
+</script>
+
+<section bind:this={section} aria-label={t('findings')}>
+  <header>
+    <h2>{t('findings')}</h2>
+    <Button
+      small
+      onclick={() => ask(finding, { kind: 'finding', moment }, moment ? '' : t('find.how'))}
+      >{finding}</Button
+    >
+    <Button small onclick={conclude}>{t('conclude')}</Button>
+  </header>
+  <Trouble text={sent.trouble} />
+  {#each figures.value?.sessions ?? [] as session (session.session_id)}<Summary
+      {session}
+      {player}
+    />{/each}
+  {#if sent.value?.petitions.length}
+    {@const title = t('kind.petition_answer')}
+    <Rows>
+      {#each sent.value.petitions as { id, text } (id)}
+        <li>
+          <div><b>{t('petition')}</b>{text}</div>
+          <Button small onclick={() => ask(title, { kind: 'petition_answer', petition: id }, text)}
+            >{title}</Button
+          >
+        </li>
+      {/each}
+    </Rows>
+  {/if}
+  {#if threads.length}<ThreadList {threads} {player} />{/if}
+</section>
+<Write bind:this={write} />
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    gap: 12px;
+    padding: 16px var(--side);
+    border-top: 1px solid var(--line);
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+  }
+  h2 {
+    flex: 1 1 240px;
+    font-size: 1.125rem;
+  }
+</style>

@@ -1,0 +1,57 @@
+<!-- All cells in a month or a year; sessions in which most stands out come first. -->
+<script lang="ts">
+  import type { History } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import { day } from '$lib/i18n/format';
+  import { go, place } from '$lib/router.svelte';
+  import Select from '$lib/ui/Select.svelte';
+  import { figures } from '$texts/vi/figures';
+  import { Loading } from '../admin/loading.svelte';
+  import Part from '../admin/Part.svelte';
+  import DeskPage from './DeskPage.svelte';
+  import Summaries from './Summaries.svelte';
+
+  const t = texts(figures);
+  const FIRST_YEAR = 2022; // of any rules
+  const [, thisMonth, thisYear] = day(new Date()).split('/');
+  const period = $derived(/ky=([\d-]+)/.exec(place.search)?.[1] ?? `${thisYear}-${thisMonth}`);
+  const [year = '', month = 'all'] = $derived(period.split('-'));
+  const found = $derived(new Loading<History>(`/api/officer/periods/${period}/figures`));
+  const show = (year: string, month: string) =>
+    go(`${place.path}?ky=${month === 'all' ? year : `${year}-${month}`}`, { replace: true });
+
+  const months = Array.from({ length: 13 }, (_, n) =>
+    n
+      ? { value: String(n).padStart(2, '0'), label: t('month.n', { n }) }
+      : { value: 'all', label: t('month.all') },
+  );
+  const years = Array.from({ length: Number(thisYear) - FIRST_YEAR + 1 }, (_, n) =>
+    String(Number(thisYear) - n),
+  ).map((value) => ({ value, label: value }));
+</script>
+
+<DeskPage title={t('title')} detail={found.value?.name}>
+  <div>
+    <Select label={t('month')} options={months} bind:value={() => month, (to) => show(year, to)} />
+    <Select label={t('year')} options={years} bind:value={() => year, (to) => show(to, month)} />
+  </div>
+  {#key found}
+    <Part of={found}>
+      {#snippet children({ sessions })}
+        <Summaries
+          named
+          path={found.path}
+          sessions={[...sessions].sort((a, b) => b.anomalies.length - a.anomalies.length)}
+        />
+      {/snippet}
+    </Part>
+  {/key}
+</DeskPage>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 200px));
+    gap: 12px;
+  }
+</style>

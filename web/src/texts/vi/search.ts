@@ -1,0 +1,21 @@
+/** Searching what sessions wrote down. */
+export const search = {
+  title: 'Tìm trong các buổi họp',
+  words: 'Từ cần tìm',
+  hint: 'Gõ có dấu hay không dấu đều được. Muốn tìm đúng cụm từ thì đặt trong ngoặc kép.',
+  where: 'Tìm trong',
+  go: 'Tìm',
+  recorded: 'Máy chủ ghi lại ai đã tìm, lúc nào và tìm từ gì.',
+  none: 'Không thấy “{text}” trong các buổi họp đã kết thúc mà đồng chí được xem.',
+  found: '{n} kết quả, mới nhất ở trên',
+  some: '{n} kết quả mới nhất',
+  more: 'Xem các kết quả cũ hơn',
+  all: 'Tất cả',
+  minutes: 'Biên bản',
+  resolution: 'Nghị quyết',
+  motion: 'Nội dung biểu quyết',
+  opinion: 'Ý kiến',
+  task: 'Việc được giao',
+  conclusion: 'Kết luận',
+  petition: 'Kiến nghị',
+} as const;
