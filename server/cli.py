@@ -22,7 +22,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     try:
         if options.run is not setup:  # which writes the file
             named = getattr(options, "settings", None)
-            apply(os.environ, named, by_default=options.run not in (demo, verify, openapi))
+            apply(os.environ, named, by_default=options.run not in (demo, verify, recount, openapi))
         return int(options.run(options))
     except ConfigError as error:
         for problem in error.problems:
@@ -84,6 +84,9 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     key_command.add_argument("file", type=Path, help="tệp giữ khóa riêng; để ngoài cơ sở dữ liệu")
     verify_command = add("verify", verify, "kiểm tra độc lập một bản xuất của buổi họp")
     verify_command.add_argument("paths", nargs="+", type=Path)
+    recount_command = add("recount", recount, "đếm lại mọi kết quả của một bản xuất theo cách khác")
+    recount_command.add_argument("path", type=Path, help="thư mục, tệp .zip hoặc log.jsonl")
+    recount_command.add_argument("--sheets", type=Path, help="thư mục nhận ảnh biên bản kiểm phiếu")
     backup_command = add("backup", backup, "sao lưu, kể cả khi đang họp")
     where = backup_command.add_mutually_exclusive_group(required=True)
     where.add_argument("file", type=Path, nargs="?")
@@ -256,6 +259,12 @@ def verify(options: argparse.Namespace) -> int:
     from server.verify.command import main as verify_main
 
     return verify_main([str(path) for path in options.paths], findings)
+
+
+def recount(options: argparse.Namespace) -> int:
+    from server.verify.recount import main as recount_main
+
+    return recount_main(options.path, options.sheets)
 
 
 def backup(options: argparse.Namespace) -> int:

@@ -41,7 +41,9 @@ from server.search.models import SearchBody, SearchHits
 from server.session.law.case import Law
 from server.session.law.commands import LAWS
 from server.session.running import api as session
+from server.session.running import ballots
 from server.session.view import models as s
+from server.session.view import paper_models
 from server.submission import api as submission
 from server.submission import models as f
 
@@ -50,7 +52,9 @@ def of_command(name: str, law: Law) -> Route:
     """The law checks its role against the fresh state."""
     path, give = f"/api/sessions/{{session_id}}/commands/{name}", session.giving(name)
     rate, role = VITAL if law.vital else ACT, law.role.value
-    return Route("POST", path, law.carries, s.Ack, Who.PARTICIPANT, give, role, rate=rate)
+    return Route(
+        "POST", path, law.carries, s.Ack, Who.PARTICIPANT, give, role, law.most_bytes, rate
+    )
 
 
 async def openapi(_call: Call) -> Response:
@@ -137,6 +141,9 @@ ROUTES: list[Route] = [
     Route("GET", "/api/sessions/{session_id}/room-devices", None, s.PairedRooms, Who.PARTICIPANT, session.list_rooms),
     Route("DELETE", "/api/sessions/{session_id}/room-devices/{device_id}", None, Done, Who.PARTICIPANT, session.end_room),
     Route("POST", "/api/sessions/{session_id}/reminders", s.ReminderBody, Done, Who.PARTICIPANT, session.remind, rate=ACT),
+    Route("GET", "/api/sessions/{session_id}/matters", None, paper_models.MatterOffers, Who.PARTICIPANT, ballots.list_matters),
+    Route("GET", "/api/sessions/{session_id}/tally-sheets/{file}", None, None, Who.PARTICIPANT, ballots.show_sheet),
+    Route("POST", "/api/decision-kind", paper_models.MotionWords, paper_models.KindProposed, Who.SIGNED_IN, ballots.propose_kind),
     Route("POST", "/api/room-device", s.PairBody, s.RoomDevice, Who.ANYONE, session.join_as_room),
     Route("POST", "/api/room-device/screen", s.RoomKeyBody, s.RoomDevice, Who.ANYONE, session.show_room),
     *starmap(of_command, LAWS.items()),

@@ -51,6 +51,8 @@ KINDS: dict[Purpose, DecisionKind] = {
     Purpose.STRIKE: DecisionKind.STRIKE_PROBATIONARY,
     Purpose.EXPULSION: DecisionKind.EXPULSION,
 }
+# Kinds that are never put as a mere text.
+ON_PAPER = frozenset(KINDS[one] for one in Purpose if one not in (*OFFICES, *PROCEDURE))
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,17 +9,17 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from server.minutes.course_facts import CourseFacts, course_facts
+from server.minutes.vote_facts import VoteFacts as VoteFacts
+from server.minutes.vote_facts import as_held, vote_facts
 from server.session.law.recording import reason_text
 from server.session.log import events as e
-from server.session.log.attendance import Figures, counts, seconds_present, tally_of
+from server.session.log.attendance import Figures, counts, seconds_present
 from server.session.log.events import Logged
 from server.session.log.fold import apply, begin
 from server.session.log.stages import ENDED, Stage
-from server.session.log.state import Attendance, Item, ItemStage, Member, Motion, MotionStage, State
+from server.session.log.state import Attendance, Item, ItemStage, Member, MotionStage, State
 from server.session.log.times import VIETNAM, from_text
-from voting.ballot import Choice
 from voting.decision import DecisionKind
-from voting.tally import Origin
 
 
 class NotEnded(Exception):
@@ -64,30 +64,6 @@ class Attender:
     left_at: datetime | None
     removed: bool
     reason: str
-
-
-@dataclass(frozen=True, slots=True)
-class VoteFacts:
-    """A motion that was put to the vote; the numbers are those of `voting.tally`, or all None."""
-
-    motion: str
-    text: str
-    attempt: int
-    void_reason: str
-    base: int | None
-    approve: int | None
-    disapprove: int | None
-    abstain: int | None
-    not_voted: int | None
-    needed: int | None
-    passed: bool | None
-    sentence: str
-    rule_version: str
-    decision: str
-    against: tuple[str, ...]  # names
-    abstaining: tuple[str, ...]
-    by_hand: tuple[str, ...]
-    objections: tuple[tuple[str, str], ...]  # name, text
 
 
 @dataclass(frozen=True, slots=True)
@@ -367,8 +343,8 @@ def _item(state: State, item: Item) -> ItemFacts:
         speakers=_speakers(state, line.id),
         said=_said(state, line.id),
         votes=tuple(
-            _vote(state, m)
-            for m in state.motions_on(line.id)
+            vote_facts(state, m)
+            for m in as_held(state.motions_on(line.id))
             if m.stage is MotionStage.VOID or m.result is not None
         ),
         conclusion=item.conclusion,
@@ -382,42 +358,6 @@ def _speakers(state: State, item: str | None) -> tuple[str, ...]:
 
 def _said(state: State, item: str | None) -> tuple[Said, ...]:
     return tuple(Said(n.kind, state.name(n.person), n.text) for n in state.notes if n.item == item)
-
-
-def _vote(state: State, motion: Motion) -> VoteFacts:
-    objections = tuple((state.name(person), text) for person, text in motion.objections)
-    shared = {
-        "motion": motion.id,
-        "text": motion.text,
-        "attempt": motion.attempt,
-        "void_reason": motion.void_reason,
-        "rule_version": motion.rule.rule_version,
-        "decision": motion.kind.value,
-        "objections": objections,
-    }
-    if motion.result is None:
-        numbers = dict.fromkeys(("base", "approve", "disapprove", "abstain", "not_voted", "needed"))
-        nobody = dict.fromkeys(("against", "abstaining", "by_hand"), ())
-        return VoteFacts(**shared, **numbers, **nobody, passed=None, sentence="")  # type: ignore[arg-type]
-    result = tally_of(motion)
-
-    def named(choice: Choice) -> tuple[str, ...]:
-        return tuple(state.name(v.member) for v in result.by_member if v.choice is choice)
-
-    return VoteFacts(
-        **shared,  # type: ignore[arg-type]
-        base=result.base,
-        approve=result.approve,
-        disapprove=result.disapprove,
-        abstain=result.abstain,
-        not_voted=result.not_voted,
-        needed=result.needed,
-        passed=result.passed,
-        sentence=result.sentence_vi,
-        against=named(Choice.DISAPPROVE),
-        abstaining=named(Choice.ABSTAIN),
-        by_hand=tuple(state.name(v.member) for v in result.by_member if v.origin is Origin.HAND),
-    )
 
 
 def _agreed_at(log: Sequence[Logged]) -> datetime | None:

@@ -18,6 +18,7 @@ from server.session.log.state import (
 )
 from server.session.log.times import clock_vi, date_vi
 from voting.ballot import Choice
+from voting.tally import Tally
 
 _KIND_VI = {"opinion": "Ý kiến", "reserved": "Bảo lưu ý kiến", "task": "Giao việc"}
 
@@ -193,7 +194,7 @@ def _motion(state: State, motion: Motion) -> list[str]:
         told = f"Biểu quyết{again}: “{motion.text}”. Đã hủy. Lý do: {why}"
         return [told, *_objections(state, motion)]
     result = motion.result
-    if result is None:
+    if not isinstance(result, Tally):
         return []
     lines = [
         f"Biểu quyết{again} công khai: “{motion.text}”.",

@@ -7,6 +7,7 @@ facts and nothing else.
 import hashlib
 from collections.abc import Iterable
 from datetime import date
+from functools import partial
 
 from server.minutes import course
 from server.minutes.document import (
@@ -34,6 +35,7 @@ from server.minutes.facts import (
     facts,
 )
 from server.minutes.numbers import shown
+from server.minutes.paper import paper_paragraphs
 from server.session.log.attendance import Figures
 from server.session.log.state import State
 from server.session.log.times import from_text
@@ -397,7 +399,25 @@ def void(vote: VoteFacts) -> str:
     return text("void", attempt=_attempt(vote), text=quoted(vote.text), reason=why)
 
 
+def passed_over(vote: VoteFacts) -> Iterable[Paragraph]:
+    """What the chair had to give a reason for."""
+    words = partial(say, text=quoted(vote.text), names=names(map(comrade, vote.unheard)))
+    if vote.why_ordinary:
+        yield paragraph(words("ballots.minutes.ordinary", reason=sentence(vote.why_ordinary)))
+    if vote.unheard:
+        key = "unheard" if vote.why_unheard else "unheard_silent"
+        yield paragraph(words(f"ballots.minutes.{key}", reason=sentence(vote.why_unheard)))
+
+
+def by_paper(vote: VoteFacts) -> Paragraph:
+    return paragraph(say("ballots.minutes.put", attempt=_attempt(vote), text=quoted(vote.text)))
+
+
 def _vote(vote: VoteFacts) -> Iterable[Paragraph]:
+    yield from passed_over(vote)
+    if vote.paper:
+        yield from (by_paper(vote), *paper_paragraphs(vote.paper), *_objections(vote))
+        return
     if vote.base is None or vote.approve is None:
         yield paragraph(void(vote))
         yield from _objections(vote)

@@ -18,6 +18,7 @@ from server.minutes.document import (
 )
 from server.minutes.facts import Facts, VoteFacts
 from server.minutes.minutes import (
+    by_paper,
     comrade,
     counted,
     footer,
@@ -26,12 +27,14 @@ from server.minutes.minutes import (
     leaderless,
     manner,
     names,
+    passed_over,
     sentence,
     spoken,
     standings,
     void,
 )
 from server.minutes.numbers import shown
+from server.minutes.paper import paper_outcome, paper_table, papers_counted
 from server.session.log.times import from_text
 from server.texts import say
 from voting.kinds import ONE_ROOM
@@ -150,6 +153,10 @@ def _votes(facts: Facts) -> Iterable[Block]:
     for vote in facts.votes:
         if vote.base is None:
             yield paragraph(void(vote))
+        yield from passed_over(vote)
+        if paper := vote.paper:
+            yield from (by_paper(vote), papers_counted(paper), paper_table(paper))
+            yield from paper_outcome(paper)
     if "resolution" in dict(facts.numbers):
         number = shown("resolution", facts.numbers)
         yield paragraph(say("reports.resolution_numbered", number=number.removeprefix("Số ")))
@@ -159,6 +166,8 @@ def _row(number: str, vote: VoteFacts) -> tuple[str, ...]:
     motion = vote.text + (text("attempt", n=vote.attempt) if vote.attempt > 1 else "")
     if vote.base is None:
         return (number, motion, "", "", "", "", "", text("void"))
+    if vote.paper:
+        return (number, motion, "", "", "", "", str(vote.needed), say("ballots.minutes.below"))
     counts = (vote.disapprove, vote.abstain, vote.not_voted, vote.needed)
     return (
         number,

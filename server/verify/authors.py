@@ -82,6 +82,10 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "ballot-cast": ("self",),
     "hand-entered": ("chair", "secretary"),
     "vote-closed": ("chair",),
+    "count-entered": ("leader",),  # of the counting board, which paper.py follows
+    "sheet-photographed": ("leader",),
+    "count-confirmed": ("self",),
+    "count-announced": ("chair",),
     "objection-raised": ("self",),
     "vote-announced": ("chair",),
     "vote-voided": ("chair", LEADERLESS),

@@ -42,6 +42,7 @@ _VOTE = {
     "vote-opened": "open",
     "vote-closed": "closed",
     "vote-announced": "announced",
+    "count-announced": "announced",
     "vote-voided": "void",
 }
 # What the rules below follow; without the content of one of them they would judge wrongly.
@@ -49,7 +50,7 @@ _FOLLOWED = frozenset(
     """document-added document-withdrawn secretary-named chair-taken chair-handed item-started
     item-finished item-postponed floor-given floor-ended chat-allowed note-added vote-opened
     vote-closed vote-announced vote-voided left removed check-in-struck
-    standing-noted""".split()  # noqa: SIM905
+    count-announced standing-noted""".split()  # noqa: SIM905
 )
 
 
@@ -277,7 +278,7 @@ class Course:
                 self.chat = data["allowed"]
             case "note-added":
                 self.notes += 1
-            case "vote-opened" | "vote-closed" | "vote-announced" | "vote-voided":
+            case kind if kind in _VOTE:
                 self.votes[data["motion"]] = _VOTE[line.type]
             case "recording-gap":
                 self.gap = data["number"]

@@ -80,7 +80,7 @@ def _data(log: Sequence[Line]) -> Iterator[tuple[int, str, str]]:
         if line.data and line.type == "convened":
             for row in line.data["roster"]:
                 yield line.seq, "đồng chí", row["name"]
-        elif line.data and line.type == "vote-announced":
+        elif line.data and line.type in ("vote-announced", "count-announced"):
             yield line.seq, "kết quả", line.data["sentence"]
 
 
@@ -98,6 +98,9 @@ def _written(log: Sequence[Line], kind: str) -> Iterator[tuple[int, str, str]]:
         if line.data and line.type == "vote-announced":
             yield line.seq, "nội dung biểu quyết", motions.get(line.data["motion"], "")
             yield line.seq, "tỷ lệ tán thành", f"{line.data['approve']}/{line.data['base']}"
+        elif line.data and line.type == "count-announced":
+            yield line.seq, "nội dung biểu quyết", motions.get(line.data["motion"], "")
+            yield line.seq, "kết quả", line.data["sentence"]
 
 
 def said(log: Sequence[Line]) -> Iterator[tuple[int, str, str]]:

@@ -121,7 +121,7 @@ def _people(found: Held, log: Iterable[Line]) -> None:
             (in_room.add if data.get("place") == "in_room" else in_room.discard)(person)
         elif line.type == "floor-given":
             floor = (person, at)
-        elif line.type == "vote-announced":
+        elif line.type in ("vote-announced", "count-announced"):
             found.results.append(at)
 
 

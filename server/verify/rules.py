@@ -38,7 +38,8 @@ def tell_decisions(log: Iterable[Line], rules: RuleSet, findings: Findings) -> N
     """An item that was convened for one kind of decision, and decided by the rule of another: half
     may be enough then where two thirds are needed."""
     told = [line.data or {} for line in log if line.type in ("convened", "motion-proposed")]
-    announced = {(line.data or {}).get("motion") for line in log if line.type == "vote-announced"}
+    results = (line for line in log if line.type in ("vote-announced", "count-announced"))
+    announced = {(line.data or {}).get("motion") for line in results}
     motions = [one for one in told[1:] if one.get("motion") in announced]
     for item in told[0].get("items", ()) if told else ():
         kinds = [one["decision"] for one in motions if one["item"] == item["id"]]

@@ -159,7 +159,7 @@ class Reader:
                 self.recording = data["state"] == "recording"
             case "vote-opened":
                 self._must_record(line, "Bắt đầu biểu quyết")
-            case "vote-announced":
+            case "vote-announced" | "count-announced":
                 self._must_record(line, "Công bố kết quả")
             case "head-witnessed":
                 if self.heads[data["seq"] - 1] != data["head"]:
@@ -299,7 +299,7 @@ class Reader:
                 "Buổi họp tập trung, không ghi âm, ghi hình: ai có mặt chỉ dựa vào điểm danh."
             )
         tell_decisions(self.log, self.rules, findings)
-        for told in self.noted:
+        for told in (*self.noted, *count.notes):
             findings.note(told)
         if self.gaps:
             findings.note(f"Máy ghi đã dừng {self.gaps} lần trong buổi họp.")

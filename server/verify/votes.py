@@ -6,12 +6,15 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from server.verify.chain import Line
+from server.verify.paper import LINES, Box
 from server.verify.people import Roll
 from voting.ballot import Accepted, Ballot, Choice, DeviceKey, Motion, SignedBallot, accept
 from voting.chain import chain_breaks
-from voting.decision import DecisionKind, decision_rule, motion_bars
+from voting.decision import BallotForm, DecisionKind, bars_in, decision_rule
 from voting.electorate import Base, quorum, voting_base
 from voting.errors import VotingError
+from voting.methods import PaperBallot
+from voting.paper import Slip
 from voting.ruleset import RuleSet
 from voting.tally import Origin, Tally, Vote, device_vote, tally
 
@@ -22,6 +25,8 @@ class Put:
 
     text_hash: str
     decision: str
+    matter: Mapping[str, Any]
+    box: Box | None = None  # of a vote on paper
     opened: Motion | None = None
     open: bool = False
     hands: dict[str, Vote] = field(default_factory=dict)
@@ -62,10 +67,15 @@ class Count:
         self.faults: list[str] = []
         self.ballots = 0
         self.announced = 0
+        self.mode = "online"
+        self.board: list[str] = []  # as elected last
+        self.notes: list[str] = []
 
     def read(self, line: Line) -> None:
         data = line.data or {}
         match line.type:
+            case "convened":
+                self.mode = data["mode"]
             case "motion-proposed":
                 self._proposed(line, data)
             case "vote-opened":
@@ -75,11 +85,17 @@ class Count:
             case "hand-entered":
                 self._hand(line, data)
             case "vote-closed" | "vote-voided":
-                self.motions[data["motion"]].open = False
+                self._closed(self.motions[data["motion"]], line.type == "vote-closed")
+            case kind if kind in LINES:
+                self._counted(line, data)
             case "vote-announced":
                 self._announced(line, data)
             case _:
                 pass
+        if why := data.get("why_ordinary"):
+            self.notes.append(
+                f"Dòng {line.seq} có thể thuộc loại việc khác; chủ trì nêu lý do “{why}”."
+            )
 
     def end(self) -> None:
         """Once all is read: does every member's chain of ballots hold?"""
@@ -90,7 +106,7 @@ class Count:
     def _proposed(self, line: Line, data: Mapping[str, Any]) -> None:
         if hashlib.sha256(data["text"].encode()).hexdigest() != data["hash"]:
             self.faults.append(f"Nội dung biểu quyết ở dòng {line.seq} không khớp với mã của nó.")
-        self.motions[data["motion"]] = Put(data["hash"], data["decision"])
+        self.motions[data["motion"]] = Put(data["hash"], data["decision"], data.get("matter") or {})
 
     def _opened(self, line: Line, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
@@ -110,7 +126,8 @@ class Count:
             self.faults.append(f"Mức cần đạt ghi ở dòng {line.seq} khác với quy định.")
         if not quorum(base, here, self.rules).can_pass(rule.threshold):
             self.faults.append(f"Biểu quyết ở dòng {line.seq} mở khi chưa đủ người.")
-        if motion_bars(kind, (), self.rules):
+        secret = rule.ballot is BallotForm.SECRET
+        if bars_in(self.mode, kind, (), self.rules) or (secret and not data.get("slip")):
             self.faults.append(f"Nội dung ở dòng {line.seq} không được biểu quyết trực tuyến.")
         put.opened = Motion(
             self.roll.installation,
@@ -123,7 +140,33 @@ class Count:
             told,
             line.seq,
         )
-        put.open = True
+        if slip := data.get("slip"):
+            method = PaperBallot(Slip(**{**slip, "names": tuple(slip["names"])}), self.rules)
+            put.box = Box(method, put.opened, data["board"], roll, self.ledger.heads)
+            put.box.look_round()
+            if len(put.box.voters) < needed:
+                self.faults.append(f"Phát phiếu ở dòng {line.seq} khi phòng họp chưa đủ người.")
+            if not set(data["board"]) <= set(self.board):
+                self.faults.append(f"Ban kiểm phiếu ở dòng {line.seq} không do chi bộ bầu.")
+        put.open = put.box is None
+
+    def _closed(self, put: Put, to_count: bool) -> None:
+        put.open = False
+        if put.box:
+            put.box.look_round()
+            put.box.counting = to_count
+
+    def _counted(self, line: Line, data: Mapping[str, Any]) -> None:
+        put = self.motions[data["motion"]]
+        if fault := put.box.read(line, data) if put.box else "không phải phiếu giấy":
+            self.faults.append(f"Kiểm phiếu ở dòng {line.seq}: {fault}.")
+        elif put.box and put.box.result:
+            put.result = put.box.result
+            self.announced += 1
+            self.notes.append(
+                f"Kết quả ở dòng {line.seq} tính từ số liệu mà ban kiểm phiếu đã ký trên máy; "
+                "phiếu giấy và ảnh biên bản kiểm phiếu phải do người đối chiếu."
+            )
 
     def _cast(self, line: Line, data: Mapping[str, Any]) -> None:
         try:
@@ -174,7 +217,7 @@ class Count:
     def _announced(self, line: Line, data: Mapping[str, Any]) -> None:
         motion = data["motion"]
         put = self.motions.get(motion)
-        if put is None or put.opened is None or put.open:
+        if put is None or put.opened is None or put.open or put.box:
             self.faults.append(f"Kết quả ở dòng {line.seq} công bố khi biểu quyết chưa kết thúc.")
             return
         count = self._tally(motion, put, put.opened)
@@ -195,6 +238,8 @@ class Count:
                 f"kiểm lại từng phiếu là “{count.sentence_vi}”."
             )
         put.result = count.sentence_vi
+        if count.passed and put.matter.get("purpose") == "board":
+            self.board = put.matter["names"]
         self.announced += 1
 
     def _tally(self, motion: str, put: Put, opened: Motion) -> Tally:

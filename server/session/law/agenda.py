@@ -26,7 +26,9 @@ from server.session.law.case import (
 from server.session.law.kinds import require_competent
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
+from server.session.log.decided import item_decided
 from server.session.log.state import Item, ItemStage, MotionStage, State
+from voting.matter import ON_PAPER
 
 
 def next_item(state: State) -> Item | None:
@@ -53,8 +55,7 @@ def start_item(case: Case) -> Events:
     if item.stage is ItemStage.WAITING and first is not None and first.line.id != body.item:
         raise Unlawful("item_out_of_order", number=number, first=first.line.number)
     started: Events = [e.ItemStarted(body.item)]
-    untried = all(m.stage is MotionStage.VOID for m in state.motions_on(body.item))
-    if item.line.motion and untried and not state.motions_on(body.item):
+    if item.line.motion and item.line.decision not in ON_PAPER and not state.motions_on(body.item):
         started.append(proposal(state, body.item, item.line.motion, item.line.decision))
     return started
 
@@ -80,9 +81,7 @@ def finish_item(case: Case) -> Events:
     state = case.state
     item = _current(state, body.item)
     nothing_pending(state)
-    votes = state.motions_on(body.item)
-    decided = any(m.stage is MotionStage.ANNOUNCED for m in votes)
-    if item.line.kind == "vote" and not decided:
+    if item.line.kind == "vote" and not item_decided(state, body.item):
         raise Unlawful("item_not_voted", number=item.line.number)
     return [*end_turn(state), e.ItemFinished(body.item, body.conclusion.strip())]
 

@@ -99,6 +99,7 @@ class AddNote(Command):
 class ProposeMotion(ItemCommand):
     text: Paragraphs = Field(min_length=3, max_length=2000)
     decision: str = "ordinary"
+    why_ordinary: OneLine | None = Field(default=None, max_length=500)
 
 
 class MotionCommand(Command):
@@ -106,7 +107,11 @@ class MotionCommand(Command):
 
 
 class OpenVote(MotionCommand):
+    """A reason that is sent empty is refused where one is due; one left out is minuted as none."""
+
     seconds: int = Field(default=120, ge=15, le=3600)
+    why_ordinary: OneLine | None = Field(default=None, max_length=500)
+    why_unheard: OneLine | None = Field(default=None, max_length=500)
 
 
 class CloseVote(MotionCommand):

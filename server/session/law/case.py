@@ -97,6 +97,7 @@ class Law:
     asks: frozenset[Ask] = frozenset()
     makes: type[Event] | None = None  # its last event, if that tells all that it carried
     vital: bool = False  # heard even from a device that sends too much
+    most_bytes: int = 64 * 1024  # of what it carries
 
 
 Laws = Mapping[str, Law]

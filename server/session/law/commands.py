@@ -12,7 +12,9 @@ from server.session.law import (
     devices,
     kinds,
     leaderless,
+    matters,
     opening,
+    paper,
     report,
     scoring,
     secrets,
@@ -192,6 +194,9 @@ LAWS: Laws = {
     "propose-motion": Law(
         _CHAIR, _ITEMS, b.ProposeMotion, votes.propose_motion, useful=use.at_item
     ),
+    "propose-matter": Law(
+        _CHAIR, _ITEMS, matters.ProposeMatter, matters.propose_matter, useful=use.at_item
+    ),
     "open-vote": Law(
         _CHAIR, _ITEMS, b.OpenVote, votes.open_vote, useful=use.motion_proposed, asks=_RECORDING
     ),
@@ -214,6 +219,24 @@ LAWS: Laws = {
         makes=e.HandEntered,
     ),
     "close-vote": Law(_CHAIR, _ITEMS, b.CloseVote, votes.close_vote, useful=use.vote_open),
+    "enter-count": Law(_ANY, _ITEMS, paper.EnterCount, paper.enter_count, useful=paper.may_count),
+    "photograph-sheet": Law(
+        _ANY,
+        _ITEMS,
+        paper.PhotographSheet,
+        paper.photograph_sheet,
+        useful=paper.may_count,
+        makes=e.SheetPhotographed,
+        most_bytes=2 * paper.MOST_PHOTO,
+    ),
+    "confirm-count": Law(
+        _ANY,
+        _ITEMS,
+        paper.ConfirmCount,
+        paper.confirm_count,
+        useful=paper.may_count,
+        makes=e.CountConfirmed,
+    ),
     "object": Law(
         _ANY,
         COUNTED,
@@ -229,7 +252,6 @@ LAWS: Laws = {
         votes.announce,
         useful=use.to_announce,
         asks=_RECORDING,
-        makes=e.VoteAnnounced,
     ),
     "void-vote": Law(
         _CHAIR, _ITEMS, b.VoidVote, votes.void_vote, useful=use.vote_pending, makes=e.VoteVoided

@@ -229,9 +229,10 @@ def strike_check_in(case: Case) -> Events:
 def _require_idle_since(state: State, member: Member) -> None:
     """Who voted or spoke since that entry was there. A vote that was voided counts for nothing."""
     person, entered = member.line.id, member.arrivals[-1]
-    standing = (m for m in state.motions.values() if m.stage is not MotionStage.VOID)
+    standing = [m for m in state.motions.values() if m.stage is not MotionStage.VOID]
     casts = (motion.cast_of(person) for motion in standing)
-    if any(cast is not None and cast.seq > entered.seq for cast in casts):
+    given_paper = any(person in motion.counting.voters for motion in standing)
+    if given_paper or any(cast is not None and cast.seq > entered.seq for cast in casts):
         raise Unlawful("entered_and_voted", name=member.line.name)
     if any(t.person == person and t.began_at >= entered.at for t in state.turns):
         raise Unlawful("entered_and_spoke", name=member.line.name)

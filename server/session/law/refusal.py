@@ -8,6 +8,7 @@ WRONG_PERSON = (
     "not_chair_or_secretary",
     "not_secretary",
     "not_deputy",
+    "not_board",
     "not_participant",
 )
 

@@ -7,7 +7,7 @@ room) is taken as given: the log's own checks look after it.
 
 import json
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 from datetime import datetime
 from functools import lru_cache
 from itertools import groupby, islice
@@ -171,6 +171,8 @@ Told = tuple[str, dict[str, Any]]
 def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -> Told:
     """The name of the command that makes these events, and what it carried."""
     last = events[-1]
+    if isinstance(events[0], e.VoteAnnounced | e.CountAnnounced):  # and what follows from it
+        return "announce", {"motion": events[0].motion}
     if name := _BY_EVENT.get(type(last)):
         fields = LAWS[name].carries.model_fields
         return name, {key: getattr(last, key) for key in fields if hasattr(last, key)}
@@ -225,14 +227,24 @@ def _about_items(state: State, actor: str, now: datetime, events: Sequence[Event
 
 def _about_votes(state: State, actor: str, now: datetime, events: Sequence[Event]) -> Told | None:
     match events[-1]:
-        case e.MotionProposed(_, item, text, _, decision):
-            return "propose-motion", {"item": item, "text": text, "decision": decision}
+        case e.MotionProposed(item=item, matter=matter) if matter:
+            asked = {key: value for key, value in asdict(matter).items() if key != "runoff"}
+            return "propose-matter", {"item": item, **asked}
+        case e.MotionProposed(_, item, text, _, decision, why_ordinary=why):
+            put = {"item": item, "text": text, "decision": decision, "why_ordinary": why or None}
+            return "propose-motion", put
+        case e.CountEntered(motion, sheet):
+            return "enter-count", {"motion": motion, "sheet": asdict(sheet)}
         case e.VoteOpened() as opened:
-            seconds = round((from_text(opened.closes_at) - now).total_seconds())
+            told = {
+                "seconds": round((from_text(opened.closes_at) - now).total_seconds()),
+                "why_ordinary": opened.why_ordinary or None,
+                "why_unheard": opened.why_unheard or None,
+            }
             first = events[0]
             if isinstance(first, e.MotionProposed):
-                return "repeat-vote", {"motion": first.repeats, "seconds": seconds}
-            return "open-vote", {"motion": opened.motion, "seconds": seconds}
+                return "repeat-vote", {"motion": first.repeats, **told}
+            return "open-vote", {"motion": opened.motion, **told}
         case e.VoteExtended(motion, closes_at):
             before = state.motions[motion].closes_at or now
             seconds = round((from_text(closes_at) - max(now, before)).total_seconds())

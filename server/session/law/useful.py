@@ -81,11 +81,16 @@ def _put(case: Case) -> Motion | None:
 def may_cast(case: Case) -> bool:
     motion = _put(case)
     counted = motion is not None and motion.base is not None and case.actor in motion.base
-    return here(case) and counted
+    return here(case) and counted and _by_name(case)
 
 
 def hands_to_enter(case: Case) -> bool:
-    return case.state.convened.has_room and vote_open(case)
+    return case.state.convened.has_room and _by_name(case)
+
+
+def _by_name(case: Case) -> bool:
+    motion = _put(case)
+    return motion is not None and motion.slip is None
 
 
 def vote_pending(case: Case) -> bool:

@@ -1,8 +1,9 @@
 """The law of motions and ballots."""
 
+from dataclasses import replace
 from datetime import timedelta
 
-from server.session.law import recording
+from server.session.law import matters, paper, putting, recording
 from server.session.law.agenda import proposal
 from server.session.law.bodies import (
     CastBallot,
@@ -35,11 +36,12 @@ from server.session.log.attendance import (
     tally_of,
     unwatched,
 )
+from server.session.log.decided import voters_now
 from server.session.log.state import Motion, MotionStage, Place, State
 from server.session.log.times import to_text
 from voting.ballot import Accepted, Ballot, DeviceKey, SignedBallot, accept
 from voting.ballot import Motion as OpenedMotion
-from voting.decision import DecisionKind, decision_rule, motion_bars
+from voting.decision import DecisionKind, decision_rule
 from voting.electorate import Quorum, quorum
 from voting.errors import MalformedStatement
 from voting.hand import Hand, accept_hand
@@ -59,14 +61,19 @@ def propose_motion(case: Case) -> Events:
     text = body.text.strip()
     if not text:
         raise Unlawful("text_missing")
-    require_votable_online(state, DecisionKind(body.decision))
-    return [proposal(state, body.item, text, body.decision)]
+    kind = DecisionKind(body.decision)
+    putting.require_votable(state, kind)
+    if putting.needs_names(item.line, kind):
+        raise Unlawful("matter_missing")
+    why = putting.why_ordinary(putting.doubt(state, body.item, text, kind), body.why_ordinary)
+    return [replace(proposal(state, body.item, text, body.decision), why_ordinary=why)]
 
 
-def require_votable_online(state: State, kind: DecisionKind) -> None:
-    bars = motion_bars(kind, (), state.rules)
-    if bars:
-        raise Unlawful("barred_online", why=bars[0].text_vi)
+def doubt_left(state: State, motion: Motion) -> Unlawful | None:
+    """What the chair has yet to explain: a motion of the agenda was proposed unasked."""
+    if motion.matter or motion.why_ordinary:
+        return None
+    return putting.doubt(state, motion.item, motion.text, motion.kind)
 
 
 def open_vote(case: Case) -> Events:
@@ -74,6 +81,8 @@ def open_vote(case: Case) -> Events:
     motion = motion_of(case.state, body.motion)
     if motion.stage is not MotionStage.PROPOSED:
         raise Unlawful("motion_not_proposed")
+    if motion.repeated_by:
+        raise Unlawful("motion_replaced")
     require_openable(case, motion)
     return [_opening(case, motion, motion.id)]
 
@@ -87,11 +96,17 @@ def require_openable(case: Case, motion: Motion) -> None:
         raise Unlawful("item_not_current", number=number)
     if state.floor is not None:
         raise Unlawful("floor_held", name=state.name(state.floor.person))
-    require_votable_online(state, motion.kind)
+    putting.require_votable(state, motion.kind)
     require_enough_members(state)
     count = quorum_now(state, motion.rule.base)
     if not count.can_pass(motion.rule.threshold):
         raise _too_few(motion, count)
+    voters, needed = len(voters_now(state, motion)), motion.rule.threshold.needed(count.base)
+    if voters < needed:
+        raise Unlawful("room_too_few", present=voters, base=count.base, needed=needed)
+    matters.require_settled(state, motion)
+    if motion.slip is not None:
+        paper.require_board(state, motion)
     recording.require(case)
 
 
@@ -128,9 +143,13 @@ def _opening(case: Case, motion: Motion, motion_id: str) -> e.VoteOpened:
         base.members,
         tuple((person, why.value) for person, why in base.excluded),
         motion.rule.threshold.needed(base.size),
-        len(set(present(case.state)) & set(base.members)),
+        len(voters_now(case.state, motion)),
         to_text(case.now + timedelta(seconds=body.seconds)),
         base.if_voting,
+        motion.slip,
+        paper.counters(case.state, motion) if motion.slip else (),
+        putting.why_ordinary(doubt_left(case.state, motion), body.why_ordinary),
+        putting.why_unheard(case.state, body.why_unheard),
     )
 
 
@@ -142,6 +161,7 @@ def repeat_vote(case: Case) -> Events:
         raise Unlawful("motion_not_void")
     require_openable(case, void)
     again = proposal(state, void.item, void.text, void.kind.value, void.attempt + 1, void.id)
+    again = replace(again, matter=void.matter, why_ordinary=void.why_ordinary)
     return [again, _opening(case, void, again.motion)]
 
 
@@ -163,6 +183,8 @@ def as_opened(state: State, motion: Motion) -> OpenedMotion:
     """The motion as `voting` judges ballots by it. Raises Unlawful if it was never opened."""
     if motion.base is None:
         raise Unlawful("vote_not_open")
+    if motion.slip is not None:
+        raise Unlawful("vote_on_paper")
     return OpenedMotion(
         state.convened.installation,
         state.session,
@@ -242,6 +264,8 @@ def announce(case: Case) -> Events:
     body: MotionCommand = case.body
     motion = motion_of(case.state, body.motion)
     require_announceable(case, motion)
+    if motion.slip is not None:
+        return [paper.announcement(case.state, motion)]
     count = tally_of(motion)
     return [
         e.VoteAnnounced(
@@ -254,7 +278,8 @@ def announce(case: Case) -> Events:
             count.needed,
             count.passed,
             count.sentence_vi,
-        )
+        ),
+        *(matters.following(case.state, motion) if count.passed else ()),
     ]
 
 
@@ -263,6 +288,8 @@ def require_announceable(case: Case, motion: Motion) -> None:
         raise Unlawful("vote_not_closed")
     if motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_announce")
+    if motion.slip is not None:
+        paper.require_confirmed(motion)
     recording.require(case)
 
 

@@ -7,7 +7,8 @@ from datetime import datetime
 from server.session.log.state import Attendance, Member, Motion, MotionStage, Place, State
 from voting.decision import BaseKind, DecisionKind, DecisionRule, decision_rule
 from voting.electorate import Base, Quorum, quorum, voting_base
-from voting.tally import Origin, Tally, Vote, tally
+from voting.methods import OpenBallot
+from voting.tally import Origin, Tally, Vote
 from voting.threshold import Threshold
 
 
@@ -82,12 +83,12 @@ def tally_of(motion: Motion) -> Tally:
         Vote(person, cast.choice, Origin.DEVICE, cast.seq, cast.ballot_hash)
         for person, cast in motion.ballots.items()
     ]
-    return tally(motion.base, votes, motion.rule.threshold)
+    return OpenBallot().count(motion.base, motion.rule.threshold, votes)
 
 
 def not_voted_and_dropped(state: State, motion: Motion) -> tuple[str, ...]:
     """Those of the base who had checked in, have not voted, and are not connected now."""
-    members = motion.base.members if motion.base else ()
+    members = motion.base.members if motion.base and motion.slip is None else ()
     return tuple(
         person
         for person in members

@@ -16,6 +16,7 @@ from pydantic import TypeAdapter
 from server.session.log.events_convened import *
 from server.session.log.events_course import *
 from server.session.log.events_items import *
+from server.session.log.events_paper import *
 from server.session.log.events_people import *
 from server.session.log.events_record import *
 from server.session.log.events_votes import *

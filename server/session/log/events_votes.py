@@ -3,12 +3,16 @@
 from dataclasses import dataclass
 from typing import Any, ClassVar, Literal
 
+from server.session.log.events_paper import PaperEvent
+from voting.matter import Matter
+from voting.paper import Slip
+
 Choice = Literal["approve", "disapprove", "abstain"]
 
 
 @dataclass(frozen=True, slots=True)
 class MotionProposed:
-    """`repeats` names the void motion that this one puts again."""
+    """`repeats` names the void motion that this one puts again, or the proposal that it mends."""
 
     TYPE: ClassVar[str] = "motion-proposed"
     motion: str
@@ -18,6 +22,8 @@ class MotionProposed:
     decision: str
     attempt: int
     repeats: str | None
+    matter: Matter | None = None
+    why_ordinary: str = ""  # though its words speak of another kind of decision
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,6 +41,10 @@ class VoteOpened:
     present: int
     closes_at: str
     if_voting: tuple[str, ...] = ()
+    slip: Slip | None = None  # of a vote on paper
+    board: tuple[str, ...] = ()  # who count it
+    why_ordinary: str = ""
+    why_unheard: str = ""  # though members still waited for the floor
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,4 +120,5 @@ VoteEvent = (
     | ObjectionRaised
     | VoteAnnounced
     | VoteVoided
+    | PaperEvent
 )

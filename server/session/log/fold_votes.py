@@ -5,12 +5,16 @@ from typing import Any
 
 from server.session.log import events as e
 from server.session.log.attendance import tally_of
+from server.session.log.counting import Counting
+from server.session.log.decided import paper_result, voters_now
 from server.session.log.events import Logged
 from server.session.log.state import Cast, Motion, MotionStage, State
 from server.session.log.times import from_text
 from voting.ballot import Ballot, Choice
-from voting.decision import DecisionKind, decision_rule
+from voting.decision import BallotForm, DecisionKind, decision_rule
 from voting.electorate import Base, Exclusion
+from voting.matter import Matter, Purpose
+from voting.paper import Slip
 
 
 def changed(state: State, logged: Logged) -> State | None:
@@ -30,17 +34,65 @@ def changed(state: State, logged: Logged) -> State | None:
             return _motion(state, motion, hands={**state.motions[motion].hands, person: hand})
         case e.VoteClosed(motion):
             closed = _motion(state, motion, stage=MotionStage.CLOSED, closed_at=logged.time)
-            return _asking_recorder(closed, logged)
+            return _asking_recorder(_with_voters(closed, motion), logged)
         case e.ObjectionRaised(motion, person, text):
             objections = (*state.motions[motion].objections, (person, text))
             return replace(_motion(state, motion, objections=objections), minutes_stale=True)
         case e.VoteAnnounced(motion):
             result = tally_of(state.motions[motion])
-            return _motion(state, motion, stage=MotionStage.ANNOUNCED, result=result)
+            state = _motion(state, motion, stage=MotionStage.ANNOUNCED, result=result)
+            return _carried_out(state, state.motions[motion].matter) if result.passed else state
         case e.VoteVoided(motion, reason):
             return _motion(state, motion, stage=MotionStage.VOID, void_reason=reason)
         case _:
+            return _on_paper(state, logged)
+
+
+def _on_paper(state: State, logged: Logged) -> State | None:
+    anew = {"changed_seq": logged.seq, "confirmed": {}}
+    match logged.event:
+        case e.CountEntered(motion, sheet):
+            return _counting(state, motion, sheet=sheet, **anew)
+        case e.SheetPhotographed(motion, photo):
+            taken = state.motions[motion].counting.photos + 1
+            return _counting(state, motion, photo=photo, photo_seq=logged.seq, photos=taken, **anew)
+        case e.CountConfirmed(motion, person, said):
+            confirmed = {**state.motions[motion].counting.confirmed, person: said["device"]}
+            return _counting(state, motion, confirmed=confirmed)
+        case e.CountAnnounced(motion):
+            result = paper_result(state, state.motions[motion])
+            return _motion(state, motion, stage=MotionStage.ANNOUNCED, result=result)
+        case _:
             return None
+
+
+def _counting(state: State, motion: str, **change: Any) -> State:
+    return _motion(state, motion, counting=replace(state.motions[motion].counting, **change))
+
+
+def _with_voters(state: State, motion_id: str) -> State:
+    motion = state.motions[motion_id]
+    if motion.slip is None:
+        return state
+    voters = motion.counting.voters.union(voters_now(state, motion))
+    return _counting(state, motion_id, voters=voters)
+
+
+def _carried_out(state: State, passed: Matter | None) -> State:
+    """What the body has decided about another motion."""
+    if passed is None or passed.of is None:
+        return state
+    about = state.motions[passed.of].matter
+    match passed.purpose:
+        case Purpose.SECRET:
+            return _motion(state, passed.of, slip=Slip("question"))
+        case Purpose.NOMINATE if about:
+            about = replace(about, names=(*about.names, *passed.names))
+        case Purpose.WITHDRAW if about:
+            about = replace(about, names=tuple(p for p in about.names if p not in passed.names))
+        case _:
+            return state
+    return _motion(state, passed.of, matter=about, slip=about.slip)
 
 
 def _motion(state: State, motion: str, **change: Any) -> State:
@@ -52,6 +104,12 @@ def _motion(state: State, motion: str, **change: Any) -> State:
 def _proposed(state: State, event: e.MotionProposed) -> State:
     rule = decision_rule(DecisionKind(event.decision), state.rules)
     motion = Motion(event.motion, event.item, event.text, event.hash, rule, event.attempt)
+    # A text that the cell wanted secret stays so when it is put again.
+    wanted = any(one.slip and one.hash == event.hash for one in state.motions_on(event.item))
+    slip = None
+    if wanted or rule.ballot is BallotForm.SECRET:
+        slip = event.matter.slip if event.matter else Slip("question")
+    motion = replace(motion, matter=event.matter, slip=slip, why_ordinary=event.why_ordinary)
     if event.repeats is not None:
         state = _motion(state, event.repeats, repeated_by=event.motion)
     return replace(state, motions={**state.motions, event.motion: motion})
@@ -67,8 +125,12 @@ def _opened(state: State, event: e.VoteOpened, logged: Logged) -> State:
         opened_at=logged.time,
         opened_seq=logged.seq,
         closes_at=from_text(event.closes_at),
+        counting=Counting(board=event.board),
+        why_ordinary=event.why_ordinary or state.motions[event.motion].why_ordinary,
+        unheard=state.queue if state.rules.flag("vote.hears_queue") else (),
+        why_unheard=event.why_unheard,
     )
-    return _asking_recorder(opened, logged)
+    return _asking_recorder(_with_voters(opened, event.motion), logged)
 
 
 def _asking_recorder(state: State, logged: Logged) -> State:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
+from server.session.log.counting import Counting
 from server.session.log.events import (
     AgendaLine,
     Authorisation,
@@ -27,6 +28,8 @@ from server.session.log.work import Work
 from voting.ballot import Choice
 from voting.decision import DecisionKind, DecisionRule
 from voting.electorate import Base, Category, Exclusion, MemberStanding
+from voting.matter import Matter
+from voting.paper import PaperResult, Slip
 from voting.ruleset import RuleSet
 from voting.tally import Tally
 
@@ -214,8 +217,14 @@ class Motion:
     hands: Mapping[str, Cast] = field(default_factory=dict)
     objections: tuple[tuple[str, str], ...] = ()  # person, text
     void_reason: str = ""
-    result: Tally | None = None  # once announced
+    result: Tally | PaperResult | None = None  # once announced
     repeated_by: str | None = None
+    matter: Matter | None = None
+    slip: Slip | None = None  # it is voted on paper
+    counting: Counting = field(default_factory=Counting)
+    why_ordinary: str = ""
+    unheard: tuple[str, ...] = ()  # waited for the floor when it opened
+    why_unheard: str = ""
 
     @property
     def kind(self) -> DecisionKind:

@@ -9,6 +9,7 @@ from server.convening.models import AgendaItem, Document, Stage
 from server.http.model import Model
 from server.session.log.events import Choice, NoteKind, SessionMode
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
+from server.session.view.paper_models import PaperVote
 from server.session.view.work import WorkShown
 from voting.kinds import SessionKind
 
@@ -126,6 +127,7 @@ class Motion(Model):
     my_ballot_hash: str | None
     my_ballot_seq: int | None
     my_ballot_at: datetime | None
+    paper: PaperVote | None = None  # it is voted on paper: the four counts above say nothing
 
 
 class Speaking(Model):

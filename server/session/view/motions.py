@@ -3,10 +3,11 @@
 from datetime import datetime
 from enum import Enum, auto
 
-from server.session.log.attendance import not_voted_and_dropped, quorum_now, tally_of
+from server.session.log.attendance import base_now, not_voted_and_dropped, tally_of
 from server.session.log.state import Motion, MotionStage, State
 from server.session.view import models as m
-from server.texts import say
+from server.session.view.paper import paper_seen, rule_text, sees_count
+from voting.paper import needed_on
 
 
 class Sight(Enum):
@@ -20,6 +21,8 @@ class Sight(Enum):
 def sight_of(motion: Motion, me: str | None, presides: bool) -> Sight:
     """Names to all once the vote is closed; before that to chair and secretary. Whoever has voted
     sees the counts."""
+    if motion.slip is not None:
+        return Sight.COUNTS if sees_count(motion, me) else Sight.TEXT
     if presides or motion.stage not in (MotionStage.PROPOSED, MotionStage.OPEN):
         return Sight.NAMES
     voted = me is not None and motion.cast_of(me) is not None
@@ -33,30 +36,29 @@ def matters(state: State) -> str | None:
     if state.current is None:
         return None
     motions = state.motions_on(state.current)
-    return motions[-1].id if motions else None
-
-
-def _rule_text(motion: Motion) -> str:
-    rule = motion.rule
-    return f"{say(f'session.threshold.{rule.threshold}')} {say(f'session.base.{rule.base}')}"
+    if not motions:
+        return None
+    # A vote on paper is proposed before its board is elected, and held after.
+    last = max(motions, key=lambda motion: motion.opened_seq)
+    return (last if last.slip and motions[-1].opened_seq else motions[-1]).id
 
 
 def motion_seen(state: State, motion: Motion, sight: Sight) -> m.Motion:
     """Without the viewer's own ballot."""
-    counted = tally_of(motion) if motion.base else None
+    counted = tally_of(motion) if motion.base and motion.slip is None else None
     knows = counted is not None and sight is not Sight.TEXT
-    base = counted.base if counted else quorum_now(state, motion.rule.base).base
-    told = counted is not None and motion.stage is MotionStage.ANNOUNCED
+    base = counted.base if counted else (motion.base or base_now(state, motion.rule.base)).size
+    threshold, slip = motion.rule.threshold, motion.slip
     return m.Motion(
         id=motion.id,
         item_id=motion.item,
         text=motion.text,
         hash=motion.hash,
         decision=motion.kind.value,
-        rule=_rule_text(motion),
+        rule=rule_text(motion.rule),
         rule_version=motion.rule.rule_version,
         base=base,
-        needed=motion.rule.threshold.needed(base),
+        needed=needed_on(slip, base, threshold, state.rules) if slip else threshold.needed(base),
         state=motion.stage.value,
         opened_at=motion.opened_at,
         closes_at=motion.closes_at,
@@ -66,8 +68,8 @@ def motion_seen(state: State, motion: Motion, sight: Sight) -> m.Motion:
         abstain=counted.abstain if counted and knows else None,
         not_voted=counted.not_voted if counted else base,
         cast=base - counted.not_voted if counted else 0,
-        passed=counted.passed if counted and told else None,
-        arithmetic=counted.sentence_vi if counted and told else "",
+        passed=motion.result.passed if motion.result else None,
+        arithmetic=motion.result.sentence_vi if motion.result else "",
         ballots=_ballots(motion) if sight is Sight.NAMES else [],
         disconnected=list(not_voted_and_dropped(state, motion)),
         objections=[f"{state.name(person)}: {text}" for person, text in motion.objections],
@@ -76,12 +78,13 @@ def motion_seen(state: State, motion: Motion, sight: Sight) -> m.Motion:
         my_ballot_hash=None,
         my_ballot_seq=None,
         my_ballot_at=None,
+        paper=paper_seen(state, motion, sight is not Sight.TEXT),
     )
 
 
 def still_to_vote(motion: Motion) -> list[str]:
     """Whose ballots an open vote waits for."""
-    if motion.stage is not MotionStage.OPEN or motion.base is None:
+    if motion.stage is not MotionStage.OPEN or motion.base is None or motion.slip:
         return []
     return [person for person in motion.base.members if motion.cast_of(person) is None]
 

@@ -5,11 +5,14 @@ finish_roll_call, approve_agenda, start_item, open_vote, close_vote, announce, f
 conclude, read_minutes, agree_minutes, close, resume, check_in, cast_ballot, take_chair,
 end_leaderless; and as second buttons also propose_motion, extend_vote, void_vote, repeat_vote,
 postpone_item, end_floor, give_floor, recess, adjourn, change_ballot, mute_camera, mute_microphone.
+On paper: propose_matter, propose_board, open_paper, repeat_paper, close_paper, announce_paper,
+propose_second_round.
 """
 
 from collections.abc import Callable
 from typing import Any
 
+from server.session.law import matters, putting
 from server.session.law import votes as decide_votes
 from server.session.law.agenda import next_item
 from server.session.law.case import Case, check
@@ -17,10 +20,12 @@ from server.session.law.commands import LAWS
 from server.session.law.opening import some
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import not_voted_and_dropped
+from server.session.log.decided import item_decided
 from server.session.log.stages import CALLED, ENDED, Stage
 from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
 from server.session.view.models import Act, NextStep, Refusal
 from server.texts import say
+from voting.matter import Purpose
 
 MOST_OFFERED = 3  # items that were put off, as second buttons; the agenda has them all
 
@@ -158,8 +163,11 @@ def _pending_step(case: Case, motion: Motion) -> NextStep:
     state, body = case.state, {"motion": motion.id}
     void = act("void_vote", "void-vote", body)
     if motion.stage is MotionStage.CLOSED:
-        shown = act("announce", "announce", body, objections=len(motion.objections))
+        code = "announce_paper" if motion.slip else "announce"
+        shown = act(code, "announce", body, objections=len(motion.objections))
         return _step(case, shown, [void], lambda: decide_votes.require_announceable(case, motion))
+    if motion.slip:
+        return NextStep(act=act("close_paper", "close-vote", body), blocked=None, others=[void])
     gone = not_voted_and_dropped(state, motion)
     here = [
         state.name(p)
@@ -180,25 +188,21 @@ def _pending_step(case: Case, motion: Motion) -> NextStep:
 
 def _current_step(case: Case, item: Item) -> NextStep:
     state, line = case.state, item.line
-    motions = state.motions_on(line.id)
-    # The newest first: an amended text is put before the one that it amends, if that one at all.
-    proposed = next((m for m in reversed(motions) if m.stage is MotionStage.PROPOSED), None)
-    decided = any(m.stage is MotionStage.ANNOUNCED for m in motions)
-    void = next((m for m in motions if m.stage is MotionStage.VOID and not m.repeated_by), None)
+    due = line.kind == "vote" and not item_decided(state, line.id)
     postpone = act("postpone_item", "postpone-item", {"item": line.id}, number=line.number)
     others = [*_floor_acts(state), postpone]
     finish = act("finish_item", "finish-item", {"item": line.id}, number=line.number)
-    if proposed is not None:
-        shown = act("open_vote", "open-vote", {"motion": proposed.id}, number=line.number)
-        if line.kind != "vote" or decided:
-            others.append(finish)
-        return _vote_step(case, shown, others, proposed)
-    if void is not None:
-        shown = act("repeat_vote", "repeat-vote", {"motion": void.id}, number=line.number)
-        if line.kind != "vote" or decided:
-            others.append(finish)
-        return _vote_step(case, shown, others, void)
-    if line.kind == "vote" and not motions:
+    if motion := matters.next_to_put(state):
+        return _vote_step(case, motion, others if due else [*others, finish])
+    if again := matters.round_to_ask(state):
+        shown = _matter(state, Purpose.SECOND_ROUND, of=again.id)
+        return NextStep(act=shown, blocked=None, others=[*others, finish])
+    if putting.needs_names(line, line.decision):
+        shown = act("propose_matter", "propose-matter", {"item": line.id})
+        if due:
+            return NextStep(act=shown, blocked=None, others=others)
+        others.insert(0, shown)
+    if due:
         shown = act(
             "propose_motion",
             "propose-motion",
@@ -209,10 +213,30 @@ def _current_step(case: Case, item: Item) -> NextStep:
     return NextStep(act=finish, blocked=None, others=others)
 
 
-def _vote_step(case: Case, shown: Act, others: list[Act], motion: Motion) -> NextStep:
+def _matter(state: State, purpose: Purpose, **body: str) -> Act:
+    asked = {"item": state.current, "purpose": purpose.value, **body}
+    return act(f"propose_{purpose}", "propose-matter", asked)
+
+
+def _vote_step(case: Case, motion: Motion, others: list[Act]) -> NextStep:
+    state, number = case.state, case.state.items[motion.item].line.number
+    verb = "repeat" if motion.stage is MotionStage.VOID else "open"
+    code = f"{verb}_paper" if motion.slip else f"{verb}_vote"
+    shown = act(code, f"{verb}-vote", {"motion": motion.id}, number=number)
     step = _step(case, shown, others, lambda: decide_votes.require_openable(case, motion))
-    if step.blocked is None and (names := decide_votes.to_recount(case.state, motion)):
-        shown.params["recount"] = some(names)
+    if step.blocked is None:
+        doubt = decide_votes.doubt_left(state, motion)
+        names = decide_votes.to_recount(state, motion)
+        asked = {
+            "recount": some(names) if names else "",
+            "doubt": doubt.reason if doubt else "",
+            "unheard": putting.unheard(state),
+        }
+        shown.params.update({key: words for key, words in asked.items() if words})
+    elif step.blocked.code == "board_missing":
+        return NextStep(act=_matter(state, Purpose.BOARD), blocked=None, others=others)
+    elif step.blocked.code == "board_without_devices":
+        step.others.insert(0, _matter(state, Purpose.BOARD))
     return step
 
 
@@ -237,11 +261,11 @@ def _other(case: Case) -> NextStep:
         return NextStep(act=act("check_in", "check-in"), blocked=None, others=others)
     motion = state.pending
     if motion is not None and motion.base and case.actor in motion.base:
-        if motion.stage is MotionStage.OPEN:
+        if motion.stage is MotionStage.OPEN and motion.slip is None:
             code = "cast_ballot" if motion.cast_of(case.actor) is None else "change_ballot"
             shown = act(code, "cast-ballot", {"motion": motion.id})
             return NextStep(act=shown, blocked=None, others=others)
-        waits = waiting_for("announcement")
+        waits = waiting_for("paper" if motion.stage is MotionStage.OPEN else "announcement")
         return NextStep(act=None, blocked=waits, others=others)
     if end:
         return NextStep(act=end[0], blocked=None, others=take)

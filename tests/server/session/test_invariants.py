@@ -89,6 +89,10 @@ BODIES: dict[str, tuple[str, ...]] = {
 }
 NOT_BY_CHANCE = {
     "revoke-device",
+    "propose-matter",
+    "enter-count",
+    "photograph-sheet",
+    "confirm-count",
     "correct-report",
     "claim-score",
     "agree-score",

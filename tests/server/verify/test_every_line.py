@@ -13,6 +13,7 @@ from server.session.log.chain import Entry
 from server.session.log.times import to_text
 from server.verify.authors import AUTHORS
 from server.verify.session import UNCOUNTED
+from tests.server.session.hall import classified
 from tests.server.session.meeting import START, Meeting, at_vote, convened
 from tests.server.session.working import worked
 from tests.server.verify.evidence import faults, forged
@@ -94,7 +95,9 @@ def sessions() -> tuple[tuple[Entry, ...], ...]:
     """Logs that have every kind of line between them."""
     put_off = begun().give("p01", "adjourn", reason="Mất điện", until=LATER)
     broken_off = begun().give("p01", "abandon", reason="Không còn ai")
-    return tuple(tuple(m.entries) for m in (reported(), put_off, broken_off, worked()))
+    return tuple(
+        tuple(m.entries) for m in (reported(), put_off, broken_off, worked(), classified())
+    )
 
 
 def with_kind(kind: str) -> list[Entry]:

@@ -1,0 +1,295 @@
+"""The law of decisions about people: who may be named for what, in which order, and what follows.
+
+The motion's text is written here from what is asked, so that words and effect cannot differ.
+"""
+
+from dataclasses import replace
+
+from pydantic import Field
+
+from server.session.law.agenda import proposal
+from server.session.law.bodies import ItemCommand
+from server.session.law.case import Case, Events, item_of, member_of, motion_of, nothing_pending
+from server.session.law.kinds import require_competent
+from server.session.law.paper import concerned
+from server.session.law.putting import require_votable
+from server.session.law.refusal import Unlawful
+from server.session.log import events as e
+from server.session.log.decided import elected, in_room, motions_for
+from server.session.log.state import Motion, MotionStage, State
+from server.texts import say
+from voting.electorate import may_vote, official_members
+from voting.matter import (
+    ELECTIONS,
+    KINDS,
+    LEADERS,
+    ON_PAPER,
+    OWN_POWERS,
+    PROCEDURE,
+    SEVERAL_SEATS,
+    Matter,
+    Purpose,
+    list_sizes,
+)
+from voting.paper import CONFIRMATIONS, PaperResult, Slip
+
+MOST_NAMES = 500
+_SEVERAL = (Purpose.BOARD, Purpose.PRESIDIUM, Purpose.CLASSIFY, *ELECTIONS)
+_NOBODY = (Purpose.SECOND_ROUND, Purpose.SECRET)
+
+
+class ProposeMatter(ItemCommand):
+    """`seats` of a committee or of delegates; `of` is the motion that a procedure is about."""
+
+    purpose: Purpose
+    names: list[str] = Field(default_factory=list, max_length=MOST_NAMES)
+    seats: int = Field(default=0, ge=0, le=MOST_NAMES)
+    from_above: bool = False
+    of: str | None = None
+
+
+def propose_matter(case: Case) -> Events:
+    body: ProposeMatter = case.body
+    state, purpose = case.state, body.purpose
+    if state.current != body.item:
+        raise Unlawful("item_not_current", number=item_of(state, body.item).line.number)
+    nothing_pending(state)
+    matter = Matter(
+        purpose,
+        tuple(dict.fromkeys(body.names)),
+        body.seats if purpose in SEVERAL_SEATS else int(purpose in LEADERS),
+        body.from_above and purpose in OWN_POWERS,
+        body.of if purpose in PROCEDURE else None,
+    )
+    require_lawful(state, matter)
+    before = _mended(state, matter)
+    newest = before is not None and waiting(state)[-1:] == [before]
+    if before and newest and (before.matter, before.stage) == (matter, MotionStage.PROPOSED):
+        return []
+    return [_proposal(state, body.item, matter, before.id if before else None)]
+
+
+def _mended(state: State, matter: Matter) -> Motion | None:
+    """The proposal, not voted yet, that this one takes the place of."""
+    for motion, old in motions_for(state, matter.purpose):
+        same = matter.purpose in (*_SEVERAL, Purpose.SCRIBE) or old.names == matter.names
+        if motion.result is None and same and old.of == matter.of:
+            if _list_voted_on(state, motion) and set(old.names) != set(matter.names):
+                raise Unlawful("list_settled")
+            return motion
+    return None
+
+
+def _list_voted_on(state: State, election: Motion) -> bool:
+    """Also under an earlier proposal, or proposing twice would undo what the body decided."""
+    changes = motions_for(state, Purpose.NOMINATE, Purpose.WITHDRAW)
+    if any(motion.result and change.of == election.id for motion, change in changes):
+        return True
+    before = (one for one in state.motions.values() if one.repeated_by == election.id)
+    return any(_list_voted_on(state, one) for one in before)
+
+
+def _proposal(state: State, item: str, matter: Matter, mends: str | None) -> e.MotionProposed:
+    about = state.motions[matter.of].text if matter.of else ""
+    names = ", ".join(map(state.name, matter.names))
+    key = f"{matter.purpose}_above" if matter.from_above else matter.purpose
+    text = say(f"ballots.motion.{key}", names=names, seats=matter.seats, about=about)
+    if matter.of and matter.purpose not in PROCEDURE:
+        text = say("ballots.motion.round", text=text, n=_round(state, matter))
+    made = proposal(state, item, text, KINDS[matter.purpose].value, repeats=mends)
+    return replace(made, matter=matter)
+
+
+def _round(state: State, matter: Matter | None) -> int:
+    return 1 + _round(state, state.motions[matter.of].matter) if matter and matter.of else 1
+
+
+def names_wanted(purpose: Purpose) -> tuple[int, int]:
+    """The fewest and the most people that such a matter names."""
+    if purpose in _NOBODY:
+        return 0, 0
+    fewest = CONFIRMATIONS if purpose is Purpose.BOARD else 1
+    return fewest, MOST_NAMES if purpose in _SEVERAL else 1
+
+
+def require_lawful(state: State, matter: Matter) -> None:
+    """When it is proposed, and again when its vote opens: people come and go meanwhile."""
+    require_in_order(state, matter)
+    fewest, most = names_wanted(matter.purpose)
+    if len(matter.names) < fewest:
+        raise Unlawful("names_too_few", fewest=fewest)
+    if len(matter.names) > most:
+        raise Unlawful("names_too_many", most=most)
+    fit = nameable(state, matter)
+    for person in matter.names:
+        if person not in fit:
+            name = member_of(state, person).line.name
+            raise Unlawful("not_nameable", name=name, rule=say(f"ballots.who.{matter.purpose}"))
+    if matter.purpose in SEVERAL_SEATS:
+        committee = matter.purpose is Purpose.COMMITTEE
+        seats = state.rules.number("election.committee_most") if committee else len(fit)
+        if not 1 <= matter.seats <= seats:
+            raise Unlawful("seats_unfit", most=seats)
+
+
+def require_settled(state: State, motion: Motion) -> None:
+    """When its vote opens: until then names are added and withdrawn."""
+    for other in waiting(state):
+        if other.matter and other.matter.of == motion.id:
+            raise Unlawful("list_unsettled", text=other.text)
+    if (matter := motion.matter) is None:
+        return
+    require_lawful(state, matter)
+    if matter.purpose in ELECTIONS:
+        fewest, most = list_sizes(matter, state.rules)
+        told = {"found": len(matter.names), "seats": matter.seats}
+        if len(matter.names) < fewest:
+            raise Unlawful("list_too_short", **told, fewest=fewest)
+        if most is not None and len(matter.names) > most:
+            raise Unlawful("list_too_long", **told, most=most)
+
+
+def require_in_order(state: State, matter: Matter) -> None:
+    """Whether such a thing can be decided here and now, whomever it names."""
+    purpose = matter.purpose
+    require_votable(state, KINDS[purpose])
+    require_competent(state, KINDS[purpose])
+    item = state.items.get(state.current or "")
+    if item and item.line.secret and KINDS[purpose] in ON_PAPER:
+        raise Unlawful("secret_words", number=item.line.number)
+    if purpose in (Purpose.BOARD, Purpose.SECRET) and not state.convened.has_room:
+        raise Unlawful("paper_needs_room")
+    if purpose in PROCEDURE and not fits(state, purpose, motion_of(state, matter.of or "")):
+        raise Unlawful("procedure_astray")
+    if purpose not in ELECTIONS:
+        return
+    if matter.of is None and any(motion.result for motion, _ in motions_for(state, purpose)):
+        raise Unlawful("elected_already")
+    large = state.rules.number("election.committee_from")
+    official = _official(state)
+    if purpose is Purpose.COMMITTEE and official < large:
+        raise Unlawful("committee_not_wanted", official=official, needed=large)
+    if purpose is Purpose.COMMITTEE and elected(state, *LEADERS):
+        raise Unlawful("committee_too_late")
+    if purpose in LEADERS and official >= large:
+        rounds = [motion for motion, _ in motions_for(state, Purpose.COMMITTEE)]
+        due = rounds or state.convened.kind == "congress"
+        if due and not (elected(state, Purpose.COMMITTEE) and all(m.result for m in rounds)):
+            raise Unlawful("committee_first")
+
+
+def _official(state: State) -> int:
+    return official_members((one.standing for one in state.members.values()), state.rules)
+
+
+def fits(state: State, procedure: Purpose, motion: Motion) -> bool:
+    """Whether that step of procedure can be asked about this motion now."""
+    if procedure is Purpose.SECOND_ROUND:
+        return next_round(state, motion) is not None
+    if motion.stage is not MotionStage.PROPOSED or motion.repeated_by:
+        return False
+    if motion.matter is None:
+        return procedure is Purpose.SECRET and motion.slip is None
+    if motion.matter.purpose not in ELECTIONS:
+        return False
+    if procedure is Purpose.WITHDRAW:
+        return len(motion.matter.names) > 1
+    return procedure is Purpose.NOMINATE and not motion.matter.runoff
+
+
+def next_round(state: State, motion: Motion) -> Slip | None:
+    """What this vote left open and no later round has taken up."""
+    if not isinstance(motion.result, PaperResult) or motion.matter is None:
+        return None
+    purpose = motion.matter.purpose
+    taken = any(later.of == motion.id for _, later in motions_for(state, purpose))
+    late = purpose is Purpose.COMMITTEE and bool(elected(state, *LEADERS))
+    return None if taken or late else motion.result.next_round
+
+
+def waiting(state: State) -> list[Motion]:
+    """Motions of the current item that are to be put, or put again, oldest first."""
+    return [
+        motion
+        for motion in state.motions_on(state.current or "")
+        if motion.stage in (MotionStage.PROPOSED, MotionStage.VOID)
+        and not motion.repeated_by
+        and not _overtaken(state, motion.matter)
+    ]
+
+
+def next_to_put(state: State) -> Motion | None:
+    """The newest first: an amended text is put before the one that it amends, if that one at all,
+    and what prepares a vote before that vote."""
+    left = waiting(state)
+    first = [one for one in left if one.stage is MotionStage.PROPOSED or one.matter]
+    return first[-1] if first else next(iter(left), None)
+
+
+def round_to_ask(state: State) -> Motion | None:
+    """A vote of the current item that left something open, until the body was asked about it."""
+    asked = {matter.of for _, matter in motions_for(state, Purpose.SECOND_ROUND)}
+    motions = state.motions_on(state.current or "")
+    return next((m for m in motions if m.id not in asked and next_round(state, m)), None)
+
+
+def _overtaken(state: State, matter: Matter | None) -> bool:
+    if matter is None or matter.of is None or matter.purpose not in PROCEDURE:
+        return False
+    still = fits(state, matter.purpose, state.motions[matter.of])
+    return not (still and set(matter.names) <= set(nameable(state, matter)))
+
+
+def nameable(state: State, matter: Matter) -> list[str]:
+    """Whom such a matter may name, in the order of the roster."""
+    members = state.members
+    own = [p for p, m in members.items() if m.line.temporary != "here"]
+    about = state.motions[matter.of].matter if matter.of else None
+    match matter.purpose:
+        case Purpose.BOARD:
+            on_paper = [motion for motion in waiting(state) if motion.slip]
+            named = concerned(state, on_paper[-1]) if on_paper else ()
+            return [p for p in in_room(state) if p not in named]
+        case Purpose.PRESIDIUM:
+            return [p for p in own if members[p].present and members[p].line.official]
+        case Purpose.SCRIBE:
+            return [p for p, m in members.items() if m.present and p != state.chair]
+        case Purpose.NOMINATE if about:
+            return [p for p in _electable(state, about.purpose) if p not in about.names]
+        case Purpose.WITHDRAW if about:
+            return list(about.names)
+        case Purpose.CLASSIFY:
+            return [p for p in own if not members[p].line.exempt]
+        case Purpose.STRIKE:
+            return [p for p in own if not members[p].line.official]
+        case purpose if purpose in ELECTIONS:
+            return _electable(state, purpose)
+        case purpose:
+            return [] if purpose in _NOBODY else own
+
+
+def _electable(state: State, office: Purpose) -> list[str]:
+    taken = elected(state, *(LEADERS if office in LEADERS else (office,)))
+    members = state.members
+    free = [p for p, m in members.items() if may_vote(m.standing, state.rules) and p not in taken]
+    if office not in LEADERS or _official(state) < state.rules.number("election.committee_from"):
+        return free
+    # Between congresses a vacancy is filled from the committee that is in office.
+    committee = elected(state, Purpose.COMMITTEE) or [p for p in free if members[p].line.title]
+    return [p for p in free if p in committee]
+
+
+def following(state: State, motion: Motion) -> Events:
+    """What is written beside the announcement that this motion has passed."""
+    match motion.matter:
+        case Matter(Purpose.SCRIBE, (person,)) as matter:
+            if person != state.secretary and person in nameable(state, matter):
+                return [e.SecretaryNamed(person)]
+        case Matter(Purpose.SECOND_ROUND, of=str(of)):
+            before = state.motions[of]
+            if before.matter and (slip := next_round(state, before)):
+                again = Matter(
+                    before.matter.purpose, slip.names, slip.seats, of=of, runoff=slip.runoff
+                )
+                return [_proposal(state, motion.item, again, None)]
+    return []

@@ -1,0 +1,18 @@
+"""How far the counting of one vote on paper has come."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from voting.paper import Sheet
+
+
+@dataclass(frozen=True, slots=True)
+class Counting:
+    voters: frozenset[str] = frozenset()  # of the base, in the room at the opening or the close
+    board: tuple[str, ...] = ()
+    sheet: Sheet | None = None
+    photo: str = ""  # SHA-256
+    photo_seq: int = 0  # the line that holds it
+    photos: int = 0  # taken so far
+    changed_seq: int = 0  # of the last figures or photograph: a confirmation must have seen it
+    confirmed: Mapping[str, str] = field(default_factory=dict)  # key id, by person

@@ -1,0 +1,70 @@
+"""What the votes of a session have settled so far, and by which method the next one is taken."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from server.session.log.attendance import base_now, present
+from server.session.log.state import Motion, MotionStage, Place, State
+from voting.decision import DecisionKind
+from voting.matter import OFFICES, PROCEDURE, Matter, Purpose
+from voting.methods import Method, OpenBallot, PaperBallot
+from voting.paper import PaperResult, Verdict
+
+
+def in_room(state: State) -> list[str]:
+    return [p for p, m in state.members.items() if m.present and m.place is Place.IN_ROOM]
+
+
+def method_of(state: State, motion: Motion) -> Method[Any]:
+    return OpenBallot() if motion.slip is None else PaperBallot(motion.slip, state.rules)
+
+
+def voters_now(state: State, motion: Motion) -> list[str]:
+    """Who could vote on it at this moment."""
+    opened = motion.base if motion.pending else None
+    base = opened or base_now(state, motion.rule.base)
+    return method_of(state, motion).voters(base, set(present(state)), set(in_room(state)))
+
+
+def paper_result(state: State, motion: Motion) -> PaperResult | None:
+    """What the board's figures come to, once there are some."""
+    if motion.slip is None or motion.base is None or motion.counting.sheet is None:
+        return None
+    method = PaperBallot(motion.slip, state.rules)
+    return method.count(motion.base, motion.rule.threshold, motion.counting.sheet)
+
+
+def motions_for(state: State, *purposes: Purpose) -> Iterator[tuple[Motion, Matter]]:
+    """In the order proposed, without those that another has taken the place of."""
+    for motion in state.motions.values():
+        if motion.matter and motion.matter.purpose in purposes and not motion.repeated_by:
+            yield motion, motion.matter
+
+
+def board_of(state: State) -> tuple[str, ...]:
+    """The counting board that was elected last."""
+    boards = [
+        (motion.opened_seq, matter.names)
+        for motion, matter in motions_for(state, Purpose.BOARD)
+        if motion.result and motion.result.passed
+    ]
+    return max(boards)[1] if boards else ()
+
+
+def elected(state: State, *purposes: Purpose) -> list[str]:
+    """Over all rounds."""
+    results = (motion.result for motion, _ in motions_for(state, *purposes))
+    return [
+        p for one in results if isinstance(one, PaperResult) for p in one.those(Verdict.ELECTED)
+    ]
+
+
+def item_decided(state: State, item: str) -> bool:
+    """Electing the board, or settling a list, does not decide the item that it serves."""
+    of_offices = state.items[item].line.decision == DecisionKind.ELECT_PRESIDIUM
+    serving = PROCEDURE if of_offices else (*PROCEDURE, *OFFICES)
+    return any(
+        motion.stage is MotionStage.ANNOUNCED
+        and not (motion.matter and motion.matter.purpose in serving)
+        for motion in state.motions_on(item)
+    )

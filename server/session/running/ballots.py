@@ -1,0 +1,36 @@
+"""Handlers beside the commands of voting: what may be proposed, as what, and the tally sheet."""
+
+import base64
+
+from starlette.responses import Response
+
+from server.http.call import Call
+from server.http.errors import NotFound
+from server.session.log.events import SheetPhotographed
+from server.session.view.paper import offers, sees_count
+from server.session.view.paper_models import KindProposed, MatterOffers, MotionWords
+from voting.wording import read
+
+
+async def list_matters(call: Call) -> MatterOffers:
+    state = await call.services.session.state(call.path["session_id"])
+    return MatterOffers(offers=list(offers(state)))
+
+
+async def propose_kind(call: Call) -> KindProposed:
+    body: MotionWords = call.body
+    found = read(body.text)
+    return KindProposed(decision=found.kind, words=found.words)
+
+
+async def show_sheet(call: Call) -> Response:
+    """The photograph of that hash, to whoever sees its figures."""
+    session, session_id = call.services.session, call.path["session_id"]
+    me = await session.person(session_id, call.principal)
+    for motion in (await session.state(session_id)).motions.values():
+        if motion.counting.photo == call.path["file"] and sees_count(motion, me):
+            lines = await session.log.entries(session_id, motion.counting.photo_seq - 1)
+            event = lines[0].logged().event
+            assert isinstance(event, SheetPhotographed)
+            return Response(base64.b64decode(event.jpeg), media_type="image/jpeg")
+    raise NotFound

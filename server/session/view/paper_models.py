@@ -1,0 +1,66 @@
+"""A vote on paper as screens see it, and what the chair may put to the vote about people."""
+
+from pydantic import Field
+
+from server.http.model import Model
+from server.session.law.paper import CountSheet
+from voting.matter import Purpose
+from voting.paper import Form
+
+
+class PaperRow(Model):
+    verdict: str  # voting.paper.Verdict
+    words: str
+
+
+class PaperVote(Model):
+    """Figures and photograph are the board's until two of it have confirmed them."""
+
+    form: Form
+    names: list[str]  # persons, one a row; none for a question
+    seats: int
+    columns: list[str]  # their heads
+    voters: list[str]  # who are given a paper
+    without: list[str]  # in the base, and not in the room
+    board: list[str]
+    entered: bool
+    photographed: bool
+    confirmed_by: list[str]
+    confirmations: int  # needed
+    sheet: CountSheet | None
+    photo: str  # SHA-256
+    rows: list[PaperRow]  # what the figures come to
+    effect: str  # of a result that was announced
+    replaced: bool  # another motion has taken its place
+
+
+class MatterOffer(Model):
+    """One thing to give `propose-matter`; `refused` says why it cannot be now."""
+
+    purpose: Purpose
+    of: str | None
+    decision: str
+    title: str
+    rule: str
+    who: str
+    refused: str
+    people: list[str]  # who may be named
+    fewest: int
+    most: int
+    asks_seats: bool
+    asks_from_above: bool
+
+
+class MatterOffers(Model):
+    offers: list[MatterOffer]
+
+
+class MotionWords(Model):
+    text: str = Field(max_length=2400)
+
+
+class KindProposed(Model):
+    """The kind of decision that those `words` of the text speak of, if any."""
+
+    decision: str | None
+    words: str

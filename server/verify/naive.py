@@ -1,0 +1,98 @@
+"""A second counting, done as by hand and sharing no line with `voting`: where the two agree,
+neither has a slip of its own."""
+
+from collections.abc import Mapping, Sequence
+from fractions import Fraction
+from typing import Any
+
+CLASSES = ("excellent", "good", "fulfilled", "unfulfilled")
+
+
+def needed(threshold: str, base: int) -> int:
+    """Tries one vote, then two, until they are enough."""
+    for votes in range(1, base + 1):
+        share = Fraction(votes, base)
+        enough = {
+            "more_than_half": share > Fraction(1, 2),
+            "at_least_two_thirds": share >= Fraction(2, 3),
+        }
+        if enough[threshold]:
+            return votes
+    return 1
+
+
+def by_name(
+    base: Sequence[str],
+    if_voting: Sequence[str],
+    ballots: Mapping[str, str],
+    hands: Mapping[str, str],
+    threshold: str,
+) -> dict[str, Any]:
+    """`ballots` and `hands` are each member's last."""
+    piles = {"approve": 0, "disapprove": 0, "abstain": 0, "not_voted": 0}
+    for member in base:
+        if member in ballots:
+            piles[ballots[member]] += 1
+        elif member in hands:
+            piles[hands[member]] += 1
+        elif member not in if_voting:
+            piles["not_voted"] += 1
+    size = sum(piles.values())
+    least = needed(threshold, size)
+    return {**piles, "base": size, "needed": least, "passed": piles["approve"] >= least}
+
+
+def adds_up(slip: Mapping[str, Any], sheet: Mapping[str, Any], base: int) -> bool:
+    valid, rows = sheet["valid"], sheet["marks"]
+    if not 0 <= valid <= valid + sheet["invalid"] == sheet["returned"] <= sheet["issued"] <= base:
+        return False
+    if any(min(row) < 0 or sum(row) > valid for row in rows):
+        return False
+    if slip["form"] == "question":
+        return [sum(row) for row in rows] == [valid]
+    too_many = slip["form"] == "election" and sum(row[0] for row in rows) > valid * slip["seats"]
+    return len(rows) == len(slip["names"]) and not too_many
+
+
+def on_paper(
+    slip: Mapping[str, Any],
+    marks: Sequence[Sequence[int]],
+    base: int,
+    threshold: str,
+    rules: Mapping[str, Any],
+) -> dict[str, Any]:
+    """`rules` are values by key, as the log has them."""
+    least = needed(threshold, base)
+    if slip["runoff"] and rules.get("election.runoff_needs_majority") is False:
+        least = 1
+    if slip["form"] == "question":
+        verdicts = ["passed" if marks[0][0] >= least else "failed"]
+    elif slip["form"] == "classes":
+        added = rules.get("classes.added_downwards", False)
+        verdicts = [_class_of(row, least, added) for row in marks]
+    else:
+        verdicts = _seated([row[0] for row in marks], slip["seats"], least)
+    passed = any(verdict in ("passed", "elected", *CLASSES) for verdict in verdicts)
+    return {"base": base, "needed": least, "verdicts": verdicts, "passed": passed}
+
+
+def _class_of(row: Sequence[int], least: int, added: bool) -> str:
+    pile = 0
+    for name, votes in zip(CLASSES, row, strict=True):
+        pile = pile + votes if added else votes
+        if pile >= least:
+            return name
+    return "unclassed"
+
+
+def _seated(votes: Sequence[int], seats: int, least: int) -> list[str]:
+    """Calls out each number of votes from the highest down, and gives seats while they last."""
+    verdicts = ["not_elected"] * len(votes)
+    for called in range(max(votes), least - 1, -1):
+        if seats <= 0:
+            break
+        standing = [place for place, own in enumerate(votes) if own == called]
+        for place in standing:
+            verdicts[place] = "elected" if len(standing) <= seats else "tied"
+        seats -= len(standing)
+    return verdicts

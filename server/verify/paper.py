@@ -1,0 +1,98 @@
+"""The verifier's own following of votes on paper: board, sums, photograph, signatures, result.
+
+Whether the photograph shows those figures and the board's signatures is for people to look at.
+"""
+
+import base64
+import hashlib
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from server.verify.chain import Line
+from server.verify.people import Roll
+from voting.ballot import Motion
+from voting.methods import PaperBallot
+from voting.paper import CONFIRMATIONS, Sheet, mismatches
+
+LINES = ("count-entered", "sheet-photographed", "count-confirmed", "count-announced")
+
+
+@dataclass(slots=True)
+class Box:
+    """One vote on paper, from its opening. Each check answers with a fault, or nothing."""
+
+    method: PaperBallot
+    motion: Motion
+    board: Sequence[str]
+    roll: Roll
+    heads: Sequence[str]
+    voters: set[str] = field(default_factory=set)
+    counting: bool = False
+    figures: Mapping[str, Any] | None = None
+    photo: str = ""
+    changed: int = 0
+    confirmed: dict[str, str] = field(default_factory=dict)  # key, by person
+    result: str = ""
+
+    def look_round(self) -> None:
+        """Who is in the room now may have been given a paper."""
+        in_room = [name for name, person in self.roll.people.items() if person.in_room]
+        self.voters.update(self.method.voters(self.motion.base, self.roll.present, in_room))
+
+    def read(self, line: Line, data: Mapping[str, Any]) -> str:
+        if not self.counting:
+            return "nằm ngoài lúc kiểm phiếu"
+        if line.type == "count-announced":
+            return self._announced(data)
+        if line.actor not in self.board:
+            return "không do ban kiểm phiếu ghi"
+        if line.type == "count-confirmed":
+            return self._confirmed(line, data)
+        self.changed, self.confirmed = line.seq, {}
+        if line.type == "sheet-photographed":
+            self.photo = hashlib.sha256(base64.b64decode(data["jpeg"])).hexdigest()
+            return "" if self.photo == data["sha256"] else "ảnh biên bản không khớp với mã của nó"
+        self.figures = data["sheet"]
+        wrong = any(mismatches(self.method.slip, _sheet(data["sheet"]), len(self.voters)))
+        return "số phiếu cộng lại không khớp" if wrong else ""
+
+    def _confirmed(self, line: Line, data: Mapping[str, Any]) -> str:
+        said, seen = data["statement"], data["statement"]["seen_seq"]
+        key = self.roll.people[line.actor].keys.get(said["device"])
+        if key is None or not key.verify(said, data["signature"]):
+            return "chữ ký xác nhận không đúng"
+        if not 0 < self.changed <= seen < line.seq:
+            return "xác nhận khi chưa thấy số liệu và ảnh"
+        expected = {
+            "purpose": "count",
+            "installation": self.motion.installation,
+            "session": self.motion.session,
+            "motion": self.motion.motion,
+            "names": list(self.method.slip.names),
+            "sheet": self.figures,
+            "photo": self.photo,
+            "member": line.actor,
+            "device": key.key_id,
+            "seen_seq": seen,
+            "seen_head": self.heads[seen - 1],
+        }
+        if said != expected:
+            return "máy đã ký số liệu, ảnh hoặc nhật ký khác"
+        self.confirmed[line.actor] = key.key_id
+        return ""
+
+    def _announced(self, data: Mapping[str, Any]) -> str:
+        self.counting = False
+        if not self.figures or not self.photo or len(set(self.confirmed.values())) < CONFIRMATIONS:
+            return "công bố khi chưa đủ số liệu, ảnh biên bản và hai xác nhận"
+        found = self.method.count(self.motion.base, self.motion.threshold, _sheet(self.figures))
+        self.result = found.sentence_vi
+        told = [data[name] for name in ("base", "needed", "verdicts", "passed", "sentence")]
+        if told != [found.base, found.needed, list(found.verdicts), found.passed, self.result]:
+            return f"kết quả công bố khác với tính lại từ số phiếu (“{self.result}”)"
+        return ""
+
+
+def _sheet(figures: Mapping[str, Any]) -> Sheet:
+    return Sheet(**{**figures, "marks": tuple(map(tuple, figures["marks"]))})

@@ -1,0 +1,153 @@
+"""`chibo recount`: every announced result of a log, counted again by `naive`.
+
+It takes the ballots and each vote's base as the log has them; whether they are genuine is what
+`chibo verify` checks.
+"""
+
+import base64
+import sys
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from server.verify import naive
+from server.verify.chain import Line, read_log
+from server.verify.findings import Findings
+from server.verify.source import LOG, Unreadable, opened, read_lines
+
+_WORDS = {
+    "passed": "thông qua",
+    "failed": "không thông qua",
+    "elected": "trúng cử",
+    "tied": "bằng phiếu",
+    "not_elected": "không trúng cử",
+    "excellent": "hoàn thành xuất sắc nhiệm vụ",
+    "good": "hoàn thành tốt nhiệm vụ",
+    "fulfilled": "hoàn thành nhiệm vụ",
+    "unfulfilled": "không hoàn thành nhiệm vụ",
+    "unclassed": "chưa mức nào đủ phiếu",
+}
+_RESULTS = ("vote-announced", "count-announced")
+_KEPT = ("motion-proposed", "vote-opened", "count-entered", "sheet-photographed")
+_NEEDED = ("convened", "rescheduled", "ballot-cast", "hand-entered", *_KEPT, *_RESULTS)
+
+
+@dataclass(slots=True)
+class Pile:
+    """All that the log has said of one motion."""
+
+    said: dict[str, Any] = field(default_factory=dict)
+    ballots: dict[str, str] = field(default_factory=dict)
+    hands: dict[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class Recounted:
+    seq: int
+    text: str
+    announced: str
+    agrees: bool
+    told: Sequence[str]
+    photo: bytes
+
+
+def recount(log: Sequence[Line]) -> Iterator[Recounted]:
+    piles: defaultdict[str, Pile] = defaultdict(Pile)
+    names = {row["id"]: row["name"] for row in (log[0].data or {})["roster"]}
+    rules: dict[str, Any] = {}
+    for line in log:
+        data = line.data or {}
+        if line.type in ("convened", "rescheduled") and data.get("rules"):
+            rules = {row["key"]: row["value"] for row in data["rules"]["rules"]}
+        elif line.type in _KEPT:
+            piles[data["motion"]].said.update(data)
+        elif line.type == "ballot-cast":
+            ballot = data["ballot"]
+            piles[ballot["motion"]].ballots[ballot["member"]] = ballot["choice"]
+        elif line.type == "hand-entered":
+            piles[data["motion"]].hands[data["person"]] = data["choice"]
+        elif line.type in _RESULTS:
+            pile = piles[data["motion"]]
+            said = pile.said
+            threshold = rules[f"decision.{said['decision']}.threshold"]
+            if said.get("slip"):
+                found, told = _on_paper(said, threshold, rules, names)
+            else:
+                found, told = _by_name(pile, threshold)
+            agrees = bool(found) and all(data.get(key) == found[key] for key in found)
+            photo = base64.b64decode(said.get("jpeg", ""))
+            yield Recounted(line.seq, said["text"], data["sentence"], agrees, told, photo)
+
+
+def _by_name(pile: Pile, threshold: str) -> tuple[dict[str, Any], list[str]]:
+    base, if_voting = pile.said["base"], pile.said.get("if_voting", ())
+    found = naive.by_name(base, if_voting, pile.ballots, pile.hands, threshold)
+    told = (
+        "{approve} tán thành, {disapprove} không tán thành, {abstain} không có ý kiến, "
+        "{not_voted} không biểu quyết; cần {needed}/{base}: "
+    )
+    return found, [told.format(**found) + _WORDS["passed" if found["passed"] else "failed"]]
+
+
+def _on_paper(
+    said: Mapping[str, Any], threshold: str, rules: Mapping[str, Any], names: Mapping[str, str]
+) -> tuple[dict[str, Any], list[str]]:
+    slip, sheet, base = said["slip"], said["sheet"], len(said["base"])
+    papers = "phát ra {issued}, thu về {returned}, hợp lệ {valid}, không hợp lệ {invalid}"
+    papers = papers.format(**sheet)
+    if not naive.adds_up(slip, sheet, base):
+        return {}, [papers, "số phiếu cộng lại không khớp"]
+    found = naive.on_paper(slip, sheet["marks"], base, threshold, rules)
+    heads = [names[one] for one in slip["names"]] or ["tán thành/không tán thành/không có ý kiến"]
+    rows = (
+        f"{head}: {'/'.join(map(str, marks))} phiếu, {_WORDS[verdict]}"
+        for head, marks, verdict in zip(heads, sheet["marks"], found["verdicts"], strict=True)
+    )
+    return found, [f"{papers}; cần {found['needed']}/{base}", *rows]
+
+
+def _read(path: Path) -> list[Recounted]:
+    findings = Findings()
+    with opened(path) as source:
+        lines = read_lines(source, LOG)
+    if not lines:
+        raise Unreadable(f"Không có nhật ký ({LOG}) trong {path}.")
+    log = read_log(lines, findings)
+    if broken := findings.first_break:
+        raise Unreadable(broken.sentence)
+    if gone := next((x for x in log if x.data is None and x.type in _NEEDED), None):
+        raise Unreadable(f"Nội dung dòng {gone.seq} đã hủy.")
+    try:
+        return list(recount(log))
+    except (LookupError, TypeError, ValueError):
+        raise Unreadable("Nhật ký không đúng mẫu; chibo verify nêu dòng sai.") from None
+
+
+def _say(words: str) -> None:
+    """What others wrote does not move the terminal's cursor."""
+    print("".join(letter if letter.isprintable() else " " for letter in words))
+
+
+def main(path: Path, sheets: Path | None = None) -> int:
+    """0 when every result agrees, 1 when one does not, 2 when they could not be counted."""
+    try:
+        results = _read(path)
+        for one in results:
+            _say(f"Dòng {one.seq}: {one.text}")
+            for told in one.told:
+                _say(f"  {told}")
+            _say(f"  {'Khớp' if one.agrees else 'KHÁC'} với công bố: {one.announced}")
+            if sheets and one.photo:
+                sheets.mkdir(parents=True, exist_ok=True)
+                file = sheets / f"kiem-phieu-dong-{one.seq}.jpg"
+                file.write_bytes(one.photo)
+                _say(f"  Ảnh biên bản kiểm phiếu: {file}")
+    except (Unreadable, OSError) as error:
+        print(f"chibo: không đếm lại được. {error}", file=sys.stderr)
+        return 2
+    agreeing = sum(one.agrees for one in results)
+    print(f"Kết luận: {agreeing}/{len(results)} kết quả khớp khi đếm lại.")
+    print("Chữ ký và danh sách người được tính do chibo verify kiểm tra.")
+    return int(agreeing < len(results))
