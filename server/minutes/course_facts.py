@@ -11,6 +11,7 @@ from typing import Literal
 
 from server.session.log import events as e
 from server.session.log.state import State
+from server.session.log.work import Work
 from voting.score import Grade, ScoreLine
 
 
@@ -75,7 +76,7 @@ class CourseFacts:
 
 
 def course_facts(state: State) -> CourseFacts:
-    told, work, claim = state.convened, state.work, state.work.score
+    told, work = state.convened, state.work
     return CourseFacts(
         kind=told.kind,
         quorum=str(state.rules.share("quorum.of_summoned") or ""),
@@ -89,8 +90,13 @@ def course_facts(state: State) -> CourseFacts:
             PetitionFacts(one.id, state.name(one.person), one.text)
             for one in work.petitions.values()
         ),
-        score=claim and ScoreFacts(claim.lines, claim.total, claim.grade, work.score_agreed),
+        score=_score(work),
     )
+
+
+def _score(work: Work) -> ScoreFacts | None:
+    claim = work.score
+    return ScoreFacts(claim.lines, claim.total, claim.grade, work.score_agreed) if claim else None
 
 
 def _task(state: State, task: e.TaskGiven) -> TaskFacts:

@@ -13,7 +13,7 @@ from server.verify.findings import Finding, Findings, Level, fingerprint
 from server.verify.people import Roll
 from server.verify.rules import tell_decisions, tell_rules
 from server.verify.votes import Count
-from server.verify.work import VIETNAM
+from server.verify.work import VIETNAM as VIETNAM
 from voting.electorate import quorum, voting_base
 from voting.errors import VotingError
 from voting.kinds import ONE_ROOM, held_under

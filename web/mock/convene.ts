@@ -75,6 +75,7 @@ export function detail(stage: SessionDetail['stage'] = 'draft'): SessionDetail {
     starts_at: at('19:30:00'),
     place: 'Nhà văn hóa bản Nà Lúa',
     mode: 'hybrid',
+    kind: 'monthly',
     stage,
     items: items(-1).map((state) => state.item),
     documents: [
@@ -145,6 +146,7 @@ export function listed(): Sessions {
     cell_name: 'Chi bộ bản Nà Lúa',
     place: 'Nhà văn hóa bản Nà Lúa',
     mode: 'hybrid' as const,
+    kind: 'monthly' as const,
     cancelled: false,
     documents: 3,
     documents_read: 1,

@@ -252,6 +252,8 @@ describe('the agenda of a draft', () => {
       starts: '2026-12-03T19:30',
       place: 'Nhà văn hóa',
       mode: 'hybrid' as const,
+      kind: 'monthly' as const,
+      participants: [],
       lines: usualAgenda(),
     };
     expect(missing(draft)).toBeNull();
@@ -269,6 +271,8 @@ describe('the agenda of a draft', () => {
       starts: '2026-12-03T19:30',
       place: 'Bản',
       mode: 'online',
+      kind: 'monthly',
+      participants: [],
       lines,
     });
     expect(body.items[0]).toMatchObject({ motion: null, decision: 'ordinary' });

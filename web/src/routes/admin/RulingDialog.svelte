@@ -119,6 +119,14 @@
       />
     {:else if rule.open_to === 'share'}
       <Field label={t('ruling.share')} hint={t('ruling.share.hint')} bind:value maxlength={7} />
+    {:else if rule.open_to === 'points'}
+      <Field
+        label={t('ruling.points')}
+        hint={t('ruling.points.hint')}
+        bind:value
+        rows={3}
+        maxlength={1500}
+      />
     {:else if rule.open_to === 'confirmation'}
       <p class="second">{t('ruling.confirmation')}</p>
     {:else if rule.open_to === 'one'}

@@ -27,6 +27,7 @@
   import { desk } from '$texts/vi/desk';
   import Correction from './Correction.svelte';
   import { numbered, pathOf, symbols, timeLeft } from './path';
+  import { t as course } from '$texts/vi/course';
 
   let { id }: { id: string } = $props();
   const t = texts(desk);
@@ -83,7 +84,9 @@
           </Chip>
           <Chip>
             {#snippet icon()}<HardDrive size={18} />{/snippet}
-            {t('after.recorded', { time: recorded })}
+            {view.mode === 'in_room'
+              ? course('room.unrecorded')
+              : t('after.recorded', { time: recorded })}
           </Chip>
         {:else}
           <Chip kind="warn">{t('after.not_over')}</Chip>
@@ -149,10 +152,12 @@
           </p>
         {/if}
         <div class="links">
-          <Button small kind="quiet" href="/phien/{id}/ban-ghi">
-            {#snippet icon()}<CirclePlay size={20} />{/snippet}
-            {t('after.recording')}
-          </Button>
+          {#if view.mode !== 'in_room'}
+            <Button small kind="quiet" href="/phien/{id}/ban-ghi">
+              {#snippet icon()}<CirclePlay size={20} />{/snippet}
+              {t('after.recording')}
+            </Button>
+          {/if}
           <Button small kind="quiet" href="/api/sessions/{id}/export" download="">
             {#snippet icon()}<Download size={20} />{/snippet}
             {t('after.export')}

@@ -12,6 +12,8 @@
   import DecisionSelect from './DecisionSelect.svelte';
   import type { Asking, Desk } from './desk.svelte';
   import { wordsOf } from './words';
+  import { isSecret } from '../course/types';
+  import { unfinished } from '../course/unfinished';
 
   let { desk, asking }: { desk: Desk; asking: Asking } = $props();
 
@@ -128,6 +130,9 @@
     <p class="warn">{t('ask.close_vote.away', { names: away.join(', ') })}</p>
   {/if}
   <p>{words.line}</p>
+  {#if command === 'conclude' || command === 'close'}
+    {#each unfinished(desk.view.work, desk.now) as line, at (at)}<p class="warn">{line}</p>{/each}
+  {/if}
   {#if motion && kind === 'seconds'}
     <p class="quote">{motion.text}</p>
   {/if}
@@ -171,7 +176,7 @@
       error={missing === t('ask.until.missing') ? missing : ''}
     />
   {/if}
-  {#if kind === 'conclusion'}
+  {#if kind === 'conclusion' && !isSecret(desk.view)}
     <Field label={t('ask.conclusion')} bind:value={text} rows={5} maxlength={4000} />
   {/if}
   {#if kind === 'motion'}

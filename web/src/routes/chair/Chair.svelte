@@ -4,6 +4,7 @@
   import Centre from './Centre.svelte';
   import Chat from './Chat.svelte';
   import Console from './Console.svelte';
+  import AtDesk from '../course/AtDesk.svelte';
 
   let { id }: { id: string } = $props();
 
@@ -14,7 +15,10 @@
 
 <Console {id} strip={busy}>
   {#snippet centre(desk, cast)}
+    {@const scoring = desk.view.stage === 'concluding'}
+    {#if scoring}<AtDesk {desk} />{/if}
     <Centre {desk} oncast={cast} />
+    {#if !scoring}<AtDesk {desk} />{/if}
     {#if desk.view.chat_allowed}<Chat {desk} />{/if}
   {/snippet}
 </Console>

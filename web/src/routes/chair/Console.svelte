@@ -38,6 +38,8 @@
   import StepBar from './StepBar.svelte';
   import StillHere from './StillHere.svelte';
   import { thresholds } from './thresholds.svelte';
+  import { t as course } from '$texts/vi/course';
+  import { isSecret } from '../course/types';
 
   interface Props {
     id: string;
@@ -74,13 +76,14 @@
   const admitted = $derived(
     !!live.view && !['draft', 'convened'].includes(live.view.stage) && !ended,
   );
+  const oneRoom = $derived(live.view?.mode === 'in_room');
   const away = $derived(live.view?.chair_away_since ?? null);
   const asked = $derived(live.view?.chair_asked_until ?? null);
   /** The roll is called and the reader has not answered; for others the bar itself asks. */
   const unmarked = $derived(
     !!live.me &&
       !live.me.checked_in &&
-      live.may('check-in') &&
+      live.may(oneRoom ? 'mark-in-room' : 'check-in') &&
       !['draft', 'convened', 'waiting', 'open'].includes(live.view?.stage ?? '') &&
       live.view?.next.act?.command !== 'check-in',
   );
@@ -91,7 +94,7 @@
   );
 
   $effect(() => {
-    if (!admitted) return;
+    if (!admitted || oneRoom) return;
     let gone = false;
     let own: MediaRoom | null = null;
     const token = untrack(() => tokens(session));
@@ -142,6 +145,7 @@
   $effect(() => leave);
 
   async function present() {
+    if (oneRoom) return desk.do('mark-in-room', { person: desk.view.me });
     if (!self.fresh(live.now())) {
       proving = () => void present();
       return;
@@ -183,6 +187,8 @@
   {:else if !away && !desk.view.upper_committee_connected && admitted && desk.view.opened_at}
     <Banner kind="quiet" title={t('banner.offline')}>{t('banner.offline.more')}</Banner>
   {/if}
+  {#if isSecret(desk.view) && !ended}
+    <Banner title={course('secret.title')}>{course('secret.help')}</Banner>{/if}
   <!-- Who may take the chair must read this whatever else is wrong. -->
   {#if desk.view.leaderless}
     <Banner
@@ -237,7 +243,7 @@
 {/snippet}
 
 {#snippet stage()}
-  {#if !ended}<Stage {desk} {media} strip={strip(desk.view)} />{/if}
+  {#if !ended && !oneRoom}<Stage {desk} {media} strip={strip(desk.view)} />{/if}
 {/snippet}
 
 {#snippet middle(pictures: boolean)}

@@ -5,6 +5,7 @@ import type { Act, Motion, Person } from '$lib/api/types';
 import { acts, t } from '$texts/vi/chair';
 import { codeOf } from './acts';
 import type { Desk } from './desk.svelte';
+import { t as course } from '$texts/vi/course';
 
 export interface Words {
   button: string;
@@ -86,7 +87,9 @@ export function wordsOf(
         ? t('step.recount', params)
         : act.params?.postponed
           ? t('step.postponed', params)
-          : say(found.line, params),
+          : code === 'open' && desk.view.mode === 'in_room'
+            ? course('room.open')
+            : say(found.line, params),
     ),
   };
 }

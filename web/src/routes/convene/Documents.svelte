@@ -16,11 +16,15 @@
   import { unfitFiles } from './paper-files';
   import ReasonDialog from './ReasonDialog.svelte';
   import Withdrawn from '../member/session/Withdrawn.svelte';
+  import { t as k } from '$texts/vi/kinds';
+  import type { Line } from './agenda';
+  import Declare from './Declare.svelte';
 
   let { session, onchange }: { session: SessionDetail; onchange: () => void } = $props();
   const t = texts(convene);
   let files = $state.raw<File[]>([]);
   let item = $state('');
+  let content = $state<Line['content']>('');
   let late = $state('');
   let needsReason = $state(false);
   let part = $state<number | null>(null);
@@ -48,6 +52,11 @@
   }
 
   async function send() {
+    const declared = session.items.find((one) => one.id === item)?.contents ?? [];
+    if ([content, ...declared].includes('state_secret')) {
+      trouble = k('secret.paper'); // before a byte of it is on the line
+      return;
+    }
     const unfit = unfitFiles(files);
     if (unfit) {
       trouble = t(unfit);
@@ -58,6 +67,7 @@
     const form = new FormData();
     for (const file of files) form.append('file', file);
     if (item) form.set('item_id', item);
+    if (content) form.set('content', content);
     if (late.trim()) form.set('late_reason', late.trim());
     if (replacing) {
       form.set('replaces', replacing.id);
@@ -67,6 +77,7 @@
       await upload<Document>(`/api/sessions/${session.id}/documents`, form, (now) => (part = now));
       files = [];
       late = '';
+      content = '';
       why = '';
       replacing = null;
       needsReason = false;
@@ -160,6 +171,7 @@
       <h3>
         {replacing ? t('draft.document.replacing', { name: replacing.name }) : t('draft.upload')}
       </h3>
+      <Declare what="paper" bind:value={content} />
       <label class="file">
         <input
           bind:this={picker}

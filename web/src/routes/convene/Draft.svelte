@@ -20,6 +20,8 @@
   import Documents from './Documents.svelte';
   import DraftForm from './DraftForm.svelte';
   import SummonsList from './SummonsList.svelte';
+  import Earlier from '../course/Earlier.svelte';
+  import { door } from '../member/sessions';
 
   let { id }: { id: string } = $props();
   const t = texts(convene);
@@ -47,6 +49,8 @@
       starts: localTime(new Date(session.starts_at)),
       place: session.place,
       mode: session.mode,
+      kind: session.kind,
+      participants: session.participants ?? [],
       lines: linesOf(session),
     },
   );
@@ -114,7 +118,7 @@
       <div class="form">
         {#if session.stage === 'draft'}
           <!-- A paper added beside it leaves alone what is being written. -->
-          {#key written}<DraftForm {draft} {save} bind:dirty />{/key}
+          {#key written}<DraftForm cell={session.cell_id} {draft} {save} bind:dirty />{/key}
         {:else}
           <h2>{t('draft.agenda')}</h2>
           <Card rows>
@@ -144,6 +148,7 @@
         {#if session.stage !== 'draft'}
           <Changes {session} onchange={(answer) => (session = answer)} />
         {/if}
+        <Earlier tasks={session.tasks} answers={session.answers} />
         <Documents {session} onchange={load} />
       </div>
     </div>
@@ -164,7 +169,7 @@
   {:else if !session.cancelled}
     <NextStepBar title={t('draft.convened')} detail={t('draft.convened.line')}>
       {#snippet step()}
-        <Button kind="primary" href="/phien/{id}/vao">{t('draft.enter')}</Button>
+        <Button kind="primary" href={door(session!)}>{t('draft.enter')}</Button>
       {/snippet}
     </NextStepBar>
   {/if}

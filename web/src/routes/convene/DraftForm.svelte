@@ -5,8 +5,8 @@
   import Plus from '@lucide/svelte/icons/plus';
   import Trash from '@lucide/svelte/icons/trash-2';
   import { tick, untrack } from 'svelte';
-  import { sentence } from '$lib/api/client';
-  import type { SessionBody } from '$lib/api/types';
+  import { post, put, Refused, sentence } from '$lib/api/client';
+  import type { SessionBody, SessionDetail } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -19,21 +19,29 @@
   import {
     bodyOf,
     inWords,
+    linesOf,
+    localTime,
+    meant,
     missing,
     moved,
     newLine,
     total,
+    written,
     type Draft,
     type Missing,
   } from './agenda';
+  import { t as k } from '$texts/vi/kinds';
+  import Declare from './Declare.svelte';
+  import Kind from './Kind.svelte';
 
   interface Props {
+    cell: string;
     draft: Draft;
     save: (body: SessionBody) => Promise<void>;
     /** Unsaved changes exist. */
     dirty?: boolean;
   }
-  let { draft: given, save, dirty = $bindable(false) }: Props = $props();
+  let { cell, draft: given, save, dirty = $bindable(false) }: Props = $props();
   const t = texts(convene);
   thresholds.load();
 
@@ -42,12 +50,18 @@
   let trouble = $state('');
   let busy = $state(false);
   let told = $state('');
-  /** Without what only this page knows of a line. */
-  const written = (one: Draft) =>
-    JSON.stringify(one, (name, value: unknown) => (name === 'key' ? undefined : value));
+  /** The line that may not be held this way, and the draft in one room that takes such lines. */
+  let barred = $state('');
+  let apart = $state.raw<SessionDetail | null>(null);
+  const barredAt = $derived(draft.lines.findIndex((line) => line.key === barred));
   const saved = $derived(written(given));
   const minutes = $derived(total(draft.lines));
-  const least = $derived(Number(thresholds.valueOf('session.min_minutes')) || 0);
+  const LEAST: Partial<Record<Draft['kind'], string>> = {
+    monthly: 'session.min_minutes',
+    group: 'session.min_minutes',
+    monthly_thematic: 'session.min_minutes_with_theme',
+  };
+  const least = $derived(Number(thresholds.valueOf(LEAST[draft.kind] ?? '')) || 0);
 
   $effect(() => {
     dirty = written(draft) !== saved;
@@ -57,7 +71,7 @@
     value,
     label: t(`draft.item.kind.${value}`),
   }));
-  const modes = (['hybrid', 'online'] as const).map((value) => ({
+  const modes = (['hybrid', 'online', 'in_room'] as const).map((value) => ({
     value,
     label: t(`draft.mode.${value}`),
   }));
@@ -88,15 +102,33 @@
     document.getElementById(line.key)?.querySelector<HTMLElement>('input')?.focus();
   }
 
-  async function submit() {
+  async function setApart() {
+    const body = bodyOf({
+      ...draft,
+      title: k('apart.title'),
+      starts: localTime(new Date(Date.parse(meant(draft.starts)) + 86_400_000)),
+      mode: 'in_room',
+      kind: draft.kind === 'committee' ? 'committee' : 'extraordinary',
+      lines: [...(apart ? linesOf(apart) : []), { ...draft.lines[barredAt]!, id: null }],
+    });
+    apart = await (apart
+      ? put<SessionDetail>(`/api/sessions/${apart.id}`, body)
+      : post<SessionDetail>(`/api/cells/${cell}/sessions`, body));
+    remove(barredAt);
+  }
+
+  async function submit(act = () => save(bodyOf(draft))) {
     wrong = missing(draft);
     trouble = '';
     if (wrong) return;
     busy = true;
     try {
-      await save(bodyOf(draft));
+      await act();
     } catch (error) {
       trouble = sentence(error);
+      const number =
+        error instanceof Refused && error.code === 'item_barred' && error.params?.number;
+      barred = (number && draft.lines[Number(number) - 1]?.key) || '';
     } finally {
       busy = false;
     }
@@ -111,6 +143,7 @@
     void submit();
   }}
 >
+  <Kind {cell} bind:draft />
   <Field
     label={t('draft.name')}
     bind:value={draft.title}
@@ -176,7 +209,10 @@
             </Button>
           </div>
         </div>
-        <Field label={t('draft.item.title')} bind:value={line.title} maxlength={300} />
+        <Declare what="item" bind:value={line.content} />
+        {#if line.content !== 'state_secret'}
+          <Field label={t('draft.item.title')} bind:value={line.title} maxlength={300} />
+        {/if}
         <div class="pair">
           <Select label={t('draft.item.kind')} bind:value={line.kind} options={kinds} />
           <Field
@@ -189,12 +225,14 @@
           />
         </div>
         {#if line.kind === 'vote'}
-          <Field
-            label={t('draft.item.motion')}
-            bind:value={line.motion}
-            rows={2}
-            maxlength={2000}
-          />
+          {#if line.content !== 'state_secret'}
+            <Field
+              label={t('draft.item.motion')}
+              bind:value={line.motion}
+              rows={2}
+              maxlength={2000}
+            />
+          {/if}
           <DecisionSelect bind:value={line.decision} />
         {/if}
       </li>
@@ -211,6 +249,15 @@
     <p class="warn" role="alert">{t(`draft.missing.${wrong}`)}</p>
   {/if}
   {#if trouble}<p class="warn" role="alert">{trouble}</p>{/if}
+  {#if trouble && barredAt >= 0}
+    <div>
+      <Button {busy} onclick={() => submit(setApart)}
+        >{k('apart.act', { number: barredAt + 1 })}</Button
+      >
+    </div>
+  {:else if apart}
+    <p role="status">{k('apart.done')}</p>
+  {/if}
   <div class="foot">
     {#if dirty}<span class="meta">{t('draft.unsaved')}</span>{/if}
     <Button kind={dirty ? 'primary' : 'second'} type="submit" {busy}>{t('draft.save')}</Button>

@@ -24,6 +24,8 @@
     starts,
     place: '',
     mode: 'hybrid',
+    kind: 'monthly',
+    participants: [],
     lines: usualAgenda(),
   };
 
@@ -35,7 +37,7 @@
 
 <svelte:head><title>{t('draft.title.new')}</title></svelte:head>
 <DeskHeader title={t('draft.title.new')} back="/chi-bo/{cell}" />
-<main><DraftForm {draft} {save} /></main>
+<main><DraftForm {cell} {draft} {save} /></main>
 
 <style>
   main {

@@ -11,6 +11,7 @@ export interface Line {
   minutes: string;
   motion: string;
   decision: string;
+  content: NonNullable<AgendaItemBody['contents']>[number] | '';
 }
 
 let made = 0;
@@ -23,11 +24,12 @@ export const newLine = (from: Partial<Line> = {}): Line => ({
   minutes: '15',
   motion: '',
   decision: 'ordinary',
+  content: '',
   ...from,
 });
 
 /** The order that 42-HD/BTCTW gives to a regular session, to start from. */
-export const usualAgenda = (): Line[] => [
+const regular = (): Line[] => [
   newLine({ kind: 'other', title: 'Khai mạc, điểm danh', minutes: '10' }),
   newLine({ kind: 'report', title: 'Đảng phí; báo cáo tình hình tháng qua', minutes: '20' }),
   newLine({ kind: 'discussion', title: 'Thảo luận nhiệm vụ tháng tới', minutes: '30' }),
@@ -41,6 +43,51 @@ export const usualAgenda = (): Line[] => [
   newLine({ kind: 'other', title: 'Giao việc, chấm điểm, đọc biên bản, bế mạc', minutes: '20' }),
 ];
 
+export const KINDS = [
+  'monthly',
+  'thematic',
+  'monthly_thematic',
+  'extraordinary',
+  'congress',
+  'committee',
+  'group',
+] as const;
+
+export function usualAgenda(kind: Draft['kind'] = 'monthly'): Line[] {
+  const lines = regular();
+  const report = (title: string) => newLine({ kind: 'report', title, minutes: '20' });
+  const talk = (title: string, minutes = '30') => newLine({ title, minutes });
+  const vote = (title: string, decision: string) =>
+    newLine({ kind: 'vote', title, motion: title, decision });
+  const theme = [report('Trình bày chuyên đề'), talk('Thảo luận chuyên đề')];
+  return {
+    monthly: lines,
+    thematic: theme,
+    monthly_thematic: [...lines.slice(0, -1), ...theme, ...lines.slice(-1)],
+    extraordinary: [talk('Bàn việc đột xuất')],
+    congress: [
+      vote('Bầu đoàn chủ tịch đại hội', 'elect_presidium'),
+      report('Báo cáo chính trị; kiểm điểm của chi ủy'),
+      talk('Thảo luận văn kiện', '60'),
+      vote('Bầu chi ủy, bí thư, phó bí thư', 'elect_committee'),
+      vote('Thông qua nghị quyết đại hội', 'resolution'),
+    ],
+    committee: [report('Đánh giá công tác tháng qua'), talk('Chuẩn bị sinh hoạt chi bộ')],
+    group: [...lines.slice(0, 3), talk('Góp ý với chi ủy', '15'), ...lines.slice(-1)],
+  }[kind];
+}
+
+/** Without what only this page knows of a line. */
+export const written = (part: Draft | Line[]): string =>
+  JSON.stringify(part, (name, value: unknown) => (name === 'key' ? undefined : value));
+
+export const isUsual = (draft: Draft): boolean =>
+  written(draft.lines) === written(usualAgenda(draft.kind));
+
+/** Whatever was typed before an item was declared secret does not leave this page. */
+const withheld = (line: Line): Line =>
+  line.content === 'state_secret' ? { ...line, title: 'Mật', motion: 'Mật' } : line;
+
 export const linesOf = (session: SessionDetail): Line[] =>
   session.items.map((item) =>
     newLine({
@@ -50,6 +97,7 @@ export const linesOf = (session: SessionDetail): Line[] =>
       minutes: String(item.minutes),
       motion: item.motion ?? '',
       decision: item.decision,
+      content: item.contents?.find((one) => one === 'state_secret') ?? item.contents?.[0] ?? '',
     }),
   );
 
@@ -72,6 +120,9 @@ export interface Draft {
   starts: string;
   place: string;
   mode: SessionBody['mode'];
+  kind: (typeof KINDS)[number];
+  /** Of a committee or a group; the first of a group presides. */
+  participants: string[];
   lines: Line[];
 }
 
@@ -82,7 +133,7 @@ export function missing(draft: Draft): Missing | null {
   if (Number.isNaN(Date.parse(draft.starts))) return 'starts';
   if (draft.place.trim().length < 2) return 'place';
   if (!draft.lines.length) return 'items';
-  for (const line of draft.lines) {
+  for (const line of draft.lines.map(withheld)) {
     const minutes = Number.parseInt(line.minutes, 10);
     if (line.title.trim().length < 3 || !(minutes > 0)) return 'items';
     if (line.kind === 'vote' && line.motion.trim().length < 3) return 'motion';
@@ -96,13 +147,16 @@ export const bodyOf = (draft: Draft): SessionBody => ({
   starts_at: meant(draft.starts),
   place: draft.place.trim(),
   mode: draft.mode,
-  items: draft.lines.map((line) => ({
+  kind: draft.kind,
+  participants: draft.participants,
+  items: draft.lines.map(withheld).map((line) => ({
     id: line.id,
     kind: line.kind,
     title: line.title.trim(),
     minutes: Number.parseInt(line.minutes, 10),
     motion: line.kind === 'vote' ? line.motion.trim() : null,
     decision: line.kind === 'vote' ? line.decision : 'ordinary',
+    contents: line.content ? [line.content] : [],
   })),
 });
 

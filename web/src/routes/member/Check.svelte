@@ -25,12 +25,13 @@
   import { keepJoining } from '$lib/media/joining';
   import { megabytesPerHour } from '$lib/media/line';
   import { COST_KBPS, probe, verdict } from '$lib/media/probe';
-  import { go } from '$lib/router.svelte';
+  import { go, place } from '$lib/router.svelte';
   import { enter } from '$lib/session/rooms.svelte';
   import { ticking } from '$lib/session/ticking.svelte';
   import { member } from '$texts/vi/member';
   import { hour } from './hour';
   import { until } from './session/until';
+  import { ONE_ROOM } from './sessions';
 
   let { id }: { id: string } = $props();
   const t = texts(member);
@@ -42,6 +43,7 @@
   let playing = $state(false);
 
   $effect(() => {
+    if (untrack(() => place.search.includes(ONE_ROOM))) return;
     untrack(() => void check.start()); // another device chosen is no reason to begin anew
     probe()
       .then(
@@ -56,6 +58,7 @@
   $effect(() => leave);
 
   const view = $derived(live.view);
+  const oneRoom = $derived(view?.mode === 'in_room');
   const here = $derived(view?.people.filter((person) => person.connected).length ?? 0);
   const left = $derived(view ? until(view.starts_at, ticking()) : null);
   const cost = $derived(
@@ -84,9 +87,15 @@
   /** Who presides has the work at the console, and is heard from the first word. */
   const chairs = $derived(!!view?.me && view.me === view.chair);
 
+  // In one room there is no camera and no line to look at.
+  $effect(() => {
+    if (oneRoom) untrack(() => join(false));
+  });
+
   function join(pictures: boolean) {
     keepJoining(id, {
       pictures,
+      ...(oneRoom && { here: true }),
       camera: pictures && check.camera,
       microphone: chairs && pictures && check.microphone,
     });

@@ -24,7 +24,7 @@
   import { member } from '$texts/vi/member';
   import { stages } from '$texts/vi/stages';
   import { date } from './hour';
-  import { isOver, isRunning, order } from './sessions';
+  import { door, isOver, isRunning, order } from './sessions';
   import { tasks } from '../tasks';
 
   const t = texts(member);
@@ -65,8 +65,7 @@
     if (task && mine.length === 1 && !self.me?.member_id) go(task.href, { replace: true });
   });
 
-  const enterAt = (one: SessionListed) =>
-    one.i_chair ? `/phien/${one.id}/chu-tri` : `/phien/${one.id}/vao`;
+  const enterAt = (one: SessionListed) => (one.i_chair ? `/phien/${one.id}/chu-tri` : door(one));
 
   /** One at a time: what has not been on the screen has not been read. */
   async function seen(id: string) {

@@ -256,6 +256,8 @@
       <Later
         of={() => import('./room/Office.svelte')}
         given={{
+          live,
+          above,
           view,
           seats: media?.seats ?? [],
           here,
@@ -268,7 +270,7 @@
     </div>
     <div class="stage">
       {#if here}
-        <Later of={() => import('./room/Here.svelte')} given={{ session: id }} />
+        <Later of={() => import('./room/Here.svelte')} given={{ view }} />
       {:else}
         <Later
           of={() => import('./room/Stage.svelte')}

@@ -22,9 +22,10 @@
   import Outcome from './session/Outcome.svelte';
   import Withdrawn from './session/Withdrawn.svelte';
   import { date } from './hour';
-  import { isOver } from './sessions';
+  import { door, isOver } from './sessions';
   import DeviceKeys from './session/DeviceKeys.svelte';
   import DocumentRow from './session/DocumentRow.svelte';
+  import Earlier from '../course/Earlier.svelte';
 
   const HALF_A_DAY = 12 * 3600_000;
   const say = texts(stages);
@@ -181,7 +182,7 @@
           {t('enterAsChair')}
         </Button>
       {/if}
-      <Button kind={chairs || asked ? 'quiet' : 'primary'} wide href="/phien/{id}/vao">
+      <Button kind={chairs || asked ? 'quiet' : 'primary'} wide href={door(session)}>
         {t('enter')}
       </Button>
     {:else if session.cancelled}
@@ -222,6 +223,7 @@
           {/each}
         </ol>
       </Card>
+      <Earlier tasks={session.tasks} answers={session.answers} />
     </section>
 
     {#if mine && !isOver(session) && session.stage !== 'draft'}<DeviceKeys {id} />{/if}

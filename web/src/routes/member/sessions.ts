@@ -19,3 +19,8 @@ export function order(sessions: readonly SessionListed[]): SessionListed[] {
     return rank(a) === 2 ? time(b) - time(a) : time(a) - time(b);
   });
 }
+
+export const ONE_ROOM = 'tap-trung';
+/** The way in; for a session in one room it switches no camera on. */
+export const door = ({ id, mode }: { id: string; mode: string }): string =>
+  `/phien/${id}/vao${mode === 'in_room' ? `?${ONE_ROOM}` : ''}`;

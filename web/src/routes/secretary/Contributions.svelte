@@ -9,11 +9,17 @@
   import type { Desk } from '../chair/desk.svelte';
   import NoteForm from './NoteForm.svelte';
   import { notesOfNoItem, sectionsOf } from './notes';
+  import { isSecret } from '../course/types';
+  import NoteLine from './NoteLine.svelte';
 
   let { desk }: { desk: Desk } = $props();
   /** Which place is being written at: a turn's key, or an item's id. */
   let writing = $state('');
-  const sections = $derived(sectionsOf(desk.view).reverse());
+  const sections = $derived(
+    sectionsOf(desk.view)
+      .filter((one) => !isSecret(desk.view, one.state.item.id))
+      .reverse(),
+  );
   const outside = $derived(notesOfNoItem(desk.view));
   const OUTSIDE = 'outside';
 </script>
@@ -22,11 +28,7 @@
   {#if notes.length}
     <ul class="notes">
       {#each notes as note (note.id)}
-        <li>
-          <span class="kind">{t(`notes.kind.${note.kind}`)}</span>
-          {note.text}
-          <span class="meta">{clock(note.at)}</span>
-        </li>
+        <NoteLine {desk} {note} />
       {/each}
     </ul>
   {/if}
@@ -129,11 +131,5 @@
     gap: 6px;
     padding: 8px 0 0 16px;
     border-left: 3px solid var(--line);
-  }
-  .kind {
-    font-weight: 600;
-  }
-  .kind::after {
-    content: ': ';
   }
 </style>

@@ -7,6 +7,8 @@
   import Select from '$lib/ui/Select.svelte';
   import { t } from '$texts/vi/chair';
   import type { Desk } from '../chair/desk.svelte';
+  import { t as course } from '$texts/vi/course';
+  import PersonSelect from '../course/PersonSelect.svelte';
 
   interface Props {
     desk: Desk;
@@ -19,7 +21,16 @@
 
   const key = untrack(() => `note/${desk.view.id}/${item ?? ''}/${person ?? ''}`);
   let text = $state(kept());
-  let kind = $state<Note['kind']>('opinion');
+  const USUAL = {
+    discussion: 'opinion',
+    questions: 'question',
+    self_criticism: 'self_criticism',
+  } as const;
+  let kind = $state<Note['kind']>(
+    untrack(() => (item === desk.view.current_item ? USUAL[desk.view.work.step] : 'opinion')),
+  );
+  /** Who spoke in the meeting room without having the floor, or asks for an opinion to be kept. */
+  let named = $state('');
   let missing = $state('');
 
   function kept(): string {
@@ -42,13 +53,25 @@
   async function save() {
     missing = text.trim() ? '' : t('notes.missing');
     if (missing) return;
-    if (await desk.send('note', { item, person, text: text.trim(), kind })) {
+    if (
+      await desk.send('note', { item, person: person ?? (named || null), text: text.trim(), kind })
+    ) {
       text = '';
       onclose();
     }
   }
 
-  const kinds = (['opinion', 'reserved', 'task', 'conclusion'] as const).map((value) => ({
+  const kinds = (
+    [
+      'opinion',
+      'reserved',
+      'question',
+      'reply',
+      'self_criticism',
+      'criticism',
+      'conclusion',
+    ] as const
+  ).map((value) => ({
     value,
     label: t(`notes.kind.${value}`),
   }));
@@ -70,6 +93,12 @@
     error={missing}
   />
   <Select label={t('notes.kind')} bind:value={kind} options={kinds} small />
+  {#if !person}<PersonSelect
+      people={desk.view.people}
+      label={course('note.who')}
+      empty={course('note.nobody')}
+      bind:value={named}
+    />{/if}
   {#if desk.refused}<p class="warn" role="alert">{desk.refused}</p>{/if}
   <div class="foot">
     <Button small onclick={onclose} kind="quiet">{t('ask.cancel')}</Button>

@@ -4,6 +4,7 @@
   import Minutes from '../chair/panels/Minutes.svelte';
   import RollCall from '../chair/panels/RollCall.svelte';
   import Contributions from './Contributions.svelte';
+  import AtDesk from '../course/AtDesk.svelte';
 
   let { id }: { id: string } = $props();
 </script>
@@ -12,6 +13,7 @@
   {#snippet centre(desk)}
     {#if desk.view.stage === 'roll_call' || desk.view.stage === 'open'}<RollCall {desk} />{/if}
     <Contributions {desk} />
+    <AtDesk {desk} />
     <Minutes {desk} />
   {/snippet}
 </Console>

@@ -106,6 +106,9 @@ export const admin = {
   'ruling.title': 'Ghi quyết định',
   'ruling.now': 'Đang áp dụng',
   'ruling.number': 'Cấp ủy quyết định ({unit})',
+  'ruling.points': 'Tiêu chí hoặc thang điểm',
+  'ruling.points.hint':
+    'Viết “tên tiêu chí: điểm” hoặc “từ bao nhiêu %: điểm”, cách nhau bằng dấu chấm phẩy. Điểm tối đa của phần này giữ nguyên.',
   'ruling.share': 'Cấp ủy quyết định tỷ lệ',
   'ruling.share.hint': 'Ghi như 2/3. Để trống là không đặt.',
   'ruling.choice': 'Cấp ủy quyết định',

@@ -176,6 +176,7 @@ export const convene = {
   'draft.place.hint': 'Với họp trực tuyến hoàn toàn, ghi “Trực tuyến”.',
   'draft.mode': 'Hình thức',
   'draft.mode.online': 'Trực tuyến hoàn toàn',
+  'draft.mode.in_room': 'Họp tập trung, không ghi hình',
   'draft.mode.hybrid': 'Trực tiếp kết hợp trực tuyến',
   'draft.agenda': 'Chương trình',
   'draft.total': 'Cộng {minutes} phút',

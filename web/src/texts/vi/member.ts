@@ -17,6 +17,7 @@ export const member = {
   when: '{weekday}, {day}, {time}',
   hourAbroad: '{time} giờ Việt Nam ({here} theo máy này)',
   'mode.online': 'Họp trực tuyến',
+  'mode.in_room': 'Họp tập trung, không dự trực tuyến',
   'mode.hybrid': 'Họp trực tiếp kết hợp trực tuyến',
   read: 'Đã đọc {read}/{all} tài liệu',
   noDocuments: 'Chưa có tài liệu',

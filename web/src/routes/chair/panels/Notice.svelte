@@ -5,12 +5,16 @@
   import { t } from '$texts/vi/chair';
   import type { Desk } from '../desk.svelte';
   import Panel from './Panel.svelte';
+  import { t as course } from '$texts/vi/course';
 
   let { desk }: { desk: Desk } = $props();
   const stage = $derived(desk.view.stage);
   const words = $derived(
     stage === 'recess'
-      ? { title: t('recess.title'), help: t('recess.help') }
+      ? {
+          title: t('recess.title'),
+          help: desk.view.mode === 'in_room' ? course('room.recess') : t('recess.help'),
+        }
       : stage === 'adjourned'
         ? { title: t('ended.adjourned'), help: t('ended.adjourned.help') }
         : stage === 'abandoned'

@@ -5,14 +5,15 @@
   import { groupPeople, UNKNOWN } from '../groups';
   import PersonLine from '../PersonLine.svelte';
   import Panel from './Panel.svelte';
+  import { t as course } from '$texts/vi/course';
 
   let { desk }: { desk: Desk } = $props();
   const unknown = $derived(groupPeople(desk.view).filter((group) => UNKNOWN.includes(group.key)));
 </script>
 
 <Panel title={t('roll.title')}>
-  <p class="second">{t('roll.help')}</p>
-  {#if desk.view.room_code && desk.view.mode === 'hybrid'}
+  <p class="second">{desk.view.mode === 'in_room' ? course('room.roll') : t('roll.help')}</p>
+  {#if desk.view.room_code && desk.view.mode !== 'online'}
     <p>
       <span class="second">{t('waiting.room_code')}:</span>
       <b class="code">{desk.view.room_code}</b>

@@ -11,6 +11,7 @@
   import type { Desk } from '../desk.svelte';
   import RoomDevices from '../RoomDevices.svelte';
   import Panel from './Panel.svelte';
+  import { t as course } from '$texts/vi/course';
 
   let { desk }: { desk: Desk } = $props();
   const here = $derived(desk.view.people.filter((person) => person.connected).length);
@@ -21,17 +22,21 @@
 <Panel title={t('waiting.title')}>
   <ul>
     <li><Users size={22} /><span>{t('waiting.here', { n: here })}</span></li>
-    <li class={ready ? 'ok' : 'warn'}>
-      {#if ready}<Check size={22} />{:else}<TriangleAlert size={22} />{/if}
-      <span>
-        <b>{t('waiting.recorder')}</b>:
-        {ready
-          ? t('waiting.recorder.ready')
-          : t('waiting.recorder.not', {
-              reason: desk.view.recorder.reason || t('banner.recorder.unknown'),
-            })}
-      </span>
-    </li>
+    {#if desk.view.mode === 'in_room'}<li>
+        <MapPin size={22} /><span>{course('room.unrecorded')}</span>
+      </li>{:else}
+      <li class={ready ? 'ok' : 'warn'}>
+        {#if ready}<Check size={22} />{:else}<TriangleAlert size={22} />{/if}
+        <span>
+          <b>{t('waiting.recorder')}</b>:
+          {ready
+            ? t('waiting.recorder.ready')
+            : t('waiting.recorder.not', {
+                reason: desk.view.recorder.reason || t('banner.recorder.unknown'),
+              })}
+        </span>
+      </li>
+    {/if}
     <li>
       <FileText size={22} /><span>{t('waiting.documents', { n: desk.view.documents.length })}</span>
     </li>

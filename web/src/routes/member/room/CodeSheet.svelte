@@ -10,6 +10,7 @@
   import type { Live } from '$lib/session/live.svelte';
   import { room } from '$texts/vi/room';
   import { roomSheets } from '$texts/vi/room-sheets';
+  import { t as course } from '$texts/vi/course';
 
   interface Props {
     live: Live;
@@ -67,7 +68,7 @@
     {:else}
       <Field
         label={s('inRoomCodeLabel')}
-        hint={s('inRoomCodeWhy')}
+        hint={live.view?.mode === 'in_room' ? course('room.code') : s('inRoomCodeWhy')}
         bind:value={typed}
         error={wrong}
         inputmode="numeric"

@@ -3,16 +3,20 @@
   import Users from '@lucide/svelte/icons/users-round';
   import { texts } from '$lib/i18n';
   import { roomSheets } from '$texts/vi/room-sheets';
+  import type { SessionView } from '$lib/api/types';
+  import { t as course } from '$texts/vi/course';
 
-  let { session }: { session: string } = $props();
+  let { view }: { view: SessionView } = $props();
   const s = texts(roomSheets);
 </script>
 
 <section class="on-stage">
   <Users size={40} />
   <h2>{s('hereTitle')}</h2>
-  <p>{s('hereWhy')}</p>
-  <a href="/phien/{session}/vao">{s('notHere')}</a>
+  {#if view.mode === 'in_room'}<p>{course('room.device')}</p>{:else}
+    <p>{s('hereWhy')}</p>
+    <a href="/phien/{view.id}/vao">{s('notHere')}</a>
+  {/if}
 </section>
 
 <style>

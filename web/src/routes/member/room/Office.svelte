@@ -1,7 +1,7 @@
 <!-- Whoever was named chair or secretary in the room, or may take the chair, finds the way there; and
      who has come into the meeting room, or left it, says so once. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import Button from '$lib/ui/Button.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -9,8 +9,12 @@
   import type { Seat } from '$lib/media/room.svelte';
   import { roomSheets } from '$texts/vi/room-sheets';
   import StillHere from '../../chair/StillHere.svelte';
+  import type { Live } from '$lib/session/live.svelte';
+  import Later from '$lib/ui/Later.svelte';
 
   interface Props {
+    live: Live;
+    above: Snippet;
     view: SessionView;
     seats: Seat[];
     /** This device came in as one that sits in the meeting room. */
@@ -20,7 +24,7 @@
     oncode: () => void;
     onvote: () => void;
   }
-  let { view, seats, here, ongive, oncheckin, oncode, onvote }: Props = $props();
+  let { live, above, view, seats, here, ongive, oncheckin, oncode, onvote }: Props = $props();
   const s = texts(roomSheets);
   const me = $derived(view.people.find((person) => person.id === view.me));
   /** The office that this member holds or may take, whose work is done at another page. */
@@ -45,6 +49,7 @@
   });
 </script>
 
+<Later of={() => import('../../course/InRoom.svelte')} given={{ live, view, above }} />
 {#if moved}
   <div>
     <Button kind="quiet" small wide onclick={here ? oncode : oncheckin}>

@@ -14,6 +14,8 @@
   import type { Live } from '$lib/session/live.svelte';
   import { roomSheets } from '$texts/vi/room-sheets';
   import { vote } from '$texts/vi/vote';
+  import { isSecret } from '../../course/types';
+  import { t as course } from '$texts/vi/course';
 
   interface Props {
     live: Live;
@@ -26,6 +28,7 @@
   const v = texts(vote);
   const icons = { approve: Check, disapprove: X, abstain: Minus };
   let writing = $state<'' | 'object' | 'reserve-opinion'>('');
+  const secret = $derived(!!live.view && isSecret(live.view, motion.item_id));
   let text = $state('');
   let wrong = $state('');
   let done = $state('');
@@ -38,15 +41,18 @@
 
   async function send(event: SubmitEvent) {
     event.preventDefault();
-    if (text.trim().length < 3) {
+    if (!secret && text.trim().length < 3) {
       wrong = writing === 'object' ? s('objectLabel') : s('reserveLabel');
       return;
     }
     busy = true;
     wrong = '';
     try {
-      const words = { text: text.trim() };
-      await live.give(writing, writing === 'object' ? { motion: motion.id, ...words } : words);
+      const words = { text: secret ? course('secret.words') : text.trim() };
+      await live.give(
+        writing,
+        writing === 'object' ? { motion: motion.id, ...words } : { item: motion.item_id, ...words },
+      );
       done = writing === 'object' ? s('objected') : s('reserved');
       writing = '';
       text = '';
@@ -86,13 +92,15 @@
     {#if done}<p class="done" role="status"><Check size={22} />{done}</p>{/if}
     {#if writing}
       <form onsubmit={send} novalidate>
-        <Field
-          label={writing === 'object' ? s('objectLabel') : s('reserveLabel')}
-          rows={3}
-          maxlength={1000}
-          bind:value={text}
-          error={wrong}
-        />
+        {#if secret}<p>{course('secret.help')}</p>{:else}
+          <Field
+            label={writing === 'object' ? s('objectLabel') : s('reserveLabel')}
+            rows={3}
+            maxlength={1000}
+            bind:value={text}
+            error={wrong}
+          />
+        {/if}
         <Button type="submit" wide {busy}>
           {writing === 'object' ? s('objectSend') : s('reserveSend')}
         </Button>

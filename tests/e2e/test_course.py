@@ -1,0 +1,113 @@
+"""Last month's task is brought back, in a session in one room that also has a secret item."""
+
+import asyncio
+import re
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+from playwright.async_api import expect
+
+from server.demo.headless import Account, HeadlessMember
+from server.session.log.times import VIETNAM
+from tests.e2e.meeting import CHAIR, SECRETARY, SEN
+from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
+from tests.e2e.stack import Stack
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(600)]
+TASK = "Vận động các hộ nạo vét mương"
+ITEM = {"kind": "discussion", "title": "Nhiệm vụ tháng tới", "minutes": 30}
+
+
+@pytest.fixture
+def stack(tmp_path: Path) -> Iterator[Stack]:
+    made = Stack(tmp_path)
+    try:
+        made.start()
+        yield made
+    finally:
+        made.stop()
+
+
+async def begun(account: Account, *items: dict[str, object]) -> tuple[HeadlessMember, str]:
+    """A session in one room at its agenda, and Sen's pseudonym; all but her are entered."""
+    draft = await account.post(
+        f"/api/cells/{account.me['cell_id']}/sessions",
+        title="Sinh hoạt thường kỳ",
+        starts_at=(datetime.now(UTC) + timedelta(minutes=2)).isoformat(),
+        place="Nhà văn hóa",
+        mode="in_room",
+        items=items,
+    )
+    path = f"/api/sessions/{draft['id']}"
+    await account.post(f"{path}/convene")
+    chair = HeadlessMember(account, draft["id"])
+    chair.view = await account.get(f"{path}/view")
+    people = {one["name"]: one["id"] for one in chair.view["people"]}
+    sen = people.pop(SEN)
+    await chair.command("open")
+    await chair.command("name-secretary", person=people[SECRETARY])
+    await chair.command("start-roll-call")
+    await asyncio.gather(*(chair.command("mark-in-room", person=p) for p in people.values()))
+    await chair.command("finish-roll-call")
+    return chair, sen
+
+
+async def last_month(account: Account) -> None:
+    chair, sen = await begun(account, ITEM)
+    due = (datetime.now(VIETNAM) + timedelta(days=1)).date().isoformat()
+    await chair.command("approve-agenda")
+    await chair.command("give-task", person=sen, text=TASK, due=due)
+    await chair.command("abandon", reason="Mất điện")
+
+
+async def test_last_months_task_is_brought_back_and_scored(stack: Stack) -> None:
+    account = await stack.account(CHAIR)
+    await last_month(account)
+    held, _ = await begun(account, {**ITEM, "contents": ["state_secret"]})
+    await account.close()
+    path = f"/phien/{held.view['id']}"
+    async with chromium() as browser:
+        sen = await Screen.open(stack, browser, SEN, PHONE, path)
+        await sen.sign_in()
+        await sen.sees(TASK)
+        await sen.press("Vào họp")
+        chair = await Screen.open(stack, browser, CHAIR, DESKTOP, f"{path}/chu-tri")
+        await chair.sign_in()
+        await chair.sees(TASK)
+        for _ in ("agenda", "item"):
+            await chair.press_step()
+        await sen.sees("Mục này thuộc bí mật nhà nước.")
+        await expect(chair.button("Giao việc")).to_have_count(0)
+        await chair.picture("course-secret")
+        await sen.picture("course-secret-member")
+        await chair.press_step()
+
+        page, dialog = chair.page, chair.page.get_by_role("dialog")
+        await chair.press(re.compile("^Kiểm điểm"))
+        await page.get_by_label("Kết quả hoặc lý do").fill("Xong 300 m")
+        await chair.press("Ghi vào biên bản")
+        await chair.press("Giao việc")
+        await page.get_by_label("Việc cần làm").fill("Trồng cây đầu xuân")
+        await page.get_by_label("Người thực hiện").select_option(label=SEN)
+        await page.get_by_label("Thời hạn").fill(f"15/02/{datetime.now(VIETNAM).year + 1}")
+        await chair.press("Ghi vào biên bản")
+        await expect(dialog).to_have_count(0)
+
+        await chair.step().click()
+        await expect(dialog).to_contain_text("quy định ít nhất 90 phút")
+        await dialog.get_by_role("button").last.click()
+        await chair.press("Chấm điểm")
+        await expect(dialog).to_contain_text("Nhật ký: 1/1 việc")
+        for field in await dialog.get_by_role("spinbutton").all():
+            await field.fill(await field.get_attribute("max") or "")
+        await chair.press("Ghi vào biên bản")
+        await chair.press("Thông qua 90 điểm")
+        await sen.press("Xem việc giao, kiến nghị, điểm")
+        await sen.sees("Xếp loại Tốt. Chi bộ đã thông qua.")
+        await chair.press_step()
+        await chair.sees(re.compile(f"{TASK} .*Đã hoàn thành. Xong 300 m"))
+        for _ in ("agreement", "close"):
+            await chair.press_step()
+        assert [*chair.troubles, *sen.troubles] == []

@@ -1,0 +1,19 @@
+<!-- What is in an item or a paper, as far as it decides where it may be discussed. -->
+<script lang="ts">
+  import Select from '$lib/ui/Select.svelte';
+  import { t } from '$texts/vi/kinds';
+  import type { Line } from './agenda';
+
+  let { what, value = $bindable() }: { what: 'item' | 'paper'; value: Line['content'] } = $props();
+  const options = (['state_secret', 'discipline', 'personnel', 'election'] as const).map(
+    (value) => ({ value, label: t(`content.${value}`) }),
+  );
+</script>
+
+<Select
+  label={t(`declare.${what}`)}
+  {options}
+  empty={t('content.none')}
+  hint={value === 'state_secret' ? t(`secret.${what}`) : ''}
+  bind:value
+/>

@@ -1,0 +1,68 @@
+<!-- The kind of a session; for the cell's committee or a party group, who is of it. -->
+<script lang="ts">
+  import { get, sentence } from '$lib/api/client';
+  import type { Members } from '$lib/api/types';
+  import Select from '$lib/ui/Select.svelte';
+  import Ticks from '$lib/ui/Ticks.svelte';
+  import Trouble from '$lib/ui/Trouble.svelte';
+  import { t } from '$texts/vi/kinds';
+  import { isUsual, KINDS, usualAgenda, type Draft } from './agenda';
+
+  let { cell, draft = $bindable() }: { cell: string; draft: Draft } = $props();
+  let members = $state.raw<Members['members']>([]);
+  let trouble = $state('');
+  const partial = $derived(draft.kind === 'committee' || draft.kind === 'group');
+  $effect(() => {
+    if (!partial) return;
+    get<Members>(`/api/cells/${cell}/members`).then(
+      (answer) => (members = answer.members.filter((one) => !one.left_at)),
+      (error: unknown) => (trouble = sentence(error)),
+    );
+  });
+  const named = (some: typeof members) => some.map((one) => ({ value: one.id, label: one.name }));
+  const official = $derived(members.filter((one) => one.kind === 'official'));
+  const chair = $derived(draft.participants[0] ?? '');
+
+  /** Title and agenda follow the kind as long as nobody has written their own. */
+  function choose(kind: Draft['kind'] | '') {
+    if (!kind) return;
+    draft.title = draft.title.replace(t(draft.kind), t(kind));
+    if (isUsual(draft)) draft.lines = usualAgenda(kind);
+    draft.kind = kind;
+    draft.participants = [];
+  }
+  const group = (...ids: string[]) => (draft.participants = [...new Set(ids)].filter(Boolean));
+</script>
+
+<Select
+  label={t('kind')}
+  options={KINDS.map((value) => ({ value, label: t(value) }))}
+  hint={t(`${draft.kind}.help`)}
+  bind:value={() => draft.kind, choose}
+/>
+{#if draft.kind === 'committee'}
+  <Ticks
+    label={t('committee.who')}
+    options={named(
+      official.filter(
+        (one) => !one.roles.some((role) => role === 'secretary' || role === 'deputy'),
+      ),
+    )}
+    bind:chosen={draft.participants}
+  />
+{:else if draft.kind === 'group'}
+  <Select
+    label={t('group.chair')}
+    options={named(official)}
+    empty={t('choose')}
+    bind:value={() => chair, (id) => group(id, ...draft.participants.slice(1))}
+  />
+  {#if chair}
+    <Ticks
+      label={t('group.who')}
+      options={named(members.filter((one) => one.id !== chair))}
+      bind:chosen={() => draft.participants.slice(1), (ids) => group(chair, ...ids)}
+    />
+  {/if}
+{/if}
+<Trouble text={trouble} />

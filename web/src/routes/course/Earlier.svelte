@@ -1,0 +1,52 @@
+<!-- What earlier sessions left to this one: open tasks, and the answers to their petitions. -->
+<script
+  lang="ts"
+  generics="T extends Pick<Reviewed, 'id' | 'text' | 'name' | 'due'> & Partial<Reviewed>"
+>
+  import { day } from '$lib/i18n/format';
+  import Button from '$lib/ui/Button.svelte';
+  import Chip from '$lib/ui/Chip.svelte';
+  import Rows from '$lib/ui/Rows.svelte';
+  import { t } from '$texts/vi/course';
+  import type { Reviewed, Work } from './types';
+
+  interface Props {
+    tasks?: T[];
+    answers?: Work['answers'];
+    onreview?: (task: T) => void;
+  }
+  let { tasks = [], answers = [], onreview }: Props = $props();
+</script>
+
+{#if tasks.length}
+  <h2>{t('earlier.title')}</h2>
+  <Rows>
+    {#each tasks as task (task.id)}
+      {@const outcome: Reviewed['outcome'] | undefined = task.outcome}
+      <li>
+        <div>
+          <b>{task.text}</b>
+          <span class="meta">{t('task.line', { name: task.name, day: day(task.due) })}</span>
+          {#if task.result}<span>{task.result}</span>{/if}
+          {#if task.new_due}<span>{t('earlier.new_due', { day: day(task.new_due) })}</span>{/if}
+        </div>
+        {#if outcome}
+          <Chip kind={outcome === 'done' ? 'ok' : 'quiet'}>{t(`outcome.${outcome}`)}</Chip>
+        {/if}
+        {#if onreview}
+          <Button small kind={outcome ? 'quiet' : 'second'} onclick={() => onreview(task)}>
+            {t(outcome ? 'note.correct' : 'earlier.review')}<span class="sr">: {task.text}</span>
+          </Button>
+        {/if}
+      </li>
+    {/each}
+  </Rows>
+{/if}
+{#if answers.length}
+  <h2>{t('answers.title')}</h2>
+  <Rows>
+    {#each answers as { id, text, answer } (id)}
+      <li><div><span class="meta">{t('answers.to', { text })}</span>{answer}</div></li>
+    {/each}
+  </Rows>
+{/if}

@@ -1,0 +1,53 @@
+<!-- The criteria that the session judges itself, among those that the log has measured. -->
+<script lang="ts">
+  import { t } from '$texts/vi/course';
+  import type { Desk } from '../chair/desk.svelte';
+  import ActDialog from './ActDialog.svelte';
+  import ScoreLines from './ScoreLines.svelte';
+
+  let { desk, onclose }: { desk: Desk; onclose: () => void } = $props();
+  // Nothing begins at full marks: each criterion is somebody's choice.
+  // svelte-ignore state_referenced_locally
+  const points = $state<Record<string, number | null>>(
+    Object.fromEntries(desk.view.work.score?.lines.map((one) => [one.key, one.points]) ?? []),
+  );
+  const lines = $derived(
+    desk.view.work.sheet.map((one) => (one.whole ? one : { ...one, points: points[one.key] ?? 0 })),
+  );
+
+  function body() {
+    const judged = lines.filter((one) => !one.whole);
+    const open = judged.find((one) => !Number.isInteger(points[one.key]));
+    if (open) return t('score.missing', { label: open.label, most: open.most });
+    return { points: Object.fromEntries(judged.map((one) => [one.key, one.points])) };
+  }
+</script>
+
+<ActDialog {desk} title={t('score.claim')} command="claim-score" {body} {onclose}>
+  <p class="second">{t('score.help')}</p>
+  <ScoreLines {lines}>
+    {#snippet judged({ key, label, most })}
+      <input
+        type="number"
+        inputmode="numeric"
+        min="0"
+        max={most}
+        aria-label={t('score.of', { label, most })}
+        bind:value={points[key]}
+      />
+    {/snippet}
+  </ScoreLines>
+</ActDialog>
+
+<style>
+  input {
+    width: 3.6em;
+    min-height: 48px;
+    margin-right: 4px;
+    padding: 0 8px;
+    border: 2px solid currentColor;
+    border-radius: var(--r-control);
+    background: var(--surface);
+    text-align: right;
+  }
+</style>

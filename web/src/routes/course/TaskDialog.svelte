@@ -1,0 +1,43 @@
+<!-- A task for somebody, with its deadline and the decision that it follows from. -->
+<script lang="ts">
+  import Field from '$lib/ui/Field.svelte';
+  import Select from '$lib/ui/Select.svelte';
+  import When from '$lib/ui/When.svelte';
+  import { t } from '$texts/vi/course';
+  import type { Desk } from '../chair/desk.svelte';
+  import { dayInWords } from '../convene/agenda';
+  import ActDialog from './ActDialog.svelte';
+  import PersonSelect from './PersonSelect.svelte';
+  import { isSecret } from './types';
+
+  let { desk, onclose }: { desk: Desk; onclose: () => void } = $props();
+  const task = $state({ text: '', person: '', due: '', motion: '' });
+  const passed = $derived(
+    desk.view.motions
+      .filter((one) => one.state === 'announced' && one.passed && !isSecret(desk.view, one.item_id))
+      .map((one) => ({ value: one.id, label: one.text })),
+  );
+  const body = () =>
+    task.text.trim() && task.person && task.due
+      ? { ...task, motion: task.motion || null }
+      : t('task.missing');
+</script>
+
+<ActDialog {desk} title={t('task.give')} command="give-task" {body} {onclose}>
+  <Field label={t('task.text')} bind:value={task.text} rows={2} maxlength={1000} />
+  <PersonSelect
+    people={desk.view.people}
+    label={t('task.who')}
+    empty={t('choose')}
+    bind:value={task.person}
+  />
+  <When label={t('task.due')} hint={dayInWords(task.due)} bind:value={task.due} />
+  {#if passed.length}
+    <Select
+      label={t('task.ground')}
+      options={passed}
+      empty={t('task.ground.chair')}
+      bind:value={task.motion}
+    />
+  {/if}
+</ActDialog>

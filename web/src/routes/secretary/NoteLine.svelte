@@ -1,0 +1,81 @@
+<!-- One note, when it was said, and the way to correct it. -->
+<script lang="ts">
+  import type { Note } from '$lib/api/types';
+  import { clock } from '$lib/i18n/format';
+  import { self } from '$lib/me.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import { t as chair } from '$texts/vi/chair';
+  import { t } from '$texts/vi/course';
+  import type { Desk } from '../chair/desk.svelte';
+  import ActDialog from '../course/ActDialog.svelte';
+
+  let { desk, note }: { desk: Desk; note: Note } = $props();
+  /** The words while they are being corrected. */
+  let text = $state<string | null>(null);
+  /** Only the cell's leaders may open a recording. */
+  const hears = $derived(
+    desk.view.mode !== 'in_room' && (self.has('secretary') || self.has('deputy')),
+  );
+  const moment = $derived(Date.parse(note.said_at ?? note.at));
+</script>
+
+<li>
+  <p>
+    <b
+      >{chair(`notes.kind.${note.kind}`)}{note.person && !note.said_at
+        ? `, ${desk.name(note.person)}`
+        : ''}:</b
+    >
+    {note.text}
+    <span class="meta">
+      {note.own
+        ? t('note.own')
+        : note.said_at
+          ? t('note.said', { time: clock(note.said_at) })
+          : clock(note.at)}
+    </span>
+  </p>
+  {#if hears && !note.own}
+    <Button
+      small
+      kind="quiet"
+      onclick={() => window.open(`/phien/${desk.view.id}/ban-ghi?luc=${moment}`, '_blank')}
+    >
+      {t('note.hear')}
+    </Button>
+  {/if}
+  {#if desk.may('correct-note') && !note.own}
+    <Button small kind="quiet" onclick={() => (text = note.text)}>{t('note.correct')}</Button>
+  {/if}
+  {#if text !== null}
+    <ActDialog
+      {desk}
+      title={t('note.correct.title')}
+      command="correct-note"
+      body={() => ({ note: note.id, text })}
+      onclose={() => (text = null)}
+    >
+      <Field
+        label={t('note.words')}
+        hint={t('note.help')}
+        bind:value={text}
+        rows={5}
+        maxlength={4000}
+      />
+    </ActDialog>
+  {/if}
+</li>
+
+<style>
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+  }
+  p {
+    flex: 1 1 220px;
+    overflow-wrap: anywhere;
+  }
+</style>
