@@ -1,8 +1,10 @@
 """Random commands by random people at random moments never break what must always hold."""
 
 import contextlib
-from typing import Any
+from dataclasses import replace
+from typing import Any, get_args
 
+import pytest
 from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
@@ -20,9 +22,11 @@ from server.session.log.stages import ENDED, MOVES
 from server.session.log.state import MotionStage
 from server.session.log.times import to_text
 from server.session.view.view import view_of
-from tests.server.session.meeting import START, Meeting, meeting
+from tests.server.session.meeting import AGENDA, START, Meeting, meeting
 from tests.server.session.reader import Reader, Showing, still
+from tests.server.session.working import BROUGHT, full_marks
 from tests.server.verify.evidence import faults
+from voting.kinds import PARTIAL, SessionKind
 from voting.signing import statement_hash
 
 PEOPLE = st.sampled_from([f"p{n:02}" for n in range(1, 6)])
@@ -110,15 +114,24 @@ PLAIN = sorted(set(LAWS) - NOT_BY_CHANCE - {"agree-minutes"})
 class Sessions(RuleBasedStateMachine):
     m: Meeting
 
-    @initialize(far=st.sampled_from(["waiting", "items", "vote", "ended"]))
-    def begin(self, far: str) -> None:
-        self.m = meeting(official=4, probationary=1).gather()
+    @initialize(
+        far=st.sampled_from(["waiting", "items", "vote", "minutes", "ended"]),
+        kind=st.sampled_from(get_args(SessionKind)),
+        mode=st.sampled_from(["hybrid", "in_room", "online"]),
+    )
+    def begin(self, far: str, kind: str, mode: str) -> None:
+        items = tuple(replace(i, decision="ordinary") if kind in PARTIAL else i for i in AGENDA)
+        mode = "hybrid" if (kind, mode) == ("congress", "online") else mode
+        held = {"kind": kind, "mode": mode, "items": items, "tasks": BROUGHT, "cell_members": 50}
+        self.m = meeting(official=4, probationary=1, **held).gather()
         if far != "waiting":
             self.m.open().roll_call().to_items()
         if far == "vote":
             self.m.to_vote().open_vote()
+        if far in ("minutes", "ended"):
+            self.m.to_vote().voted(p01="approve", p02="approve", p03="approve").to_agreement()
         if far == "ended":
-            self.m.to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
+            self.m.give("p01", "close")
         self.showing = Showing(self.m)
         self.readers = [Reader(f"p{n:02}") for n in range(1, 6)]
 
@@ -193,10 +206,24 @@ class Sessions(RuleBasedStateMachine):
 
     @rule(on=st.booleans())
     def recorder(self, on: bool) -> None:
-        if on:
+        if self.m.state.convened.one_room:
+            self.m.wait(30).tick()
+        elif on:
             self.m.recorder_returns()
         else:
             self.m.recorder_stops()
+
+    @rule(agreed=st.booleans())
+    def score(self, agreed: bool) -> None:
+        self.attempt(self.m.state.chair, "claim-score", points=full_marks(self.m))
+        if agreed and (claim := self.m.state.work.score):
+            self.attempt(self.m.state.chair, "agree-score", total=claim.total)
+
+    @rule()
+    def the_deputy_takes_over(self) -> None:
+        self.m.drop("p01").wait(61)
+        self.attempt("p02", "take-chair")
+        self.m.connect("p01")
 
     @rule()
     def agree(self) -> None:
@@ -232,6 +259,9 @@ class Sessions(RuleBasedStateMachine):
     def present_are_no_more_than_the_base(self) -> None:
         count, members = quorum_now(self.m.state), self.m.state.members.values()
         left = 4 - sum(one.barred is not None and one.line.official for one in members)
+        if self.m.state.convened.kind == "congress":
+            excused = (x for x in members if x.attendance == "absent_reason" and not x.attended)
+            left -= sum(one.line.official and one.barred is None for one in excused)
         assert 0 <= count.present <= count.base == base_now(self.m.state).size == left
 
     @invariant()
@@ -308,9 +338,9 @@ def _reachable(stage: Any) -> frozenset[Any]:
 
 
 Sessions.TestCase.settings = settings(
-    max_examples=25,
+    max_examples=25 if settings().derandomize else 1000,
     stateful_step_count=30,
     deadline=None,
     suppress_health_check=list(HealthCheck),
 )
-TestSessions = Sessions.TestCase
+TestSessions = pytest.mark.timeout(3600)(Sessions.TestCase)
