@@ -4,25 +4,21 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Callable, Set
-from dataclasses import dataclass
 
 from signaling.sfu import media_path, twcc
 from signaling.sfu.allocator import (
-    Demand,
     LayerState,
     Option,
     allocate,
-    options,
     rate,
-    usable_layers,
 )
 from signaling.sfu.bandwidth import Estimator
 from signaling.sfu.congestion import LineEstimator
 from signaling.sfu.downtrack import DownTrack
 from signaling.sfu.pacing import Pacer
 from signaling.sfu.red import Repeating
-from signaling.sfu.sent import OVERHEAD, SentLog
-from signaling.sfu.temporal import ALL
+from signaling.sfu.sent import SentLog
+from signaling.sfu.taken import Taken
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.wishes import OFF, Wish
 from signaling.strain import Yield
@@ -32,25 +28,11 @@ CHOOSE_INTERVAL = 0.1  # seconds between looks at liveness and bandwidth
 AGAIN = 0.5  # seconds after which frames a second and what they cost count anew
 REPORT_INTERVAL = 0.2  # seconds in which the publishers' clocks are gathered, to leave together
 REPORTS = 40  # sender reports in one packet
-AUDIO_HEADERS = (20 + OVERHEAD) * 8 * 50  # bit/s of headers at fifty packets a second
 TOO_MUCH = 1.3  # times the budget, above which a layer is stopped before the smaller one has come
-MEASURED = 1000  # packets after which it is surely known what temporal layers a stream has
-GUESSED_SHARES = (0.5, 0.7, 1.0)
 LONG_ROUTE = 0.1  # seconds of round trip from which a first picture must not wait for a repair
 FIRST_LOOK = 0.4  # seconds, beyond a round trip, that a picture on a long route stays small
 LINGERS = 5.0  # seconds of others' speech until somebody counts as a listener again
 TELL_PAUSED = 1.0  # seconds a picture must be paused before the client is told
-
-
-@dataclass(slots=True)
-class _Entry:
-    down: DownTrack
-    wish: Wish
-    sizes: tuple[tuple[int, int], ...]
-    wanted: int = OFF  # the layer wished for
-    paused: bool = False  # as the client was told
-    short_since: float | None = None  # since when there has been no bandwidth for it
-    shown: Option | None = None
 
 
 class Downlink:
@@ -65,7 +47,7 @@ class Downlink:
     def __init__(self, send: Callable[[bytes], None], send_rtcp: Callable[[bytes], None]) -> None:
         self._send = send
         self._send_rtcp = send_rtcp
-        self._entries: dict[str, _Entry] = {}
+        self._entries: dict[str, Taken] = {}
         self._by_ssrc: dict[int, DownTrack] = {}
         self._ssrcs: set[int] = set()
         self._log = SentLog()
@@ -110,7 +92,7 @@ class Downlink:
         down = DownTrack(source, ssrc, self._send, self._log, rtx_ssrc)
         down.repeats = self._repeating.on
         down.on_told = self._told.append
-        self._entries[source.sid] = entry = _Entry(down, Wish(), sizes)
+        self._entries[source.sid] = entry = Taken(down, Wish(), sizes)
         entry.wanted = entry.wish.layer(len(entry.down.source.layers), entry.sizes)
         source.watch(self._unsettle)
         self._by_ssrc[ssrc] = down
@@ -324,7 +306,7 @@ class Downlink:
         last = max(self._heard.values(), default=now)
         self._spoke = frozenset(sid for sid, at in self._heard.items() if last - at < LINGERS)
 
-    def _wishes(self, now: float) -> list[tuple[str, _Entry, int]]:
+    def _wishes(self, now: float) -> list[tuple[str, Taken, int]]:
         """Aims all sound, ends the pictures that are not wished for, and returns the others, each
         with the layer wished for: on a line that loses much always the smallest, on a long
         one the smallest first; less where the machine cannot keep up."""
@@ -356,31 +338,19 @@ class Downlink:
         for track_sid, entry, wanted in self._wishes(now):
             if entry.short_since is not None or entry.paused:
                 self._note_paused(track_sid, entry, False, now)
-            layer, level = self._best(entry, wanted, now)
+            layer, level = entry.best(wanted, now)
             shown = entry.shown
             held = shown is not None and (shown.layer, shown.temporal) == (layer, level)
             if not held or entry.down.pacer is not None:
                 self._show(track_sid, entry, Option(layer, level, 0.0), None, now)
             entry.down.hope(wanted)
 
-    def _best(self, entry: _Entry, wanted: int, now: float) -> tuple[int, int]:
-        """The layer and temporal layer of the last of the track's options."""
-        source = entry.down.source
-        if source.muted:
-            return min(wanted, len(source.layers) - 1), ALL
-        layer = usable_layers(source.alive(now), wanted)[-1]
-        if not entry.wish.frames:
-            return layer, ALL
-        temporal = entry.down.temporal
-        level = temporal.level_for(entry.wish.frames)
-        return layer, level if level < len(temporal.shares) - 1 else ALL
-
-    def _grows(self, entry: _Entry, now: float) -> bool:
+    def _grows(self, entry: Taken, now: float) -> bool:
         source = entry.down.source
         wished = source.kind == "video" and entry.wanted != OFF and not source.muted
         return wished and self._opening(entry, now)
 
-    def _opening(self, entry: _Entry, now: float) -> bool:
+    def _opening(self, entry: Taken, now: float) -> bool:
         """Whether a picture is only about to be seen, over a route on which repairs take long."""
         began = entry.down.began
         waits = FIRST_LOOK + self.round_trip
@@ -388,8 +358,11 @@ class Downlink:
 
     def _divide(self, budget: float, now: float) -> None:
         """As much as fits."""
-        demands = [self._demand(*wish, now) for wish in self._wishes(now)]
-        audio = sum(self._sound_rate(entry, now) for entry in self._entries.values())
+        demands = [
+            entry.demand(wanted, track_sid in self._speaking, now)
+            for track_sid, entry, wanted in self._wishes(now)
+        ]
+        audio = sum(entry.sound_rate(now) for entry in self._entries.values())
         self._need = audio + sum(demand.options[-1].cost for demand in demands)
         chosen = allocate(demands, budget, audio)
         for demand in demands:
@@ -399,41 +372,7 @@ class Downlink:
             option = None if index is None else demand.options[index]
             self._show(demand.track_sid, entry, option, budget, now)
 
-    def _sound_rate(self, entry: _Entry, now: float) -> float:
-        """bit/s that a track of sound takes on the line; 0 for pictures."""
-        down, layer = entry.down, entry.down.sound
-        if down.source.kind != "audio" or not down.bound or entry.wish.disabled:
-            return 0.0
-        if down.source.muted or not layer.alive(now):
-            return 0.0
-        # A silent microphone sends few packets, and few headers with them.
-        return layer.bitrate + min(AUDIO_HEADERS, layer.bitrate)
-
-    def _demand(self, track_sid: str, entry: _Entry, wanted: int, now: float) -> Demand:
-        source, wish = entry.down.source, entry.wish
-        layers = [LayerState(la.alive(now), la.steady_rate(now)) for la in source.layers]
-        if source.muted:
-            return Demand(track_sid, [Option(min(wanted, len(layers) - 1), ALL, 0.0)])
-        temporal = entry.down.temporal
-        level = temporal.level_for(wish.frames) if wish.frames else ALL
-        shares = temporal.shares
-        # What browsers send in layers; on a narrow line nothing might ever begin without it.
-        simulcast = source.codec == "vp8" and len(layers) > 1
-        guessed = simulcast and len(shares) == 1 and entry.down.packets < MEASURED
-        if guessed:
-            shares = GUESSED_SHARES
-        found = options(layers, wanted, shares, level, guessed)
-        shown = entry.shown
-        current = None
-        if shown is not None:
-            better = [(option.layer, option.temporal) for option in found]
-            held = (shown.layer, shown.temporal)
-            current = max((i for i, pair in enumerate(better) if pair <= held), default=None)
-        priority = (wish.priority, int(track_sid in self._speaking))
-        area = wish.width * wish.height or (entry.sizes[wanted][0] if entry.sizes else 0)
-        return Demand(track_sid, found, current, priority, area)
-
-    def _note_paused(self, track_sid: str, entry: _Entry, short: bool, now: float) -> None:
+    def _note_paused(self, track_sid: str, entry: Taken, short: bool, now: float) -> None:
         if not short:
             entry.short_since = None
         elif entry.short_since is None:
@@ -447,7 +386,7 @@ class Downlink:
     def _show(
         self,
         track_sid: str,
-        entry: _Entry,
+        entry: Taken,
         option: Option | None,
         budget: float | None,
         now: float,
