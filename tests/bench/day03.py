@@ -72,8 +72,6 @@ class _Day:
         names = [f"session{n}" for n in range(1, len(commune.cells) + 1)]
         self._gate = Gate(names)
         self._sittings = [Sitting(commune, n, self._gate) for n in range(1, len(names) + 1)]
-        self._streams = len(names) * (CAMERAS + MICROPHONES) * (MEMBERS - 1)
-        self._streams -= browser * (CAMERAS + MICROPHONES)
         self._begun = time.monotonic()
         self._gave: dict[str, float] = {}  # what went wrong, when first
         self._disturbed = False  # by the burst, or not yet expected to be well again
@@ -111,7 +109,7 @@ class _Day:
                 self._eye = await stack.enter_async_context(eye.opened(url, tokens.pop(), TILE))
             for n, given in enumerate(tokens):
                 does = {"video": n < CAMERAS, "audio": n < MICROPHONES, "subscribe": True}
-                self._people.join(f"{sitting.id}.{n}", given, **does)
+                self._people.join(f"{sitting.id}.{n}", given, speaks=n == 0, **does)
             flowing += (CAMERAS + MICROPHONES) * (len(tokens) - 1)
             deadline = time.monotonic() + FLOWING_WITHIN
             while (said := await self._people.told())["flowing"] < flowing:
@@ -184,8 +182,10 @@ class _Day:
         return found
 
     async def _disturb(self) -> int | None:
-        """Seconds from the end of the foreign load until no stream is silent for a second any
-        more; None if that does not come."""
+        """Seconds from the end of the foreign load until as many streams move as did throughout
+        the talk; None if that does not come."""
+        begun = time.monotonic() - TALK
+        before = min(said["moving"] for at, said in self._reports if at > begun)
         self._disturbed = True
         self._say("other programs take all cores")
         await asyncio.to_thread(_take_all_cores, self._burst)
@@ -197,7 +197,7 @@ class _Day:
         after = [(at - ended, said) for at, said in self._reports if at > ended]
         if self._eye is not None:
             self._tell_seen(ended)
-        bad = [at for at, said in after if said["gap"] > 1 or said["flowing"] < self._streams]
+        bad = [at for at, said in after if said["moving"] < before]
         last = bad[-1] if bad else 0.0
         return None if not after or last == after[-1][0] else round(last)
 

@@ -75,16 +75,20 @@ func (c *counts) silence(nanoseconds int64) {
 }
 
 // takeGap returns the longest silence of the last second, that of streams still silent included,
-// and how many streams there are.
-func (c *counts) takeGap() (float64, int) {
+// and how many streams there are, and how many of them do not stand still.
+func (c *counts) takeGap() (float64, int, int) {
 	now := time.Now().UnixNano()
 	c.mutex.Lock()
-	flowing := len(c.streams)
+	flowing, moving := len(c.streams), 0
 	for s := range c.streams {
-		c.silence(now - s.last.Load())
+		silent := now - s.last.Load()
+		c.silence(silent)
+		if silent <= int64(freeze) {
+			moving++
+		}
 	}
 	c.mutex.Unlock()
-	return time.Duration(c.gap.Swap(0)).Seconds(), flowing
+	return time.Duration(c.gap.Swap(0)).Seconds(), flowing, moving
 }
 
 func (c *counts) delay(d time.Duration) {
@@ -120,9 +124,10 @@ func (c *counts) print() {
 	out := json.NewEncoder(os.Stdout)
 	for range time.Tick(time.Second) {
 		count, p50, p99, most := c.takeDelays()
-		gap, flowing := c.takeGap()
+		gap, flowing, moving := c.takeGap()
 		_ = out.Encode(Report{
-			Joined: int(c.joined.Load()), Flowing: flowing, Gap: gap, Freezes: c.freezes.Load(),
+			Joined: int(c.joined.Load()), Flowing: flowing, Moving: moving,
+			Gap: gap, Freezes: c.freezes.Load(),
 			Packets: c.packets.Load(), Octets: c.octets.Load(), Lost: c.lost.Load(),
 			Sent: c.sent.Load(), Timed: c.timed.Load(), Late: c.late.Load(),
 			DelayCount: count, DelayP50: p50, DelayP99: p99, DelayMax: most,

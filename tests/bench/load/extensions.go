@@ -6,8 +6,13 @@ import (
 	"github.com/pion/webrtc/v4"
 )
 
-// extensionNumbers are those negotiated for simulcast, 0 if not.
-type extensionNumbers struct{ mid, rid uint8 }
+const (
+	levelURI = "urn:ietf:params:rtp-hdrext:ssrc-audio-level"
+	speech   = 0x80 | 25 // voice, 25 dB below the loudest (RFC 6464)
+)
+
+// extensionNumbers are those negotiated for simulcast and loudness, 0 if not.
+type extensionNumbers struct{ mid, rid, level uint8 }
 
 func extensionIDs(sender *webrtc.RTPSender) (ids extensionNumbers) {
 	for _, one := range sender.GetParameters().HeaderExtensions {
@@ -16,6 +21,8 @@ func extensionIDs(sender *webrtc.RTPSender) (ids extensionNumbers) {
 			ids.mid = uint8(one.ID)
 		case "urn:ietf:params:rtp-hdrext:sdes:rtp-stream-id":
 			ids.rid = uint8(one.ID)
+		case levelURI:
+			ids.level = uint8(one.ID)
 		}
 	}
 	return

@@ -32,6 +32,7 @@ type Participant struct {
 	Token     string `json:"token"`
 	Video     bool   `json:"video"`
 	Audio     bool   `json:"audio"`
+	Speaks    bool   `json:"speaks"` // its sound says that it is speech
 	Subscribe bool   `json:"subscribe"`
 	Whole     bool   `json:"whole"` // decrypts, repairs and measures delay; others only count
 }
@@ -41,6 +42,7 @@ type Participant struct {
 type Report struct {
 	Joined     int     `json:"joined"`
 	Flowing    int     `json:"flowing"`
+	Moving     int     `json:"moving"` // of the flowing, those not silent for a second
 	Packets    uint64  `json:"packets"`
 	Octets     uint64  `json:"octets"`
 	Lost       uint64  `json:"lost"`

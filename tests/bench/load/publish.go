@@ -66,12 +66,13 @@ func (c *client) publish() error {
 		if err != nil {
 			return err
 		}
-		if _, err := pc.AddTrack(track); err != nil {
+		sender, err := pc.AddTrack(track)
+		if err != nil {
 			return err
 		}
 		waiting = append(waiting, c.announce(&livekit.AddTrackRequest{Cid: "mic",
 			Type: livekit.TrackType_AUDIO, Source: livekit.TrackSource_MICROPHONE, DisableRed: true}))
-		start = append(start, func() { c.pumpAudio(track) })
+		start = append(start, func() { c.pumpAudio(track, sender) })
 	}
 	if c.who.Video {
 		tracks, sender, err := c.addCamera(pc)
@@ -154,10 +155,13 @@ func (c *client) offer() error {
 	return nil
 }
 
-func (c *client) pumpAudio(track *webrtc.TrackLocalStaticRTP) {
+func (c *client) pumpAudio(track *webrtc.TrackLocalStaticRTP, sender *webrtc.RTPSender) {
 	packet := &rtp.Packet{Header: rtp.Header{Version: 2, PayloadType: 111,
 		SequenceNumber: uint16(rand.Int()), Timestamp: rand.Uint32()}, Payload: make([]byte, 110)}
 	packet.Payload[0] = 0xf8
+	if id := extensionIDs(sender).level; id != 0 && c.who.Speaks {
+		_ = packet.SetExtension(id, []byte{speech})
+	}
 	sound := c.plan.scenery.sound
 	n := 0
 	c.every(20*time.Millisecond, func() {

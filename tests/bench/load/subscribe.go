@@ -23,6 +23,10 @@ func interceptors(engine *webrtc.MediaEngine) (*interceptor.Registry, error) {
 	if err := webrtc.ConfigureSimulcastExtensionHeaders(engine); err != nil {
 		return nil, err
 	}
+	level := webrtc.RTPHeaderExtensionCapability{URI: levelURI}
+	if err := engine.RegisterHeaderExtension(level, webrtc.RTPCodecTypeAudio); err != nil {
+		return nil, err
+	}
 	for _, kind := range []webrtc.RTPCodecType{webrtc.RTPCodecTypeVideo, webrtc.RTPCodecTypeAudio} {
 		engine.RegisterFeedback(webrtc.RTCPFeedback{Type: webrtc.TypeRTCPFBTransportCC}, kind)
 		err := engine.RegisterHeaderExtension(webrtc.RTPHeaderExtensionCapability{
