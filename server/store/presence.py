@@ -13,6 +13,12 @@ from server.store.tables import presence, reminder
 LEASE = timedelta(seconds=15)
 _KEY = ("session_id", "person", "device")
 _THESE = delete(presence).where(*(presence.c[name] == bindparam(f"its_{name}") for name in _KEY))
+# Asked every second of every session, and dearer to build than to run.
+_DEVICES = select(presence).where(
+    presence.c.session_id.in_(bindparam("sessions", expanding=True)),
+    presence.c.expires_at > bindparam("now"),
+)
+_REMINDED = select(reminder).where(reminder.c.session_id == bindparam("session"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,12 +88,7 @@ def reap(conn: Connection) -> None:
 
 def devices(conn: Connection, session_ids: Iterable[str]) -> list[Device]:
     """The devices with a running lease in these sessions."""
-    rows = conn.execute(
-        select(presence).where(
-            presence.c.session_id.in_(list(session_ids)),
-            presence.c.expires_at > database_now(conn),
-        )
-    )
+    rows = conn.execute(_DEVICES, {"sessions": list(session_ids), "now": database_now(conn)})
     return [Device(r.session_id, r.person, r.device, r.line, r.microphone, r.camera) for r in rows]
 
 
@@ -104,5 +105,5 @@ def remind(conn: Connection, session_id: str, person: str, at: datetime) -> None
 
 def reminded(conn: Connection, session_id: str) -> dict[str, datetime]:
     """When each person was last reminded."""
-    rows = conn.execute(select(reminder).where(reminder.c.session_id == session_id))
+    rows = conn.execute(_REMINDED, {"session": session_id})
     return {row.person: row.reminded_at for row in rows}

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, and_, insert, select, update
+from sqlalchemy import Connection, RowMapping, and_, bindparam, insert, select, update
 
 from server.session.log.stages import ENDED, RUNNING, Stage
 from server.store.peer_tables import outbox
@@ -26,6 +26,30 @@ from voting.kinds import ONE_ROOM
 GOING_ON = tuple(str(stage) for stage in (*RUNNING, Stage.WAITING))
 NOT_ENDED = tuple(str(stage) for stage in Stage if stage not in ENDED)
 
+# Asked every second of every session, and dearer to build than to run.
+_LAST_CHECKPOINT = (
+    select(checkpoint)
+    .where(checkpoint.c.session_id == bindparam("session"))
+    .order_by(checkpoint.c.n.desc())
+    .limit(1)
+)
+_CERTIFIED = select(device_key.c.sign_in_id, device_key.c.key_id).where(
+    device_key.c.session_id == bindparam("session")
+)
+_EXCUSES = select(summons.c.person, summons.c.reason).where(
+    summons.c.session_id == bindparam("session"), summons.c.reply == "absent"
+)
+_READ_MARKS = (
+    select(read_mark.c.document_id, read_mark.c.member_id, read_mark.c.last_page)
+    .join(document, document.c.id == read_mark.c.document_id)
+    .where(document.c.session_id == bindparam("session"))
+)
+_DOCUMENTS = (
+    select(document)
+    .where(document.c.session_id == bindparam("session"))
+    .order_by(document.c.uploaded_at, document.c.id)
+)
+
 
 def running(conn: Connection) -> list[str]:
     """Sessions between the first arrival and the end."""
@@ -46,10 +70,7 @@ def titles(conn: Connection, stages: Sequence[str]) -> list[str]:
 
 def excuses(conn: Connection, session_id: str) -> dict[str, str]:
     """By person: the reasons of those who answered the summons that they do not come."""
-    query = select(summons.c.person, summons.c.reason).where(
-        summons.c.session_id == session_id, summons.c.reply == "absent"
-    )
-    return {row.person: row.reason for row in conn.execute(query)}
+    return {row.person: row.reason for row in conn.execute(_EXCUSES, {"session": session_id})}
 
 
 def held_since(conn: Connection, when: datetime) -> list[str]:
@@ -59,18 +80,12 @@ def held_since(conn: Connection, when: datetime) -> list[str]:
 
 
 def documents(conn: Connection, session_id: str) -> list[RowMapping]:
-    query = select(document).where(document.c.session_id == session_id)
-    return list(conn.execute(query.order_by(document.c.uploaded_at, document.c.id)).mappings())
+    return list(conn.execute(_DOCUMENTS, {"session": session_id}).mappings())
 
 
 def read_marks(conn: Connection, session_id: str) -> list[RowMapping]:
     """document_id, member_id, last_page of every member who opened a document."""
-    query = (
-        select(read_mark.c.document_id, read_mark.c.member_id, read_mark.c.last_page)
-        .join(document, document.c.id == read_mark.c.document_id)
-        .where(document.c.session_id == session_id)
-    )
-    return list(conn.execute(query).mappings())
+    return list(conn.execute(_READ_MARKS, {"session": session_id}).mappings())
 
 
 def report_delivery(conn: Connection, session_id: str) -> RowMapping | None:
@@ -113,10 +128,9 @@ def add_device_key(conn: Connection, values: dict[str, Any]) -> None:
 
 def certified_sign_ins(conn: Connection, session_id: str) -> frozenset[tuple[str, str]]:
     """Sign-ins and the keys certified by them; whether a key still counts is for the log to say."""
-    query = select(device_key.c.sign_in_id, device_key.c.key_id).where(
-        device_key.c.session_id == session_id
+    return frozenset(
+        (sign_in, key_id) for sign_in, key_id in conn.execute(_CERTIFIED, {"session": session_id})
     )
-    return frozenset((sign_in, key_id) for sign_in, key_id in conn.execute(query))
 
 
 def device_keys_of(
@@ -155,8 +169,7 @@ def add_checkpoint(conn: Connection, values: dict[str, Any]) -> None:
 
 
 def last_checkpoint(conn: Connection, session_id: str) -> RowMapping | None:
-    query = select(checkpoint).where(checkpoint.c.session_id == session_id)
-    return conn.execute(query.order_by(checkpoint.c.n.desc()).limit(1)).mappings().first()
+    return conn.execute(_LAST_CHECKPOINT, {"session": session_id}).mappings().first()
 
 
 def checkpoints(conn: Connection, session_id: str) -> list[RowMapping]:
