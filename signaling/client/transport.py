@@ -18,8 +18,11 @@ log = logging.getLogger(__name__)
 RECEIVE_BUFFER = 4 << 20  # a burst of keyframes from a whole room
 DATAGRAMS_PER_WAKE = 64
 # A connection that brings packets is not waited at but looked at: each wake-up costs as much as
-# half a packet, and nobody sees what is recorded sooner than that.
-PAUSE = 0.015  # seconds
+# half a packet, and nobody sees what is recorded sooner than that. All connections of a process
+# are looked at in the same wake-up. No multiple of a frame's length, so that some packets of each
+# stream are seen the moment they come: the recorder dates a track by its quickest packet.
+PAUSE = 0.037  # seconds
+EARLY = 0.001  # seconds by which a timer may come before its time
 CONNECT_WITHIN = 10.0
 
 PacketSink = Callable[[bytes, int], None]
@@ -170,7 +173,7 @@ class MediaTransport:
                 if count == DATAGRAMS_PER_WAKE:
                     self._loop.call_soon(self._look)
                 elif count:
-                    self._loop.call_later(PAUSE, self._look)
+                    self._loop.call_later(PAUSE - self._loop.time() % PAUSE + EARLY, self._look)
                 else:
                     self._loop.add_reader(self._socket, self._readable)
 
