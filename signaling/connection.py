@@ -468,10 +468,9 @@ class Connection:
         """The worst loss on any stream from or to this client, as a fraction."""
         return max([self.downlink.worst_loss, *(t.loss for t in self._uplink.tracks)])
 
-    @property
-    def calm(self) -> bool:
-        """Whether it publishes nothing and its line is wide, as of most in a large room."""
-        return not self.tracks and self.downlink.calm
+    def rests(self, now: float) -> bool:
+        """Whether it needs no upkeep now, as most do most of the time."""
+        return now < self.downlink.rests_until and now < self._uplink.rests_until
 
     def tick(self, now: float) -> DisconnectReason | None:
         """Every 50 ms. Returns why the connection has to end, if it has to."""

@@ -45,6 +45,7 @@ log = logging.getLogger(__name__)
 VERSION = "1.13.5"  # the LiveKit server version whose behaviour clients may assume
 PROTOCOL = 16
 TICK = 0.05  # seconds between rounds of media upkeep
+SPARING = 0.2  # the same on a full machine; browsers take feedback up to 0.25 s apart as usual
 TOKEN_INTERVAL = 300.0  # seconds between token refreshes, LiveKit's default
 SWEEP_AFTER = 15.0  # seconds from a departure until what is left of it is looked for
 
@@ -104,12 +105,15 @@ class Engine:
             await connection.closed()
 
     async def _run(self) -> None:
-        now = self.clock()
+        now, upkeep_at = self.clock(), 0.0
         while True:
             due = now + TICK
             await asyncio.sleep(TICK)
             now = self.clock()
             self._look_at_strain(max(now - due, self._mux.behind(now)), now)
+            if self.strain.late and self.strain.yields and now - upkeep_at < SPARING:
+                continue
+            upkeep_at = now
             for runtime in list(self.rooms.values()):
                 try:
                     await runtime.tick(now, self.strain)
@@ -137,6 +141,7 @@ class Engine:
         if (yields := self.strain.look(behind, now)) > before:
             waits = round(self.strain.behind * 1000)
             log.warning("media wait %s ms for a processor: pictures give way (%s)", waits, yields)
+        self._mux.save(self.strain.behind)
 
     def _departed(self) -> None:
         """A connection and its transports refer to each other, with some hundred kilobytes of C

@@ -44,7 +44,6 @@ QUALITY_INTERVAL = 0.5  # seconds between looks at what layers are wanted
 CONNECTION_INTERVAL = 5.0
 GOOD_LOSS, POOR_LOSS = 0.02, 0.08
 UNSTRAINED = Strain()
-CALM_ROUNDS = 3  # of upkeep, of which a calm connection needs one
 AT_ONCE = 10  # connections looked after or written to before media that came meanwhile is sent on
 
 
@@ -66,7 +65,7 @@ class RoomRuntime:
         self.config = config
         self.clock = clock
         self.turns = turns
-        self._round = 0
+        self._strain = (UNSTRAINED.yields, UNSTRAINED.late)  # as the connections know it
         self.connections: dict[str, Connection] = {}
         self.speakers = Speakers()
         self.empty_since = clock()
@@ -157,9 +156,9 @@ class RoomRuntime:
             )
             self.remove(connection, reason, action)
 
-    async def _in_turn(self) -> AsyncIterator[Connection]:
-        """Everybody, a few at a time: for a hundred at once, media would wait for many ms."""
-        for number, connection in enumerate(list(self.connections.values())):
+    async def _in_turn(self, those: list[Connection]) -> AsyncIterator[Connection]:
+        """A few at a time: for a hundred at once, media would wait for many ms."""
+        for number, connection in enumerate(those):
             if number and number % AT_ONCE == 0:
                 await asyncio.sleep(0)
             if self.connections.get(connection.sid) is connection:
@@ -167,10 +166,10 @@ class RoomRuntime:
 
     async def tick(self, now: float, strain: Strain = UNSTRAINED) -> None:
         """Every 50 ms: media upkeep, timeouts, announcements that come with time."""
-        self._round += 1
-        async for connection in self._in_turn():
-            if self._round % CALM_ROUNDS and connection.calm:
-                continue
+        known, self._strain = self._strain, (strain.yields, strain.late)
+        news = known != self._strain
+        due = [each for each in self.connections.values() if news or not each.rests(now)]
+        async for connection in self._in_turn(due):
             connection.downlink.give_way(strain.yields, strain.late, now)
             reason = connection.tick(now)
             if reason is not None:
@@ -191,7 +190,7 @@ class RoomRuntime:
         message = SignalResponse(speakers_changed=SpeakersChanged(speakers=infos))
         talking = (self.connections.get(speaker.sid) for speaker in self.speakers.current())
         tracks = frozenset(sid for connection in talking if connection for sid in connection.tracks)
-        async for connection in self._in_turn():
+        async for connection in self._in_turn(list(self.connections.values())):
             connection.send(message)
             connection.downlink.speaking(tracks)
 

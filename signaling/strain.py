@@ -29,7 +29,7 @@ class Strain:
         self.behind = 0.0
         self._stepped = float("-inf")
         self._relieved_since: float | None = None
-        self._patience = PATIENCE
+        self._patience = dict.fromkeys(Yield, PATIENCE)  # before each step is left upwards
         self._grew = float("-inf")
 
     @property
@@ -47,17 +47,19 @@ class Strain:
             if self.yields < Yield.PICTURES and now - self._stepped >= TELLS:
                 self._give(now)
         elif self.yields and self._relieved_since is not None:
-            if now - max(self._relieved_since, self._stepped) >= self._patience:
+            relieved = now - max(self._relieved_since, self._stepped)
+            if relieved >= self._patience[self.yields]:
                 self.yields = Yield(self.yields - 1)
                 self._stepped = self._grew = now
-        elif not self.yields and now - self._grew > LONGEST:
-            self._patience = PATIENCE
+        if now - self._stepped > LONGEST and self.yields < Yield.PICTURES:
+            self._patience[Yield(self.yields + 1)] = PATIENCE  # this step has held
         return self.yields
 
     def _give(self, now: float) -> None:
-        """What was too much when it last grew is tried again only after a longer while."""
-        if now - self._grew < LONGEST:
-            self._patience = min(LONGEST, self._patience * 2)
-            self._grew = float("-inf")
+        """What was too much when it last grew is tried again only after a longer while; the
+        steps below it, which held, come back as soon as ever."""
         self.yields = Yield(self.yields + 1)
+        if now - self._grew < LONGEST:
+            self._patience[self.yields] = min(LONGEST, self._patience[self.yields] * 2)
+            self._grew = float("-inf")
         self._stepped = now

@@ -157,6 +157,7 @@ typedef struct {
     int kind, transport, size, address_size;
     uint8_t *data;
     uint8_t *address;
+    double waited; /* seconds in the kernel before it was read */
 } item_t;
 
 /* A log of what was sent, as signaling/sfu/sent.py keeps it, and one feedback about it summed up.

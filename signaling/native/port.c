@@ -6,8 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <time.h>
 
 #include "internal.h"
+
+#define LONGEST_WAIT 5.0 /* seconds; beyond that the clock was set meanwhile */
 
 typedef struct {
     uint8_t bytes[28];
@@ -153,7 +156,8 @@ static relay_t *relay_of(const transport_t *transport, const packet_t *packet)
 }
 
 /* Handles a decrypted packet if it is the next one of a known stream. */
-static int take(media_t *media, transport_t *transport, const packet_t *packet, double now)
+static int take(media_t *media, transport_t *transport, const packet_t *packet, double now,
+                double waited)
 {
     relay_t *relay = relay_of(transport, packet);
     int reports = transport->transport_cc && packet->sizes[transport->transport_cc] == 2;
@@ -164,7 +168,7 @@ static int take(media_t *media, transport_t *transport, const packet_t *packet, 
     if (reports) {
         transport->arrival_numbers[transport->arrival_count] =
             get16(packet->values[transport->transport_cc]);
-        transport->arrival_times[transport->arrival_count++] = now;
+        transport->arrival_times[transport->arrival_count++] = now - waited;
         transport->last_ssrc = packet->ssrc;
     }
     if (heard && !relay->muted)
@@ -190,7 +194,7 @@ static int ingest(media_t *media, transport_t *transport, uint8_t *data, int siz
     }
     if (!is_rtcp) {
         packet = run_room(media, transport, get32(data + 8));
-        if (!packet_parse(packet, data, size) || take(media, transport, packet, now))
+        if (!packet_parse(packet, data, size) || take(media, transport, packet, now, item->waited))
             return 0;
     }
     item->kind = is_rtcp ? RTCP : RTP;
@@ -209,6 +213,7 @@ int media_ingest(media_t *media, transport_t *transport, const uint8_t *data, in
     if (size < 0 || size > DATAGRAM_SIZE)
         return 0;
     memcpy(media->incoming[0], data, (size_t)size);
+    item->waited = 0;
     found = ingest(media, transport, media->incoming[0], size, now, item);
     run_end(media);
     return found;
@@ -234,6 +239,21 @@ static int sort_out(media_t *media, int index, int size, transport_t *transport,
     return item->address_size > 0;
 }
 
+/* How long before `read` a datagram came, by the kernel's stamp. Senders are told when it came:
+ * they would take our own waiting for a narrow line, and send worse pictures to the recorder. */
+static double waited(struct msghdr *header, const struct timespec *read)
+{
+    struct cmsghdr *control = CMSG_FIRSTHDR(header);
+    struct timespec came;
+    double seconds;
+    if (!control || control->cmsg_level != SOL_SOCKET || control->cmsg_type != SCM_TIMESTAMPNS ||
+        control->cmsg_len != CMSG_LEN(sizeof came))
+        return 0;
+    memcpy(&came, CMSG_DATA(control), sizeof came);
+    seconds = (double)(read->tv_sec - came.tv_sec) + (double)(read->tv_nsec - came.tv_nsec) / 1e9;
+    return seconds > 0 && seconds < LONGEST_WAIT ? seconds : 0;
+}
+
 /* Reads up to BATCH datagrams. Returns how many `items` are for Python, -1 for a socket error;
  * `received` says how many there were. Items stay good until the next call. */
 int media_receive(media_t *media, port_t *port, int fd, double now, item_t *items,
@@ -241,7 +261,10 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
 {
     struct mmsghdr messages[BATCH];
     struct iovec parts[BATCH];
+    _Alignas(struct cmsghdr) char stamps[BATCH][CMSG_SPACE(sizeof(struct timespec))];
+    struct timespec read;
     int index, count, found = 0;
+    clock_gettime(CLOCK_REALTIME, &read);
     for (index = 0; index < BATCH; index++) {
         parts[index].iov_base = media->incoming[index];
         parts[index].iov_len = DATAGRAM_SIZE;
@@ -250,6 +273,8 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
         messages[index].msg_hdr.msg_namelen = sizeof media->from[index];
         messages[index].msg_hdr.msg_iov = &parts[index];
         messages[index].msg_hdr.msg_iovlen = 1;
+        messages[index].msg_hdr.msg_control = stamps[index];
+        messages[index].msg_hdr.msg_controllen = sizeof stamps[index];
     }
     *received = 0;
     count = recvmmsg(fd, messages, BATCH, MSG_DONTWAIT, NULL);
@@ -259,6 +284,7 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
     for (index = 0; index < count; index++) {
         if (messages[index].msg_hdr.msg_flags & MSG_TRUNC)
             continue;
+        items[found].waited = waited(&messages[index].msg_hdr, &read);
         found += sort_out(media, index, (int)messages[index].msg_len,
                           transport_at(port, &media->from[index]), now, &items[found]);
     }

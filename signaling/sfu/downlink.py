@@ -25,6 +25,7 @@ from signaling.strain import Yield
 from signaling.wire import rtcp
 
 CHOOSE_INTERVAL = 0.1  # seconds between looks at liveness and bandwidth
+REST = 0.5  # seconds without upkeep on a wide line on which nothing changes
 AGAIN = 0.5  # seconds after which frames a second and what they cost count anew
 REPORT_INTERVAL = 0.2  # seconds in which the publishers' clocks are gathered, to leave together
 REPORTS = 40  # sender reports in one packet
@@ -73,6 +74,7 @@ class Downlink:
         self._settled: tuple[object, ...] | None = None  # what the choice that holds was made from
         self._settled_at = 0.0
         self._by_frames = False  # a wish depends on how many frames a second there are
+        self.rests_until = 0.0  # before which `tick` has nothing to do
         self.unlimited = False
         self.ready = False
         self.late = False  # media wait for a processor
@@ -145,9 +147,12 @@ class Downlink:
     def _unsettle(self) -> None:
         """Something that the choice depends on has changed."""
         self._settled = None
+        self.rests_until = 0.0
 
     def speaking(self, track_sids: Set[str]) -> None:
         """The tracks of those who speak: served before the others when bandwidth is short."""
+        if self._yields and track_sids != self._speaking:
+            self.rests_until = 0.0
         self._speaking = track_sids
 
     def give_way(self, yields: Yield, late: bool, now: float) -> None:
@@ -194,6 +199,8 @@ class Downlink:
                 pass
             case _:
                 raise AssertionError(f"unknown feedback {item!r}")
+        if self._line.limit is not None or self._reported.limit is not None:
+            self.rests_until = 0.0
 
     def _on_feedback(self, body: bytes, now: float) -> None:
         line = self._line
@@ -208,6 +215,8 @@ class Downlink:
 
     def tick(self, now: float) -> None:
         """Every 50 ms."""
+        if now < self.rests_until:
+            return
         if now - self._octets_at >= 1.0:
             octets = sum(entry.down.octets for entry in self._entries.values())
             self._sending = max(0, octets - self._octets) * 8 / max(1.0, now - self._octets_at)
@@ -233,6 +242,8 @@ class Downlink:
             self._next_choice = now + CHOOSE_INTERVAL
             self._reported.tick(now)
             self.choose(now)
+            if self._settled is not None and self._pacer.rate is None:
+                self.rests_until = now + REST
 
     def _pass_clocks_on(self, now: float) -> None:
         told = (down.take_report(now) for down in self._told)
@@ -256,11 +267,6 @@ class Downlink:
         for entry in self._entries.values():
             if missing > 0 and entry.down.bound and entry.down.source.kind == "video":
                 missing -= entry.down.pad(missing, now)
-
-    @property
-    def calm(self) -> bool:
-        """Whether nothing here needs to be looked after twenty times a second."""
-        return self.ready and not self._long_route and self._pacer.rate is None
 
     def budget(self, now: float) -> float | None:
         """bit/s to divide, None if nothing says that the line is narrow."""
@@ -347,8 +353,7 @@ class Downlink:
 
     def _grows(self, entry: Taken, now: float) -> bool:
         source = entry.down.source
-        wished = source.kind == "video" and entry.wanted != OFF and not source.muted
-        return wished and self._opening(entry, now)
+        return entry.shown is not None and not source.muted and self._opening(entry, now)
 
     def _opening(self, entry: Taken, now: float) -> bool:
         """Whether a picture is only about to be seen, over a route on which repairs take long."""

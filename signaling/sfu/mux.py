@@ -22,6 +22,11 @@ MAX_DATAGRAM = 2048
 # seconds: what came meanwhile costs one wake-up and leaves together. It is waited at again when
 # EMPTY looks in a row have found nothing.
 BUSY, PAUSE, EMPTY = 0.004, 0.002, 4
+LONGEST_PAUSE = 0.02  # on a full machine: one packet of sound
+# Batches read before anything else has its turn. With one, upkeep and signalling would get most of
+# a full machine, the port would run over, and repairing that is more upkeep still.
+IN_A_ROW = 16
+SO_TIMESTAMPNS = 35  # Linux; Python has no name for it
 
 
 class UdpPath:
@@ -50,6 +55,7 @@ class Mux:
         self._sock: socket.socket | None = None
         self._woken = float("-inf")
         self._empty = 0
+        self._pause = PAUSE
         self._emptied = clock()
         self._full = False  # the last look found a whole batch
         self._admitted: frozenset[str] | None = None
@@ -68,6 +74,8 @@ class Mux:
             sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
         for option in (socket.SO_RCVBUF, socket.SO_SNDBUF):
             sock.setsockopt(socket.SOL_SOCKET, option, BUFFER)
+        if self._native is not None:
+            sock.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMPNS, 1)
         try:
             sock.bind((host, port))
         except OSError:
@@ -99,7 +107,9 @@ class Mux:
         if sock is None:
             return
         try:
-            count = self._drain(sock, self._clock())
+            for _ in range(IN_A_ROW if self._native is not None else 1):
+                if (count := self._drain(sock, self._clock())) < BATCH:
+                    break
         finally:  # whatever goes wrong with one datagram, the next ones are read
             self._empty = 0 if count else self._empty + 1
             self._wait(count)
@@ -111,7 +121,7 @@ class Mux:
         if count == BATCH:
             loop.call_soon(self._look)
         elif self._empty < EMPTY:
-            loop.call_later(PAUSE, self._look)
+            loop.call_later(self._pause, self._look)
         else:
             loop.add_reader(self._sock, self._wake)
 
@@ -143,6 +153,11 @@ class Mux:
                     if isinstance(address, tuple) and agent.native is not None
                 }
             )
+
+    def save(self, behind: float) -> None:
+        """Looks more seldom while the process waits `behind` seconds for a processor anyway:
+        larger batches cost less for each packet."""
+        self._pause = min(LONGEST_PAUSE, max(PAUSE, 2 * behind))
 
     def behind(self, now: float) -> float:
         """For how many seconds more has come than we could read."""

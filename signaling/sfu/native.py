@@ -99,7 +99,7 @@ class NativeMedia:
     def ingest(self, transport: NativeTransport, data: bytes, now: float) -> None:
         item = self._item
         if self.lib.media_ingest(self.handle, transport.state, data, len(data), now, item):
-            transport.take(item.kind, bytes(self.ffi.buffer(item.data, item.size)), now)
+            transport.take(item, bytes(self.ffi.buffer(item.data, item.size)), now)
         self.settle()
 
 
@@ -126,6 +126,7 @@ class NativeTransport:
         self.state.socket = -1
         self.on_rtp: Plain = lambda data, now: None
         self.on_rtcp: Plain = lambda data, now: None
+        self.waited = 0.0  # seconds that the packet given to `on_rtp` lay in the kernel
         self._streams: Any = None
         self._relays: list[Any] = []
 
@@ -150,8 +151,12 @@ class NativeTransport:
         self.media.ffi.memmove(self.state.address, address, len(address))
         self.state.socket, self.state.address_size = fd, len(address)
 
-    def take(self, kind: int, data: bytes, now: float) -> None:
-        (self.on_rtcp if kind == self.media.lib.RTCP else self.on_rtp)(data, now)
+    def take(self, item: Any, data: bytes, now: float) -> None:
+        if item.kind == self.media.lib.RTCP:
+            self.on_rtcp(data, now)
+        else:
+            self.waited = item.waited
+            self.on_rtp(data, now)
 
     def expect(self, streams: list[tuple[int, int, Any]], transport_cc: int, level: int) -> None:
         """Streams by (SSRC, payload type, NativeRelay) that may be handled without Python."""
@@ -208,7 +213,7 @@ class NativePort:
                 if item.kind == self._lib.DATAGRAM:
                     datagram(data, bytes(self._ffi.buffer(item.address, item.address_size)))
                 elif (transport := media.transports.get(item.transport)) is not None:
-                    transport.take(item.kind, data, now)
+                    transport.take(item, data, now)
         finally:
             media.batching = False
             media.flush()

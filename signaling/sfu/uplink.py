@@ -50,10 +50,12 @@ class Uplink:
         self._arrivals = Arrivals()
         self._last_ssrc = 0
         self._next_feedback = self._next_report = 0.0
+        self.rests_until = 0.0  # before which `tick` has nothing to do
 
     def configure(self, sources: Iterable[Source], extensions: dict[str, int]) -> None:
         """Takes over the outcome of a negotiation; learned streams of kept tracks stay."""
         self._sources = {source.mid: source for source in sources}
+        self.rests_until = 0.0
         self._ids = extensions
         self._twcc = extensions.get(rtp.TRANSPORT_CC, 0)
         self._level = extensions.get(rtp.AUDIO_LEVEL, 0)
@@ -110,9 +112,11 @@ class Uplink:
         packet = rtp.parse(data)
         if packet is None:
             return
+        self.rests_until = 0.0  # it may show a hole
         extensions = packet.extensions
         if self._twcc and (number := extensions.get(self._twcc)) and len(number) == 2:
-            self._arrivals.add(number[0] << 8 | number[1], now)
+            waited = self._native.waited if self._native is not None else 0.0
+            self._arrivals.add(number[0] << 8 | number[1], now - waited)
             self._last_ssrc = packet.ssrc
             if self._native is not None:
                 self._native.state.last_ssrc = packet.ssrc
@@ -192,14 +196,19 @@ class Uplink:
 
     def tick(self, now: float, round_trip: float) -> None:
         """Feedback, repair requests, keyframe requests and reports; called every 50 ms."""
+        if now < self.rests_until:
+            return
         if now >= self._next_feedback:
             self._next_feedback = now + FEEDBACK_INTERVAL
             self._feed_back(now)
         if not self._sources:
+            self.rests_until = now + REPORT_INTERVAL
             return
+        self.rests_until = self._next_feedback
         for source in self._sources.values():
             for layer in source.track.layers:
                 if layer.ssrc is not None and len(layer.missing):
+                    self.rests_until = 0.0
                     seqs = layer.missing.due(now, round_trip)
                     if source.track.kind == "audio":
                         oldest = layer.relay.state.highest - STALE

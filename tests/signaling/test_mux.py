@@ -100,6 +100,22 @@ async def test_an_authenticated_check_is_answered_and_names_the_address(
     assert agent.reachable.is_set()
 
 
+@pytest.mark.parametrize("media_path", ["native"], indirect=True)
+async def test_a_packet_is_dated_by_when_it_came_however_late_it_is_read(
+    mux: tuple[Mux, int],
+) -> None:
+    agent, client = mux[0].new_agent(), Client(mux[1])
+    got = media_of(agent)
+    client.send(check(agent.ufrag, agent.password))
+    await client.receive()
+    await client.silence()  # the kernel begins to stamp a moment after it was asked to
+    sent = time.monotonic()
+    client.send(b"\x80" * 40)
+    time.sleep(0.1)  # noqa: ASYNC251  # the engine has no processor
+    await until(lambda: got)
+    assert 0.09 < agent.native.waited <= time.monotonic() - sent
+
+
 async def test_only_authenticated_addresses_reach_a_peer(mux: tuple[Mux, int]) -> None:
     agent, client, stranger = mux[0].new_agent(), Client(mux[1]), Client(mux[1])
     got = media_of(agent)

@@ -55,6 +55,15 @@ def test_what_is_too_much_again_and_again_is_tried_ever_more_seldom() -> None:
     assert changes <= 16
 
 
+def test_a_full_machine_is_where_it_was_ten_seconds_after_a_burst() -> None:
+    """However often more than that has been tried in vain."""
+    machine = Machine()
+    for _ in range(100 * 20):
+        machine.run(TICK, 0.002 if machine.strain.yields else 0.1)
+    assert machine.run(5, 0.2)[-1] == Yield.PICTURES
+    assert machine.run(10, 0.002)[-1] == Yield.LISTENERS
+
+
 class Viewer:
     """One member who sees two cameras of three layers, of whom the first one speaks."""
 
@@ -107,6 +116,21 @@ def test_who_speaks_is_seen_longest_and_always_heard() -> None:
     assert viewer.paused == {"b": True}  # and the screen says so
     assert viewer.shown(Yield.NOTHING) == {"a": 1, "b": 1, "s": 0}
     assert viewer.paused == {"b": False}
+
+
+@pytest.mark.usefixtures("media_path")
+def test_a_line_at_rest_follows_a_new_speaker_and_a_new_wish_at_once() -> None:
+    viewer = Viewer()
+    downlink = viewer.downlink
+    viewer.shown(Yield.PICTURES)
+    now = downlink.rests_until - 0.3
+    downlink.speaking(frozenset("b"))
+    downlink.tick(now)
+    assert downlink.get("b").target is not None
+    assert downlink.rests_until > now + TICK
+    downlink.wish("b", Wish(disabled=True))
+    downlink.tick(now + TICK)
+    assert downlink.get("b").target is None
 
 
 @pytest.mark.parametrize("recorder", [True, False])
