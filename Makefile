@@ -21,29 +21,6 @@ MINIO_RELEASE := 2025.01.20.14.49.07
 MINIO_VERSION := v0.0.0-20260212201848-7aac2a2c5b7c
 PYTEST := $(BIN)/pytest -q
 
-# Most tests drive real processes, lines and browsers, on machines that are busy with other things.
-# What fails beside the rest is tried once more on its own, with the same inputs, and named as
-# unsteady if it passes. `make test` ends with all of these, whatever came before.
-FAILED := $(CURDIR)/build/failed
-define TESTS
-	mkdir -p build
-	rm -f $(FAILED)
-	code=0
-	CHIBO_FAILED_TESTS=$(FAILED) $(PYTEST) $(1) || code=$$?
-	if [ $$code = 1 ]; then
-		echo 'Chạy lại riêng những kiểm tra vừa hỏng:' >&2
-		mv $(FAILED) $(FAILED)-once
-		if CHIBO_FAILED_TESTS=$(FAILED) $(PYTEST) --last-failed --last-failed-no-failures none -vv $(1) --numprocesses 0; then
-			sed 's/^/CHẬP CHỜN (đạt khi chạy riêng)  /' $(FAILED)-once | tee -a $(FAILED)-told >&2
-		else
-			sed 's/^/HỎNG  /' $(FAILED) | tee -a $(FAILED)-told >&2
-			exit 1
-		fi
-	else
-		exit $$code
-	fi
-endef
-
 help:
 	@echo 'make run       chạy thử trên máy này (chibo demo)'
 	@echo 'make test      mọi kiểm tra: định dạng, kiểu, đơn vị, tích hợp, trình duyệt'
@@ -60,12 +37,12 @@ run: .venv/installed web/dist/index.html native
 # fails if one did, so that a run tells of every failure.
 test: system
 	$(MAKE) --no-print-directory --jobs 3 tools
-	rm -f $(FAILED)*
+	rm -f build/failed
 	code=0
 	for part in lint types unit web interop faults-short browser; do
-		$(MAKE) --no-print-directory $$part || { code=1; echo "HỎNG  make $$part" >> $(FAILED)-told; }
+		$(MAKE) --no-print-directory $$part || { code=1; echo "HỎNG  make $$part" >> build/failed; }
 	done
-	[ ! -e $(FAILED)-told ] || { echo; cat $(FAILED)-told; } >&2
+	[ ! -e build/failed ] || { echo; cat build/failed; } >&2
 	exit $$code
 
 # What tests drive. Some of it is downloaded while other parts are compiled.
@@ -91,7 +68,7 @@ types: .venv/installed-dev
 
 # These mostly wait, so that several at once spare time; those of a file share what they start.
 unit: .venv/installed-dev
-	$(call TESTS,--numprocesses 4 --dist loadfile --ignore=tests/e2e --ignore=tests/interop --ignore=tests/bench --ignore=tests/faults --ignore=tests/install)
+	tests/run --numprocesses 4 --dist loadfile --ignore=tests/e2e --ignore=tests/interop --ignore=tests/bench --ignore=tests/faults --ignore=tests/install
 
 # Inputs that no run has drawn before; what they find names the seed that finds it again.
 fuzz: .venv/installed-dev
@@ -99,10 +76,10 @@ fuzz: .venv/installed-dev
 		$$(grep -rlE 'hypothesis|random.Random' tests --include='test_*.py' | grep -vE 'tests/(e2e|interop|bench|faults)/')
 
 interop: .venv/installed-dev build/livekit-server build/pion-client build/minio
-	$(call TESTS,--numprocesses 2 --dist loadfile tests/interop)
+	tests/run --numprocesses 2 --dist loadfile tests/interop
 
 browser: .venv/installed-dev web/dist/index.html
-	$(call TESTS,tests/e2e)
+	tests/run tests/e2e
 
 web: web/node_modules/.installed .venv/installed-dev web/dist/index.html
 	cd web
@@ -118,7 +95,7 @@ faults: .venv/installed-dev web/dist/index.html
 	$(BIN)/python -m tests.faults $(ARGS)
 
 faults-short: .venv/installed-dev web/dist/index.html native build/bench-load
-	$(call TESTS,tests/faults)
+	tests/run tests/faults
 
 # No test may depend on today: as they would run in forty days and in thirteen months.
 ahead: system .venv/installed-dev native
@@ -127,7 +104,7 @@ ahead: system .venv/installed-dev native
 	done
 
 # Half an hour of pictures and sound, then as long of sessions in which processes are killed.
-soak: ahead web/dist/index.html build/bench-load
+soak: ahead fuzz web/dist/index.html build/bench-load
 	$(BIN)/python -m tests.bench soak --minutes $(MINUTES)
 	$(BIN)/python -m tests.faults --soak $(MINUTES) $(ARGS)
 

@@ -36,18 +36,6 @@ settings.load_profile("steady")
 os.environ["CHIBO_SETTINGS"] = ""  # an installation of this machine is none of ours
 
 
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Each failed test with the first line of its cause, for the end of `make test`."""
-    path, stats = os.environ.get("CHIBO_FAILED_TESTS"), terminalreporter.stats
-    if not path or hasattr(terminalreporter.config, "workerinput"):
-        return
-    with Path(path).open("a") as file:
-        for report in (*stats.get("failed", ()), *stats.get("error", ())):
-            crash = getattr(report.longrepr, "reprcrash", None)
-            cause = crash.message if crash else str(report.longrepr).strip().rpartition("\n")[2]
-            file.write(f"{report.nodeid}: {cause.partition(chr(10))[0][:200]}\n")
-
-
 class Cluster:
     """A PostgreSQL server that listens only on a socket in its own folder. `stop` is abrupt."""
 
