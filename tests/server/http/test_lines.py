@@ -1,7 +1,7 @@
 """Connections that ask for nothing, or never finish asking, are given up, and hold up nobody."""
 
 import asyncio
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from pathlib import Path
 
@@ -9,7 +9,7 @@ import httpx
 import pytest
 
 from server.http import dispatch
-from signaling.shared.lines import Line
+from signaling.shared.lines import ASKED_WITHIN, Line
 from tests.server.session.town import application
 from tests.server.site import Site
 
@@ -18,13 +18,12 @@ SIGNING_IN = (
     b"POST /api/sign-in/password HTTP/1.1\r\nHost: here\r\n"
     b"Origin: http://localhost:8000\r\nContent-Length: 100\r\n\r\n"
 )
+Passing = Callable[[float], Awaitable[None]]
 Opened = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 @pytest.fixture
-async def port(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[int]:
-    """Of an application with less patience."""
-    monkeypatch.setattr(Line, "asked_within", 0.6)
+async def port(tmp_path: Path) -> AsyncIterator[int]:
     async with application(Site(tmp_path).config) as address:
         yield int(address.rpartition(":")[2])
 
@@ -43,56 +42,68 @@ async def ended(line: Opened) -> None:
             assert await line[0].read() == b""
 
 
-async def go_on(writer: asyncio.StreamWriter) -> None:
-    with suppress(ConnectionError):
-        while True:
-            writer.write(b"X-More: 1\r\n")
-            await writer.drain()
-            await asyncio.sleep(0.05)
-
-
 async def answers(port: int) -> bool:
     async with httpx.AsyncClient(trust_env=False) as http:
         return (await http.get(f"http://127.0.0.1:{port}/healthz")).status_code == 200
 
 
-async def test_who_says_nothing_is_not_waited_for(port: int) -> None:
+@pytest.fixture
+async def passing(port: int) -> Passing:
+    """Moves the clock of the application's event loop on by so many seconds."""
+    loop = asyncio.get_running_loop()
+
+    async def move(seconds: float) -> None:
+        assert await answers(port)  # by then it has read what was written before
+        before = loop.time
+        loop.time = lambda: before() + seconds
+        assert await answers(port)  # and has done what was due
+
+    return move
+
+
+async def test_who_says_nothing_is_not_waited_for(port: int, passing: Passing) -> None:
     async with opened(port) as line:
+        await passing(ASKED_WITHIN)
         await ended(line)
 
 
-async def test_who_never_finishes_asking_is_not_waited_for(port: int) -> None:
-    """One more header every moment, also after a request that was answered."""
-    async with opened(port) as first, opened(port) as second:
-        second[1].write(ASKING + b"\r\n")
-        await second[0].readuntil(b'{"status":"ok"}')
-        for line in (first, second):
-            line[1].write(ASKING)
-            more = asyncio.create_task(go_on(line[1]))
-            await ended(line)
-            more.cancel()
-
-
-async def test_a_phone_that_asks_seldom_keeps_its_connection(port: int) -> None:
-    """Longer than uvicorn would keep it, which is five seconds."""
+@pytest.mark.parametrize("answered", [False, True])
+async def test_one_more_header_gives_no_more_time(
+    port: int, passing: Passing, answered: bool
+) -> None:
     async with opened(port) as (reader, writer):
-        for pause in (6, 0):
+        if answered:
             writer.write(ASKING + b"\r\n")
             await reader.readuntil(b'{"status":"ok"}')
-            await asyncio.sleep(pause)
+        writer.write(ASKING)
+        for _ in range(2):
+            assert not reader.at_eof()
+            writer.write(b"X-More: 1\r\n")
+            await passing(ASKED_WITHIN / 2)
+        await ended((reader, writer))
+
+
+async def test_a_phone_that_asks_seldom_keeps_its_connection(port: int, passing: Passing) -> None:
+    """Longer than uvicorn would keep it, which is five seconds."""
+    async with opened(port) as (reader, writer):
+        for _ in range(2):
+            writer.write(ASKING + b"\r\n")
+            assert b"200 OK" in await reader.readuntil(b'{"status":"ok"}')
+            await passing(ASKED_WITHIN + 1)
 
 
 async def test_a_body_may_come_slowly_but_not_without_end(
-    port: int, monkeypatch: pytest.MonkeyPatch
+    port: int, passing: Passing, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setattr(dispatch, "BODY_BEGINS", 2 * ASKED_WITHIN)
     async with opened(port) as (reader, writer):
         writer.write(SIGNING_IN + b"{")
-        await asyncio.sleep(1.2)  # longer than headers may take
+        await passing(ASKED_WITHIN + 1)
         writer.write(b"}" + b" " * 98)
         assert (await reader.readline()).startswith(b"HTTP/1.1 400")
-    monkeypatch.setattr(dispatch, "BODY_BEGINS", 0.3)
     async with opened(port) as (reader, writer):
         writer.write(SIGNING_IN + b"{")
+        await passing(dispatch.BODY_BEGINS + 1)
         async with asyncio.timeout(5):
             assert (await reader.readline()).startswith(b"HTTP/1.1 408")
             assert "sóng khá hơn" in (await reader.readuntil(b"}")).decode()
@@ -101,7 +112,6 @@ async def test_a_body_may_come_slowly_but_not_without_end(
 async def test_whoever_holds_many_connections_keeps_nobody_out(
     port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(Line, "asked_within", 60.0)
     monkeypatch.setattr(Line, "most", 20)
     async with AsyncExitStack() as stack:
         held = [await stack.enter_async_context(opened(port)) for _ in range(25)]
