@@ -1,9 +1,10 @@
-"""The web bundle: read once into memory, served with its hash, compressed ahead of time."""
+"""The web bundle: read once into memory, served with its hash, each file compressed once."""
 
 import gzip
 import hashlib
 import mimetypes
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
 from typing import Self
 
@@ -27,13 +28,17 @@ TYPES = {
 }
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Asset:
     body: bytes
-    packed: bytes | None  # gzip
+    packs: bool  # gzip pays
     media_type: str
     etag: str
     cache: str
+
+    @cached_property
+    def packed(self) -> bytes:
+        return gzip.compress(self.body, 9, mtime=0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +74,7 @@ class Bundle:
         headers = {"ETag": asset.etag, "Cache-Control": asset.cache, "Vary": "Accept-Encoding"}
         if _known(request.headers.get("if-none-match", ""), asset.etag):
             return Response(status_code=304, headers=headers)
-        if asset.packed is not None and "gzip" in request.headers.get("accept-encoding", ""):
+        if asset.packs and "gzip" in request.headers.get("accept-encoding", ""):
             headers["Content-Encoding"] = "gzip"
             return Response(asset.packed, headers=headers, media_type=asset.media_type)
         return Response(asset.body, headers=headers, media_type=asset.media_type)
@@ -83,8 +88,6 @@ def _known(tags: str, etag: str) -> bool:
 def _asset(name: str, body: bytes, digest: str) -> Asset:
     suffix = Path(name).suffix
     guessed = TYPES.get(suffix) or mimetypes.guess_type(name)[0] or "application/octet-stream"
-    packed = None
-    if len(body) > SMALL and suffix not in PACKED:
-        packed = gzip.compress(body, 9, mtime=0)
+    packs = len(body) > SMALL and suffix not in PACKED
     hashed = name.startswith("assets/")  # the build puts a hash into these names
-    return Asset(body, packed, guessed, f'"{digest[:32]}"', FOREVER if hashed else "no-cache")
+    return Asset(body, packs, guessed, f'"{digest[:32]}"', FOREVER if hashed else "no-cache")
