@@ -3,6 +3,7 @@
 Property tests run on shared machines: how long one example takes says nothing.
 """
 
+import gc
 import os
 import pwd
 import shutil
@@ -21,6 +22,7 @@ from tests.bench.postgres import program as postgres_program
 from tests.databases import with_schema
 
 NUMBERS = count(1)
+gc.set_threshold(20_000)  # tests have memory to spare, and no time
 
 # Here, since what stands in a folder's own conftest comes too late for modules read before it.
 # Every run draws the same inputs, so that what they find is found again; `make fuzz` draws others.
@@ -34,6 +36,11 @@ settings.register_profile("wandering", settings.get_profile("steady"), derandomi
 settings.load_profile("steady")
 
 os.environ["CHIBO_SETTINGS"] = ""  # an installation of this machine is none of ours
+
+
+def pytest_collection_finish() -> None:
+    """What was imported stays: looking through it again and again took a tenth of the time."""
+    gc.freeze()
 
 
 class Cluster:
