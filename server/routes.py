@@ -16,6 +16,8 @@ from server.desk.models import History
 from server.dispatches import at_cell, exchange, sending
 from server.dispatches import models as down
 from server.films import api as films
+from server.followup import api as followup
+from server.followup.models import Calendars, CellCalendar, MyTasks
 from server.http.call import Call
 from server.http.model import Done
 from server.http.openapi import document
@@ -117,6 +119,8 @@ ROUTES: list[Route] = [
     Route("GET", "/api/admin/audit", None, p.Audit, Who.ADMINISTRATOR, people.show_audit),
     # convening
     Route("GET", "/api/sessions", None, c.Sessions, Who.SIGNED_IN, convening.list_sessions),
+    Route("GET", "/api/me/tasks", None, MyTasks, Who.SIGNED_IN, followup.list_my_tasks),
+    Route("GET", "/api/cells/{cell_id}/calendar", None, CellCalendar, Who.CELL_LEADER, followup.show_calendar),
     Route("POST", "/api/cells/{cell_id}/sessions", c.SessionBody, c.SessionDetail, Who.CELL_LEADER, convening.create_session),
     Route("GET", "/api/sessions/{session_id}", None, c.SessionDetail, Who.PARTICIPANT, convening.show_session),
     Route("PUT", "/api/sessions/{session_id}", c.SessionBody, c.SessionDetail, Who.SESSION_LEADER, convening.change_session),
@@ -212,6 +216,7 @@ ROUTES: list[Route] = [
     # the desk and search
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/figures", None, History, Who.FOLLOWER, desk.show_cell),
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/figures.{form}", None, None, Who.FOLLOWER, desk.export_cell, rate=HEAVY),
+    Route("GET", "/api/officer/calendars", None, Calendars, Who.OFFICER, followup.list_calendars, rate=HEAVY),
     Route("GET", "/api/officer/periods/{period}/figures", None, History, Who.OFFICER, desk.show_period, rate=HEAVY),
     Route("GET", "/api/officer/periods/{period}/figures.{form}", None, None, Who.OFFICER, desk.export_period, rate=HEAVY),
     Route("GET", "/api/officer/sessions/{session_id}/figures", None, History, Who.READER, desk.show_session),

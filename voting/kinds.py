@@ -19,7 +19,7 @@ ONE_ROOM = "in_room"  # the mode of a session in which nobody takes part over a 
 REGULAR = frozenset({"monthly", "monthly_thematic"})
 THEMATIC = frozenset({"thematic", "monthly_thematic"})
 PARTIAL = frozenset({"committee", "group"})  # only some of the cell are summoned
-SCORED = REGULAR | {"group"}
+MONTHLY = REGULAR | {"group"}  # the month's session, which has a least length and a score
 
 
 def held_under(rules: RuleSet, kind: str, mode: str) -> RuleSet:
@@ -51,4 +51,4 @@ def least_minutes(kind: str, rules: RuleSet) -> int:
     """How long such a session must last; 0 where nothing is asked."""
     if kind == "monthly_thematic":
         return rules.number("session.min_minutes_with_theme")
-    return rules.number("session.min_minutes") if kind in SCORED else 0
+    return rules.number("session.min_minutes") if kind in MONTHLY else 0

@@ -7,7 +7,7 @@ from datetime import date, datetime
 from server.convening.agenda import item_bars
 from server.convening.crowding import REACH, Span, has_room, other_hours
 from server.convening.kinds import against_groups, group_months, taking_part
-from server.followup.open_work import tasks_for
+from server.followup.open_work import answers_for, tasks_for
 from server.people.roster import (
     cell_eligibility,
     eligibility_sentence,
@@ -143,7 +143,8 @@ def prepare(conn: Connection, session: Line) -> Preparation:
 
 
 def with_open_work(conn: Connection, prepared: Preparation) -> Preparation:
-    return replace(prepared, tasks=tasks_for(conn, prepared.session, prepared.pseudonyms))
+    tasks = tasks_for(conn, prepared.session, prepared.pseudonyms)
+    return replace(prepared, tasks=tasks, answers=answers_for(conn, prepared.session))
 
 
 def obstacles(conn: Connection, prepared: Preparation, now: datetime, at_once: int) -> list[str]:

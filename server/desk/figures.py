@@ -1,10 +1,11 @@
-"""What is kept of a session for the desk: numbers and moments from its log, and no names. Pure."""
+"""What is kept of a session for the desk: numbers, moments, and who was absent. Pure."""
 
 from datetime import datetime, timedelta
 
 from pydantic import Field
 
 from server.desk.models import SessionFigures
+from server.followup.roll import Roll, roll_of
 from server.http.model import Model
 from server.session.log.state import Attendance, Member, State
 from server.session.log.times import from_text
@@ -19,6 +20,7 @@ class Kept(Model):
     ended_at: datetime
     least_minutes: int  # by the session's own rules, as the next
     least_lead_hours: int
+    roll: Roll | None = None  # for the calendar
     unexcused: list[str] = Field(default=[])  # members, by their id at the cell
     left: list[datetime] = Field(default=[])  # when each went who did not come back
     gaps: list[tuple[datetime, int]] = Field(default=[])  # of the recording, with their seconds
@@ -46,6 +48,7 @@ def kept_of(state: State) -> Kept:
         opened_at=opened,
         roll_at=state.roll_at,
         ended_at=ended,
+        roll=roll_of(state),
         least_minutes=state.rules.number("session.min_minutes"),
         least_lead_hours=state.rules.number("materials.lead_days") * 24,
         unexcused=[one.line.member_id for one in own if one.attendance is Attendance.ABSENT],

@@ -1,13 +1,15 @@
-"""The tasks that a cell's sessions have left open, and what the next one brings back."""
+"""Tasks and petitions that sessions have left open, and what the next one brings back."""
 
 import json
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 
+from server.followup.models import PetitionListed
 from server.session.log import events as e
 from server.session.log.times import VIETNAM
 from server.store import followup as store
 from server.store.database import Connection
+from server.store.dispatches import answers_to_petitions
 from server.store.people import Line
 from voting.kinds import REGULAR
 
@@ -20,6 +22,10 @@ class OpenTask:
 
 def event_of(row: Line) -> e.Event:
     return e.from_data(row["type"], json.loads(row["body"])["data"])
+
+
+def _day(row: Line) -> str:
+    return f"{row['opened_at'].astimezone(VIETNAM):%Y-%m-%d}"
 
 
 def open_tasks(conn: Connection, cell_id: str) -> list[OpenTask]:
@@ -39,7 +45,7 @@ def open_tasks(conn: Connection, cell_id: str) -> list[OpenTask]:
                     name=who,
                     text=text,
                     due=due,
-                    given_on=row["opened_at"].astimezone(VIETNAM).date().isoformat(),
+                    given_on=_day(row),
                 )
                 tasks[line.id] = OpenTask(line, row["kind"])
             case e.TaskWithdrawn(name):
@@ -67,3 +73,38 @@ def tasks_for(conn: Connection, session: Line, members: Collection[str]) -> tupl
         if (task.kind == "committee") == (kind == "committee")
         and (kind != "group" or task.line.member_id in members)
     )
+
+
+def petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionListed]]:
+    """Each with the kind of its session, the oldest first."""
+    answers = answers_to_petitions(conn, cell_id)
+    found: dict[tuple[str, str], tuple[str, PetitionListed]] = {}
+    for row in store.lines(conn, cell_id, ("petition-made", "petition-withdrawn")):
+        session, event = row["session_id"], event_of(row)
+        if isinstance(event, e.PetitionWithdrawn):
+            found.pop((session, event.petition), None)
+        elif isinstance(event, e.PetitionMade):
+            listed = PetitionListed(
+                id=f"{session}:{event.id}",
+                text=event.text,
+                made_on=_day(row),
+                answer=answers.get((session, event.id), ""),
+            )
+            found[session, event.id] = row["kind"], listed
+    return list(found.values())
+
+
+def answers_for(conn: Connection, session: Line) -> tuple[e.AnswerLine, ...]:
+    """Those that no minutes have been read with yet; the committee's go to the committee."""
+    kind, cell_id = session["kind"], session["cell_id"]
+    if kind not in (*REGULAR, "committee"):
+        return ()
+    answers = [
+        e.AnswerLine(id=one.id, text=one.text, answer=one.answer)
+        for made_in, one in petitions(conn, cell_id)
+        if one.answer and (made_in == "committee") == (kind == "committee")
+    ]
+    rows = store.lines(conn, cell_id, ("convened",)) if answers else ()
+    held = (event_of(row) for row in rows if row["stage"] == "closed")
+    read = {line for first in held if isinstance(first, e.Convened) for line in first.answers}
+    return tuple(line for line in answers if line not in read)

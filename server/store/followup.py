@@ -1,18 +1,19 @@
-"""Lines of some types from all the logs of one cell: what follows from sessions is kept nowhere
-else."""
+"""What follows from sessions is read from their logs and summaries; it has no table of its own."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 
-from sqlalchemy import Connection, and_, select
+from sqlalchemy import Connection, and_, exists, select
 
+from server.sight import Sight
+from server.store.desk_tables import summary
+from server.store.need_to_know import within
+from server.store.peer_tables import followed, inbox
 from server.store.people import Line
 from server.store.tables import event, event_payload, member, session, summons
 
 
-def lines(
-    conn: Connection, cell_id: str, types: Iterable[str], since: datetime | None = None
-) -> Sequence[Line]:
+def lines(conn: Connection, cell_id: str, types: Iterable[str]) -> Sequence[Line]:
     """Of sessions that were opened and have ended, in order; none whose content was destroyed."""
     beside = and_(
         event_payload.c.session_id == event.c.session_id, event_payload.c.seq == event.c.seq
@@ -25,7 +26,7 @@ def lines(
         .join(event_payload, beside)
         .where(
             session.c.cell_id == cell_id,
-            session.c.opened_at >= since if since else session.c.opened_at.is_not(None),
+            session.c.opened_at.is_not(None),
             session.c.closed_at.is_not(None),
             event.c.type.in_(list(types)),
             event_payload.c.body != "",
@@ -42,3 +43,34 @@ def summoned(conn: Connection, cell_id: str) -> dict[tuple[str, str], tuple[str,
         .where(member.c.cell_id == cell_id)
     )
     return {(row.session_id, row.person): (row.id, row.name) for row in conn.execute(query)}
+
+
+def memberships(conn: Connection, account_id: str) -> dict[str, str]:
+    """The cell of each member that this account is."""
+    query = select(member.c.id, member.c.cell_id).filter_by(account_id=account_id, left_at=None)
+    return {row.id: row.cell_id for row in conn.execute(query)}
+
+
+def own_sittings(conn: Connection, cell_id: str, since: datetime) -> Sequence[Line]:
+    received = exists().where(event.c.session_id == session.c.id, event.c.type == "report-received")
+    query = (
+        select(session, summary.c.figures, received.label("received"))
+        .outerjoin(summary, summary.c.session_id == session.c.id)
+        .where(
+            session.c.cell_id == cell_id, session.c.stage != "draft", session.c.starts_at >= since
+        )
+    )
+    return conn.execute(query).mappings().all()
+
+
+def followed_sittings(conn: Connection, sight: Sight, since: datetime) -> Sequence[Line]:
+    reported, summed = (
+        and_(table.c.peer_id == followed.c.peer_id, table.c.session_id == followed.c.session_id)
+        for table in (inbox, summary)
+    )
+    query = (
+        select(followed, summary.c.figures, exists().where(reported).label("received"))
+        .outerjoin(summary, summed)
+        .where(followed.c.starts_at >= since, within(sight, followed))
+    )
+    return conn.execute(query).mappings().all()

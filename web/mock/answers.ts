@@ -17,6 +17,7 @@ import {
   votingView,
   waitingView,
 } from './stages.ts';
+import { calendar, calendars, scoringView } from './course.ts';
 
 /** As a member without office sees it. */
 const member = (view: SessionView): SessionView => ({
@@ -80,6 +81,8 @@ export const scenes: Record<string, () => SessionView> = {
   'diem-danh': rollCallView,
   'thao-luan': baseView,
   'dang-bieu-quyet': votingView,
+  'cham-diem': scoringView,
+  'dang-vien-cham-diem': () => member(scoringView()),
   'da-be-mac': closedView,
   'chu-tri-vang': awayView,
   'khong-ai-chu-tri': leaderlessView,
@@ -108,6 +111,8 @@ const plain: Record<string, () => unknown> = {
   '/api/demo/people': demo,
   '/api/me/notices': notices,
   '/api/me/sign-ins': signIns,
+  '/api/me/tasks': () => ({ tasks: calendar().tasks }),
+  '/api/officer/calendars': calendars,
   '/api/sessions': listed,
   '/api/cells': () => ({ cells }),
   '/api/rules': rules,
@@ -145,6 +150,7 @@ const byCell: Record<string, () => unknown> = {
   members: () => ({ members: members() }),
   eligibility,
   dispatches: desk.threads,
+  calendar,
   authorisations: permits,
   sessions: listed,
 };

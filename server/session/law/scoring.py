@@ -13,7 +13,7 @@ from server.session.log import events as e
 from server.session.log.state import Attendance, State
 from server.session.log.times import VIETNAM, from_text
 from voting.electorate import not_expected
-from voting.kinds import SCORED, least_minutes
+from voting.kinds import MONTHLY, least_minutes
 from voting.score import Measure, ScoreLine, grade, score_lines
 
 
@@ -63,7 +63,7 @@ def _tasks(state: State) -> Measure:
 
 
 def ready_to_score(case: Case) -> None:
-    if case.state.convened.kind not in SCORED:
+    if case.state.convened.kind not in MONTHLY:
         raise Unlawful("kind_not_scored")
 
 

@@ -8,7 +8,7 @@ from server.session.law.scoring import counted_from, sheet
 from server.session.log.events import AnswerLine, Step
 from server.session.log.stages import Stage
 from server.session.log.state import State
-from voting.kinds import SCORED, least_minutes
+from voting.kinds import MONTHLY, least_minutes
 from voting.score import ScoreLine
 
 
@@ -26,7 +26,7 @@ class WorkShown(Model):
 
 def work_shown(state: State) -> WorkShown:
     facts, kind = told.course_facts(state), state.convened.kind
-    scoring = kind in SCORED and state.stage in (Stage.CONCLUDING, Stage.MINUTES)
+    scoring = kind in MONTHLY and state.stage in (Stage.CONCLUDING, Stage.MINUTES)
     return WorkShown(
         step=state.work.step_of(state.current),
         reviewed=list(facts.reviewed),

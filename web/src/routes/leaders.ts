@@ -15,6 +15,7 @@ export const leaderPages: readonly Page[] = [
   { path: '/cap-tren/so-lieu', load: () => import('./officer/Period.svelte') },
   { path: '/cap-tren/chi-bo/:peer/:cell', load: () => import('./officer/CellHistory.svelte') },
   { path: '/cap-tren', load: () => import('./officer/Board.svelte') },
+  { path: '/cap-tren/lich', load: () => import('./course/Calendars.svelte') },
   { path: '/quy-dinh', load: () => import('./rules/Rules.svelte') },
   { path: '/quan-tri', load: () => import('./admin/Admin.svelte') },
   { path: '/phong-hop', load: () => import('./hall/Hall.svelte'), open: true },

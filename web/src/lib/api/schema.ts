@@ -705,6 +705,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/me/tasks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list my tasks */
+        get: operations["get_me_tasks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/calendar": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show calendar */
+        get: operations["get_cells_cell_id_calendar"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/cells/{cell_id}/sessions": {
         parameters: {
             query?: never;
@@ -1074,6 +1108,57 @@ export interface paths {
         put?: never;
         /** remind */
         post: operations["post_sessions_session_id_reminders"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/matters": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list matters */
+        get: operations["get_sessions_session_id_matters"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/tally-sheets/{file}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show sheet */
+        get: operations["get_sessions_session_id_tally_sheets_file"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/decision-kind": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** propose kind */
+        post: operations["post_decision_kind"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1522,6 +1607,159 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/sessions/{session_id}/commands/begin-step": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_begin_step"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/give-task": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_give_task"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/withdraw-task": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_withdraw_task"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/review-task": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_review_task"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/petition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_petition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/withdraw-petition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_withdraw_petition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/claim-score": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_claim_score"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/agree-score": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_agree_score"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/correct-note": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_correct_note"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/sessions/{session_id}/commands/note": {
         parameters: {
             query?: never;
@@ -1567,6 +1805,23 @@ export interface paths {
         put?: never;
         /** give command */
         post: operations["post_sessions_session_id_commands_propose_motion"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/propose-matter": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_propose_matter"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1652,6 +1907,57 @@ export interface paths {
         put?: never;
         /** give command */
         post: operations["post_sessions_session_id_commands_close_vote"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/enter-count": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_enter_count"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/photograph-sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_photograph_sheet"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/commands/confirm-count": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_confirm_count"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2649,6 +2955,364 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/officer/tasks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list tasks */
+        get: operations["get_officer_tasks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/cells": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list cells */
+        get: operations["get_officer_cells"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/dispatches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** send */
+        post: operations["post_officer_dispatches"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/enclosures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** take enclosure */
+        post: operations["post_officer_enclosures"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/cells/{peer_id}/{cell_id}/dispatches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list of cell */
+        get: operations["get_officer_cells_peer_id_cell_id_dispatches"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/cells/{peer_id}/{cell_id}/dispatches/{dispatch_id}.{form}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** download */
+        get: operations["get_officer_cells_peer_id_cell_id_dispatches_dispatch_id_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/dispatches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list of session */
+        get: operations["get_officer_sessions_session_id_dispatches"];
+        put?: never;
+        /** remark */
+        post: operations["post_officer_sessions_session_id_dispatches"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/dispatches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** compare */
+        post: operations["post_peer_dispatches"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/dispatches/{dispatch_id}.{form}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** download */
+        get: operations["get_peer_dispatches_dispatch_id_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/replies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** take reply */
+        post: operations["post_peer_replies"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/dispatches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list dispatches */
+        get: operations["get_cells_cell_id_dispatches"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/dispatches/{dispatch_id}.{form}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** download */
+        get: operations["get_cells_cell_id_dispatches_dispatch_id_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/cells/{cell_id}/dispatches/{dispatch_id}/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** answer */
+        post: operations["post_cells_cell_id_dispatches_dispatch_id_answer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/cells/{peer_id}/{cell_id}/figures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show cell */
+        get: operations["get_officer_cells_peer_id_cell_id_figures"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/cells/{peer_id}/{cell_id}/figures.{form}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** export cell */
+        get: operations["get_officer_cells_peer_id_cell_id_figures_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/calendars": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list calendars */
+        get: operations["get_officer_calendars"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/periods/{period}/figures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show period */
+        get: operations["get_officer_periods_period_figures"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/periods/{period}/figures.{form}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** export period */
+        get: operations["get_officer_periods_period_figures_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/figures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show session */
+        get: operations["get_officer_sessions_session_id_figures"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** search */
+        post: operations["post_search"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/searches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list searches */
+        get: operations["get_admin_searches"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/officer/board": {
         parameters: {
             query?: never;
@@ -2890,6 +3554,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/grants/{grant_id}/end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** end */
+        post: operations["post_grants_grant_id_end"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/admin/grants": {
         parameters: {
             query?: never;
@@ -3114,7 +3795,7 @@ export interface components {
              * @default opinion
              * @enum {string}
              */
-            kind: "opinion" | "reserved" | "task" | "conclusion";
+            kind: "opinion" | "reserved" | "task" | "conclusion" | "question" | "reply" | "self_criticism" | "criticism";
         };
         /**
          * AddressBody
@@ -3123,6 +3804,23 @@ export interface components {
         AddressBody: {
             /** Url */
             url: string;
+        };
+        /** Addressee */
+        Addressee: {
+            /** Peer Id */
+            peer_id: string;
+            /** Cell Id */
+            cell_id: string;
+            /**
+             * Name
+             * @default
+             */
+            name: string;
+        };
+        /** Addressees */
+        Addressees: {
+            /** Cells */
+            cells: components["schemas"]["Addressee"][];
         };
         /** Adjourn */
         Adjourn: {
@@ -3155,6 +3853,8 @@ export interface components {
             motion: string | null;
             /** Decision */
             decision: string;
+            /** Contents */
+            contents?: ("state_secret" | "discipline" | "personnel" | "election")[];
         };
         /** AgendaItemBody */
         AgendaItemBody: {
@@ -3182,6 +3882,8 @@ export interface components {
              * @default null
              */
             id: string | null;
+            /** Contents */
+            contents?: ("state_secret" | "discipline" | "personnel" | "election")[];
         };
         /** AgreeMinutes */
         AgreeMinutes: {
@@ -3189,6 +3891,13 @@ export interface components {
             command_id: string;
             /** Minutes Hash */
             minutes_hash: string;
+        };
+        /** AgreeScore */
+        AgreeScore: {
+            /** Command Id */
+            command_id: string;
+            /** Total */
+            total: number;
         };
         /** AlarmShown */
         AlarmShown: {
@@ -3212,6 +3921,30 @@ export interface components {
             command_id: string;
             /** Allowed */
             allowed: boolean;
+        };
+        /**
+         * Anomaly
+         * @description A reason to listen, and no judgement.
+         */
+        Anomaly: {
+            /** Kind */
+            kind: string;
+            /** Sentence */
+            sentence: string;
+            /** At */
+            at: string | null;
+        };
+        /**
+         * AnswerLine
+         * @description The upper committee's answer to a petition of an earlier session.
+         */
+        AnswerLine: {
+            /** Id */
+            id: string;
+            /** Text */
+            text: string;
+            /** Answer */
+            answer: string;
         };
         /**
          * AskBody
@@ -3360,6 +4093,26 @@ export interface components {
             /** Seen Head */
             seen_head: string;
         };
+        /** BeginStep */
+        BeginStep: {
+            /** Command Id */
+            command_id: string;
+            /** Item */
+            item: string;
+            /**
+             * Step
+             * @enum {string}
+             */
+            step: "discussion" | "questions" | "self_criticism";
+        };
+        /**
+         * Calendars
+         * @description The cell that has missed most stands first.
+         */
+        Calendars: {
+            /** Cells */
+            cells: components["schemas"]["CellDuties"][];
+        };
         /**
          * Card
          * @description A printed card of one-time codes; shown once, to be handed over in person.
@@ -3423,6 +4176,26 @@ export interface components {
              */
             code: string;
         };
+        /** CellCalendar */
+        CellCalendar: {
+            /** Duties */
+            duties: components["schemas"]["Duty"][];
+            /** Tasks */
+            tasks: components["schemas"]["TaskLine"][];
+            /** Petitions */
+            petitions: components["schemas"]["PetitionListed"][];
+        };
+        /** CellDuties */
+        CellDuties: {
+            /** Peer Id */
+            peer_id: string;
+            /** Cell Id */
+            cell_id: string;
+            /** Name */
+            name: string;
+            /** Duties */
+            duties: components["schemas"]["Duty"][];
+        };
         /**
          * CellFollowed
          * @description Without officers every officer follows it.
@@ -3479,6 +4252,14 @@ export interface components {
              * @default
              */
             number: string;
+            /**
+             * Results
+             * @default []
+             */
+            results: [
+                string,
+                string
+            ][];
             /**
              * To Review
              * @default false
@@ -3613,6 +4394,18 @@ export interface components {
          * @enum {string}
          */
         Circumstance: "none" | "abroad" | "offices_in_several_provinces" | "work_far_from_home" | "student_summer_break" | "armed_forces_duty" | "health_duty" | "forest_ranger_duty" | "ship_sea_or_island" | "epidemic" | "disaster" | "emergency";
+        /**
+         * ClaimScore
+         * @description Points by the key of each criterion that is not measured.
+         */
+        ClaimScore: {
+            /** Command Id */
+            command_id: string;
+            /** Points */
+            points: {
+                [key: string]: number;
+            };
+        };
         /** CloseVote */
         CloseVote: {
             /** Command Id */
@@ -3649,6 +4442,16 @@ export interface components {
             command_id: string;
             /** Text */
             text: string;
+        };
+        /** ConfirmCount */
+        ConfirmCount: {
+            /** Command Id */
+            command_id: string;
+            /** Motion */
+            motion: string;
+            statement: components["schemas"]["CountStatement"];
+            /** Signature */
+            signature: string;
         };
         /**
          * ContactBody
@@ -3692,6 +4495,18 @@ export interface components {
              * @default null
              */
             late_reason: string | null;
+        };
+        /**
+         * CorrectNote
+         * @description An empty text strikes the note.
+         */
+        CorrectNote: {
+            /** Command Id */
+            command_id: string;
+            /** Note */
+            note: string;
+            /** Text */
+            text: string;
         };
         /** CorrectReport */
         CorrectReport: {
@@ -3737,6 +4552,52 @@ export interface components {
              * Format: date-time
              */
             at: string;
+        };
+        /**
+         * CountSheet
+         * @description `marks` has a row for each name of the slip (one for a question), and its columns.
+         */
+        CountSheet: {
+            /** Issued */
+            issued: number;
+            /** Returned */
+            returned: number;
+            /** Valid */
+            valid: number;
+            /** Invalid */
+            invalid: number;
+            /** Marks */
+            marks: number[][];
+        };
+        /**
+         * CountStatement
+         * @description RFC 8785 canonical JSON of exactly these fields is what the device signs.
+         */
+        CountStatement: {
+            /**
+             * Purpose
+             * @constant
+             */
+            purpose: "count";
+            /** Installation */
+            installation: string;
+            /** Session */
+            session: string;
+            /** Motion */
+            motion: string;
+            /** Names */
+            names: string[];
+            sheet: components["schemas"]["CountSheet"];
+            /** Photo */
+            photo: string;
+            /** Member */
+            member: string;
+            /** Device */
+            device: string;
+            /** Seen Seq */
+            seen_seq: number;
+            /** Seen Head */
+            seen_head: string;
         };
         /** Countersignature */
         Countersignature: {
@@ -3875,6 +4736,30 @@ export interface components {
             /** Messages */
             messages: string[];
         };
+        /** DeskTask */
+        DeskTask: {
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "answered" | "petition";
+            /** Session Id */
+            session_id: string;
+            /** Cell Name */
+            cell_name: string;
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            /** Count */
+            count: number;
+        };
+        /** DeskTasks */
+        DeskTasks: {
+            /** Tasks */
+            tasks: components["schemas"]["DeskTask"][];
+        };
         /** DeviceCertificate */
         DeviceCertificate: {
             /** Key Id */
@@ -3919,6 +4804,122 @@ export interface components {
             certified_at: string;
             /** Revoked At */
             revoked_at: string | null;
+        };
+        /** DispatchAnswerBody */
+        DispatchAnswerBody: {
+            /** Text */
+            text: string;
+        };
+        /** DispatchShown */
+        DispatchShown: {
+            /** Id */
+            id: string;
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "finding" | "conclusion" | "petition_answer" | "reminder" | "permit" | "paper" | "notice" | "receipt" | "answer" | "visit";
+            /** Sender */
+            sender: string;
+            /** Receiver */
+            receiver: string;
+            /** Cell Id */
+            cell_id: string;
+            /** Issuer */
+            issuer: string;
+            /** By */
+            by: string;
+            /**
+             * At
+             * Format: date-time
+             */
+            at: string;
+            /**
+             * Session Id
+             * @default
+             */
+            session_id: string;
+            /**
+             * About
+             * @default
+             */
+            about: string;
+            /**
+             * Title
+             * @default
+             */
+            title: string;
+            /**
+             * Text
+             * @default
+             */
+            text: string;
+            /**
+             * Moment
+             * @default null
+             */
+            moment: string | null;
+            /**
+             * Number
+             * @default
+             */
+            number: string;
+            /**
+             * Until
+             * @default null
+             */
+            until: string | null;
+            /**
+             * File
+             * @default
+             */
+            file: string;
+            /**
+             * Report
+             * @default
+             */
+            report: string;
+            /**
+             * Rests On
+             * @default {}
+             */
+            rests_on: {
+                [key: string]: string;
+            };
+            /** Key Id */
+            key_id: string;
+            /** Intact */
+            intact: boolean;
+        };
+        /**
+         * DispatchesHere
+         * @description A cell's installation tells whom it serves, and sums up the dispatches that it has.
+         */
+        DispatchesHere: {
+            /** Cells */
+            cells: {
+                [key: string]: string;
+            };
+            /** Digest */
+            digest: string;
+        };
+        /**
+         * DispatchesThere
+         * @description The committee's dispatches and the replies that it has; none if both have the `same`.
+         */
+        DispatchesThere: {
+            /** Same */
+            same: boolean;
+            /**
+             * Sent
+             * @default []
+             */
+            sent: string[];
+            /**
+             * Replies
+             * @default []
+             */
+            replies: string[];
         };
         /** Document */
         Document: {
@@ -4058,6 +5059,21 @@ export interface components {
              */
             state: "received" | "accepted" | "returned";
         };
+        /** Duty */
+        Duty: {
+            /**
+             * Topic
+             * @enum {string}
+             */
+            topic: "month" | "theme" | "absence" | "report";
+            /**
+             * Urgency
+             * @enum {string}
+             */
+            urgency: "missed" | "due" | "met";
+            /** Sentence */
+            sentence: string;
+        };
         /** EligibilityRow */
         EligibilityRow: {
             /** Member Id */
@@ -4097,6 +5113,11 @@ export interface components {
             /** Rule Version */
             rule_version: string;
         };
+        /** Enclosure */
+        Enclosure: {
+            /** Sha256 */
+            sha256: string;
+        };
         /**
          * EnrolBody
          * @description Our administrator types the other side's address and one-time code.
@@ -4119,6 +5140,14 @@ export interface components {
              */
             expires_at: string;
         };
+        /** EnterCount */
+        EnterCount: {
+            /** Command Id */
+            command_id: string;
+            /** Motion */
+            motion: string;
+            sheet: components["schemas"]["CountSheet"];
+        };
         /** EnterHand */
         EnterHand: {
             /** Command Id */
@@ -4132,6 +5161,15 @@ export interface components {
              * @enum {string}
              */
             choice: "approve" | "disapprove" | "abstain";
+        };
+        /** Envelope */
+        Envelope: {
+            /** Body */
+            body: string;
+            /** Spki */
+            spki: string;
+            /** Signature */
+            signature: string;
         };
         /**
          * EventHeader
@@ -4331,6 +5369,25 @@ export interface components {
             /** Reason */
             reason: string;
         };
+        /** GiveTask */
+        GiveTask: {
+            /** Command Id */
+            command_id: string;
+            /** Person */
+            person: string;
+            /** Text */
+            text: string;
+            /**
+             * Due
+             * Format: date
+             */
+            due: string;
+            /**
+             * Motion
+             * @default null
+             */
+            motion: string | null;
+        };
         /** Grant */
         Grant: {
             /** Id */
@@ -4363,6 +5420,16 @@ export interface components {
             decided_by: string;
             /** To Decide */
             to_decide: boolean;
+            /**
+             * To End
+             * @default false
+             */
+            to_end: boolean;
+            /**
+             * Ended At
+             * @default null
+             */
+            ended_at: string | null;
         };
         /** Grants */
         Grants: {
@@ -4441,6 +5508,16 @@ export interface components {
             key_id: string;
             /** Signature */
             signature: string;
+        };
+        /**
+         * History
+         * @description Of one cell, or of all in a month or year; the oldest first.
+         */
+        History: {
+            /** Name */
+            name: string;
+            /** Sessions */
+            sessions: components["schemas"]["SessionSummary"][];
         };
         /**
          * Installation
@@ -4576,6 +5653,28 @@ export interface components {
             /** Rotations */
             rotations: components["schemas"]["KeyRotation"][];
         };
+        /**
+         * KindProposed
+         * @description The kind of decision that those `words` of the text speak of, if any.
+         */
+        KindProposed: {
+            /** Decision */
+            decision: string | null;
+            /** Words */
+            words: string;
+        };
+        /** MakePetition */
+        MakePetition: {
+            /** Command Id */
+            command_id: string;
+            /** Text */
+            text: string;
+            /**
+             * Person
+             * @default null
+             */
+            person: string | null;
+        };
         /** MarkAbsent */
         MarkAbsent: {
             /** Command Id */
@@ -4601,6 +5700,40 @@ export interface components {
              * @default false
              */
             all_along: boolean;
+        };
+        /**
+         * MatterOffer
+         * @description One thing to give `propose-matter`; `refused` says why it cannot be now.
+         */
+        MatterOffer: {
+            purpose: components["schemas"]["Purpose"];
+            /** Of */
+            of: string | null;
+            /** Decision */
+            decision: string;
+            /** Title */
+            title: string;
+            /** Rule */
+            rule: string;
+            /** Who */
+            who: string;
+            /** Refused */
+            refused: string;
+            /** People */
+            people: string[];
+            /** Fewest */
+            fewest: number;
+            /** Most */
+            most: number;
+            /** Asks Seats */
+            asks_seats: boolean;
+            /** Asks From Above */
+            asks_from_above: boolean;
+        };
+        /** MatterOffers */
+        MatterOffers: {
+            /** Offers */
+            offers: components["schemas"]["MatterOffer"][];
         };
         /** Me */
         Me: {
@@ -4814,6 +5947,8 @@ export interface components {
             my_ballot_seq: number | null;
             /** My Ballot At */
             my_ballot_at: string | null;
+            /** @default null */
+            paper: components["schemas"]["PaperVote"] | null;
         };
         /** MotionCommand */
         MotionCommand: {
@@ -4821,6 +5956,11 @@ export interface components {
             command_id: string;
             /** Motion */
             motion: string;
+        };
+        /** MotionWords */
+        MotionWords: {
+            /** Text */
+            text: string;
         };
         /** MutePerson */
         MutePerson: {
@@ -4833,6 +5973,11 @@ export interface components {
              * @enum {string}
              */
             source: "microphone" | "camera" | "screen";
+        };
+        /** MyTasks */
+        MyTasks: {
+            /** Tasks */
+            tasks: components["schemas"]["TaskLine"][];
         };
         /** NameSecretary */
         NameSecretary: {
@@ -4888,7 +6033,22 @@ export interface components {
              * Kind
              * @enum {string}
              */
-            kind: "opinion" | "reserved" | "task" | "conclusion";
+            kind: "opinion" | "reserved" | "task" | "conclusion" | "question" | "reply" | "self_criticism" | "criticism";
+            /**
+             * Own
+             * @default false
+             */
+            own: boolean;
+            /**
+             * Said At
+             * @default null
+             */
+            said_at: string | null;
+            /**
+             * Said Until
+             * @default null
+             */
+            said_until: string | null;
         };
         /**
          * NoteStanding
@@ -4978,7 +6138,17 @@ export interface components {
              */
             phone: string | null;
         };
-        /** OpenVote */
+        /** OpenPetition */
+        OpenPetition: {
+            /** Id */
+            id: string;
+            /** Text */
+            text: string;
+        };
+        /**
+         * OpenVote
+         * @description A reason that is sent empty is refused where one is due; one left out is minuted as none.
+         */
         OpenVote: {
             /** Command Id */
             command_id: string;
@@ -4989,6 +6159,16 @@ export interface components {
              * @default 120
              */
             seconds: number;
+            /**
+             * Why Ordinary
+             * @default null
+             */
+            why_ordinary: string | null;
+            /**
+             * Why Unheard
+             * @default null
+             */
+            why_unheard: string | null;
         };
         /** PairBody */
         PairBody: {
@@ -5014,6 +6194,53 @@ export interface components {
         PairedRooms: {
             /** Devices */
             devices: components["schemas"]["PairedRoom"][];
+        };
+        /** PaperRow */
+        PaperRow: {
+            /** Verdict */
+            verdict: string;
+            /** Words */
+            words: string;
+        };
+        /**
+         * PaperVote
+         * @description Figures and photograph are the board's until two of it have confirmed them.
+         */
+        PaperVote: {
+            /**
+             * Form
+             * @enum {string}
+             */
+            form: "question" | "classes" | "election";
+            /** Names */
+            names: string[];
+            /** Seats */
+            seats: number;
+            /** Columns */
+            columns: string[];
+            /** Voters */
+            voters: string[];
+            /** Without */
+            without: string[];
+            /** Board */
+            board: string[];
+            /** Entered */
+            entered: boolean;
+            /** Photographed */
+            photographed: boolean;
+            /** Confirmed By */
+            confirmed_by: string[];
+            /** Confirmations */
+            confirmations: number;
+            sheet: components["schemas"]["CountSheet"] | null;
+            /** Photo */
+            photo: string;
+            /** Rows */
+            rows: components["schemas"]["PaperRow"][];
+            /** Effect */
+            effect: string;
+            /** Replaced */
+            replaced: boolean;
         };
         /**
          * PasskeyAnswer
@@ -5199,6 +6426,42 @@ export interface components {
             /** Person */
             person: string;
         };
+        /** PetitionCommand */
+        PetitionCommand: {
+            /** Command Id */
+            command_id: string;
+            /** Petition */
+            petition: string;
+        };
+        /** PetitionFacts */
+        PetitionFacts: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Text */
+            text: string;
+        };
+        /** PetitionListed */
+        PetitionListed: {
+            /** Id */
+            id: string;
+            /** Text */
+            text: string;
+            /** Made On */
+            made_on: string;
+            /** Answer */
+            answer: string;
+        };
+        /** PhotographSheet */
+        PhotographSheet: {
+            /** Command Id */
+            command_id: string;
+            /** Motion */
+            motion: string;
+            /** Jpeg */
+            jpeg: string;
+        };
         /** PostponeItem */
         PostponeItem: {
             /** Command Id */
@@ -5225,6 +6488,34 @@ export interface components {
                 [key: string]: string | number | null;
             };
         };
+        /**
+         * ProposeMatter
+         * @description `seats` of a committee or of delegates; `of` is the motion that a procedure is about.
+         */
+        ProposeMatter: {
+            /** Command Id */
+            command_id: string;
+            /** Item */
+            item: string;
+            purpose: components["schemas"]["Purpose"];
+            /** Names */
+            names?: string[];
+            /**
+             * Seats
+             * @default 0
+             */
+            seats: number;
+            /**
+             * From Above
+             * @default false
+             */
+            from_above: boolean;
+            /**
+             * Of
+             * @default null
+             */
+            of: string | null;
+        };
         /** ProposeMotion */
         ProposeMotion: {
             /** Command Id */
@@ -5238,6 +6529,11 @@ export interface components {
              * @default ordinary
              */
             decision: string;
+            /**
+             * Why Ordinary
+             * @default null
+             */
+            why_ordinary: string | null;
         };
         /**
          * ProposedKey
@@ -5254,6 +6550,11 @@ export interface components {
              */
             proposed_at: string;
         };
+        /**
+         * Purpose
+         * @enum {string}
+         */
+        Purpose: "board" | "presidium" | "scribe" | "nominate" | "withdraw" | "second_round" | "secret" | "committee" | "secretary" | "deputy" | "delegates" | "classify" | "progress" | "strike" | "reprimand" | "warning" | "removal" | "expulsion";
         /** PurposeBody */
         PurposeBody: {
             /** Purpose */
@@ -5503,6 +6804,31 @@ export interface components {
             /** Remedy */
             remedy: string;
         };
+        /** RemarkBody */
+        RemarkBody: {
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "finding" | "conclusion" | "petition_answer";
+            /** Text */
+            text: string;
+            /**
+             * Moment
+             * @default null
+             */
+            moment: string | null;
+            /**
+             * Petition
+             * @default
+             */
+            petition: string;
+            /**
+             * Seen
+             * @default []
+             */
+            seen: string[];
+        };
         /** ReminderBody */
         ReminderBody: {
             /** Person */
@@ -5615,6 +6941,18 @@ export interface components {
             /** Rule Version */
             rule_version: string;
         };
+        /** ReserveOpinion */
+        ReserveOpinion: {
+            /** Command Id */
+            command_id: string;
+            /** Text */
+            text: string;
+            /**
+             * Item
+             * @default null
+             */
+            item: string | null;
+        };
         /** Reset */
         Reset: {
             /** Id */
@@ -5678,6 +7016,50 @@ export interface components {
              * @default
              */
             note: string;
+        };
+        /**
+         * ReviewFacts
+         * @description An earlier task that was brought back; no `outcome` when nothing was said of it.
+         */
+        ReviewFacts: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Text */
+            text: string;
+            /** Due */
+            due: string;
+            /** Given On */
+            given_on: string;
+            /** Outcome */
+            outcome: ("done" | "ongoing" | "dropped") | "";
+            /** Result */
+            result: string;
+            /** New Due */
+            new_due: string | null;
+        };
+        /** ReviewTask */
+        ReviewTask: {
+            /** Command Id */
+            command_id: string;
+            /** Task */
+            task: string;
+            /**
+             * Outcome
+             * @enum {string}
+             */
+            outcome: "done" | "ongoing" | "dropped";
+            /**
+             * Result
+             * @default
+             */
+            result: string;
+            /**
+             * Due
+             * @default null
+             */
+            due: string | null;
         };
         /** RevokeDevice */
         RevokeDevice: {
@@ -5775,7 +7157,7 @@ export interface components {
             /** Note */
             note: string;
             /** Open To */
-            open_to: ("number" | "share" | "one" | "several" | "confirmation") | null;
+            open_to: ("number" | "share" | "points" | "one" | "several" | "confirmation") | null;
             /** Unit */
             unit: string;
             /** Choices */
@@ -5927,6 +7309,101 @@ export interface components {
              */
             seq: number;
         };
+        /** ScoreFacts */
+        ScoreFacts: {
+            /** Lines */
+            lines: components["schemas"]["ScoreLine"][];
+            /** Total */
+            total: number;
+            /**
+             * Grade
+             * @enum {string}
+             */
+            grade: "good" | "fair" | "average" | "poor";
+            /** Agreed */
+            agreed: boolean;
+        };
+        /**
+         * ScoreLine
+         * @description One criterion. `whole` is 0 where the session judges and nothing was measured.
+         */
+        ScoreLine: {
+            /** Key */
+            key: string;
+            /** Group */
+            group: string;
+            /** Label */
+            label: string;
+            /** Most */
+            most: number;
+            /** Points */
+            points: number;
+            /**
+             * Part
+             * @default 0
+             */
+            part: number;
+            /**
+             * Whole
+             * @default 0
+             */
+            whole: number;
+            /**
+             * Forfeited
+             * @default false
+             */
+            forfeited: boolean;
+        };
+        /**
+         * SearchBody
+         * @description In a body, because addresses stand in proxies' logs and browsers' histories.
+         */
+        SearchBody: {
+            /** Text */
+            text: string;
+            /**
+             * Kind
+             * @default null
+             */
+            kind: ("minutes" | "resolution" | "motion" | "opinion" | "task" | "conclusion" | "petition") | null;
+            /**
+             * Skip
+             * @default 0
+             */
+            skip: number;
+        };
+        /** SearchHit */
+        SearchHit: {
+            /** Session Id */
+            session_id: string;
+            /** Cell Name */
+            cell_name: string;
+            /** Title */
+            title: string;
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "minutes" | "resolution" | "motion" | "opinion" | "task" | "conclusion" | "petition";
+            /** Name */
+            name: string;
+            /**
+             * At
+             * Format: date-time
+             */
+            at: string;
+            /** Pieces */
+            pieces: string[];
+            /** Link */
+            link: string;
+        };
+        /** SearchHits */
+        SearchHits: {
+            /** Hits */
+            hits: components["schemas"]["SearchHit"][];
+            /** More */
+            more: boolean;
+        };
         /**
          * SeenBody
          * @description The notices that were on the screen: one that came meanwhile is still to be read.
@@ -5948,6 +7425,38 @@ export interface components {
             start_ms: number;
             /** Duration Ms */
             duration_ms: number;
+        };
+        /** SendBody */
+        SendBody: {
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "reminder" | "permit" | "paper" | "notice";
+            /** Cells */
+            cells: components["schemas"]["Addressee"][];
+            /** Title */
+            title: string;
+            /**
+             * Text
+             * @default
+             */
+            text: string;
+            /**
+             * Number
+             * @default
+             */
+            number: string;
+            /**
+             * Until
+             * @default null
+             */
+            until: string | null;
+            /**
+             * File
+             * @default
+             */
+            file: string;
         };
         /**
          * SessionAccess
@@ -5978,9 +7487,17 @@ export interface components {
              * Mode
              * @enum {string}
              */
-            mode: "online" | "hybrid";
+            mode: "online" | "hybrid" | "in_room";
             /** Items */
             items: components["schemas"]["AgendaItemBody"][];
+            /**
+             * Kind
+             * @default monthly
+             * @enum {string}
+             */
+            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group";
+            /** Participants */
+            participants?: string[];
         };
         /** SessionDetail */
         SessionDetail: {
@@ -6005,11 +7522,23 @@ export interface components {
              * Mode
              * @enum {string}
              */
-            mode: "online" | "hybrid";
+            mode: "online" | "hybrid" | "in_room";
+            /**
+             * Kind
+             * @default monthly
+             * @enum {string}
+             */
+            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group";
+            /** Participants */
+            participants?: string[];
             /** Stage */
             stage: "draft" | ("convened" | "waiting" | "open" | "roll_call" | "agenda" | "items" | "concluding" | "minutes" | "recess" | "adjourned" | "closed" | "abandoned");
             /** Items */
             items: components["schemas"]["AgendaItem"][];
+            /** Tasks */
+            tasks?: components["schemas"]["TaskLine"][];
+            /** Answers */
+            answers?: components["schemas"]["AnswerLine"][];
             /** Documents */
             documents: components["schemas"]["Document"][];
             /** Summons */
@@ -6035,6 +7564,42 @@ export interface components {
             /** Roster Changed */
             roster_changed: string[];
         };
+        /**
+         * SessionFigures
+         * @description None: the session has no such figure.
+         */
+        SessionFigures: {
+            /** Expected */
+            expected: number;
+            /** Attended */
+            attended: number;
+            /** Minutes */
+            minutes: number;
+            /** Speakers */
+            speakers: number;
+            /** Lead Hours */
+            lead_hours: number | null;
+            /**
+             * Score Claimed
+             * @default null
+             */
+            score_claimed: number | null;
+            /**
+             * Score Reckoned
+             * @default null
+             */
+            score_reckoned: number | null;
+            /**
+             * Tasks Due
+             * @default null
+             */
+            tasks_due: number | null;
+            /**
+             * Tasks Done
+             * @default null
+             */
+            tasks_done: number | null;
+        };
         /** SessionListed */
         SessionListed: {
             /** Id */
@@ -6056,7 +7621,13 @@ export interface components {
              * Mode
              * @enum {string}
              */
-            mode: "online" | "hybrid";
+            mode: "online" | "hybrid" | "in_room";
+            /**
+             * Kind
+             * @default monthly
+             * @enum {string}
+             */
+            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group";
             /** Stage */
             stage: "draft" | ("convened" | "waiting" | "open" | "roll_call" | "agenda" | "items" | "concluding" | "minutes" | "recess" | "adjourned" | "closed" | "abandoned");
             /** Cancelled */
@@ -6080,6 +7651,27 @@ export interface components {
              */
             removed: boolean;
         };
+        /** SessionSummary */
+        SessionSummary: {
+            /** Session Id */
+            session_id: string;
+            /** Peer Id */
+            peer_id: string;
+            /** Cell Id */
+            cell_id: string;
+            /** Cell Name */
+            cell_name: string;
+            /** Title */
+            title: string;
+            /**
+             * Starts At
+             * Format: date-time
+             */
+            starts_at: string;
+            figures: components["schemas"]["SessionFigures"] | null;
+            /** Anomalies */
+            anomalies: components["schemas"]["Anomaly"][];
+        };
         /**
          * SessionView
          * @description All that one viewer's screen draws. The live socket sends it whole, then what changed.
@@ -6097,7 +7689,13 @@ export interface components {
              * Mode
              * @enum {string}
              */
-            mode: "online" | "hybrid";
+            mode: "online" | "hybrid" | "in_room";
+            /**
+             * Kind
+             * @default monthly
+             * @enum {string}
+             */
+            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group";
             /** Stage */
             stage: "draft" | ("convened" | "waiting" | "open" | "roll_call" | "agenda" | "items" | "concluding" | "minutes" | "recess" | "adjourned" | "closed" | "abandoned");
             /**
@@ -6168,6 +7766,7 @@ export interface components {
             chat: components["schemas"]["Message"][];
             /** Notes */
             notes: components["schemas"]["Note"][];
+            work: components["schemas"]["WorkShown"];
             /** Documents */
             documents: components["schemas"]["Document"][];
             /** Room Code */
@@ -6320,6 +7919,64 @@ export interface components {
             reached_at: string | null;
             /** Not Reached */
             not_reached: string;
+        };
+        /** TaskCommand */
+        TaskCommand: {
+            /** Command Id */
+            command_id: string;
+            /** Task */
+            task: string;
+        };
+        /** TaskFacts */
+        TaskFacts: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Text */
+            text: string;
+            /** Due */
+            due: string;
+            /** Item */
+            item: number | null;
+        };
+        /**
+         * TaskLine
+         * @description A task of an earlier session that was open at the convening. Dates are ISO dates.
+         */
+        TaskLine: {
+            /** Id */
+            id: string;
+            /** Member Id */
+            member_id: string;
+            /** Name */
+            name: string;
+            /** Text */
+            text: string;
+            /** Due */
+            due: string;
+            /** Given On */
+            given_on: string;
+        };
+        /** Thread */
+        Thread: {
+            dispatch: components["schemas"]["DispatchShown"];
+            /** Received At */
+            received_at: string | null;
+            /** Answers */
+            answers: components["schemas"]["DispatchShown"][];
+            /** Concluded */
+            concluded: boolean;
+        };
+        /** Threads */
+        Threads: {
+            /** Threads */
+            threads: components["schemas"]["Thread"][];
+            /**
+             * Petitions
+             * @default []
+             */
+            petitions: components["schemas"]["OpenPetition"][];
         };
         /** TimelineMark */
         TimelineMark: {
@@ -6545,6 +8202,32 @@ export interface components {
             key_id: string;
             /** Signature */
             signature: string;
+        };
+        /** WorkShown */
+        WorkShown: {
+            /**
+             * Step
+             * @enum {string}
+             */
+            step: "discussion" | "questions" | "self_criticism";
+            /** Reviewed */
+            reviewed: components["schemas"]["ReviewFacts"][];
+            /** Answers */
+            answers: components["schemas"]["AnswerLine"][];
+            /** Tasks */
+            tasks: components["schemas"]["TaskFacts"][];
+            /** Petitions */
+            petitions: components["schemas"]["PetitionFacts"][];
+            score: components["schemas"]["ScoreFacts"] | null;
+            /** Sheet */
+            sheet: components["schemas"]["ScoreLine"][];
+            /** Least Minutes */
+            least_minutes: number;
+            /**
+             * Counted From
+             * Format: date-time
+             */
+            counted_from: string;
         };
         /**
          * WorkerNote
@@ -7998,6 +9681,66 @@ export interface operations {
             };
         };
     };
+    get_me_tasks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MyTasks"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_calendar: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CellCalendar"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     post_cells_cell_id_sessions: {
         parameters: {
             query?: never;
@@ -8739,6 +10482,100 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_matters: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MatterOffers"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_tally_sheets_file: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                file: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_decision_kind: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MotionWords"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["KindProposed"];
                 };
             };
             /** @description Refused */
@@ -9658,6 +11495,321 @@ export interface operations {
             };
         };
     };
+    post_sessions_session_id_commands_begin_step: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BeginStep"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_give_task: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GiveTask"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_withdraw_task: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TaskCommand"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_review_task: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReviewTask"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_petition: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MakePetition"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_withdraw_petition: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PetitionCommand"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_claim_score: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ClaimScore"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_agree_score: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgreeScore"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_correct_note: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CorrectNote"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     post_sessions_session_id_commands_note: {
         parameters: {
             query?: never;
@@ -9704,7 +11856,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["Say"];
+                "application/json": components["schemas"]["ReserveOpinion"];
             };
         };
         responses: {
@@ -9740,6 +11892,41 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["ProposeMotion"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_propose_matter: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProposeMatter"];
             };
         };
         responses: {
@@ -9915,6 +12102,111 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["CloseVote"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_enter_count: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EnterCount"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_photograph_sheet: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PhotographSheet"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_commands_confirm_count: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ConfirmCount"];
             };
         };
         responses: {
@@ -11987,6 +14279,696 @@ export interface operations {
             };
         };
     };
+    get_officer_tasks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeskTasks"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_cells: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Addressees"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_dispatches: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SendBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_enclosures: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Enclosure"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_cells_peer_id_cell_id_dispatches: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                peer_id: string;
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Threads"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_cells_peer_id_cell_id_dispatches_dispatch_id_form: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                peer_id: string;
+                cell_id: string;
+                dispatch_id: string;
+                form: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_sessions_session_id_dispatches: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Threads"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_sessions_session_id_dispatches: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemarkBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Threads"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_dispatches: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DispatchesHere"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DispatchesThere"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_peer_dispatches_dispatch_id_form: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                dispatch_id: string;
+                form: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_replies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Envelope"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_dispatches: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Threads"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_cells_cell_id_dispatches_dispatch_id_form: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                dispatch_id: string;
+                form: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_cells_cell_id_dispatches_dispatch_id_answer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cell_id: string;
+                dispatch_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DispatchAnswerBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Threads"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_cells_peer_id_cell_id_figures: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                peer_id: string;
+                cell_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["History"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_cells_peer_id_cell_id_figures_form: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                peer_id: string;
+                cell_id: string;
+                form: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_calendars: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Calendars"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_periods_period_figures: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                period: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["History"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_periods_period_figures_form: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                period: string;
+                form: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_sessions_session_id_figures: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["History"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_search: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SearchBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SearchHits"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_admin_searches: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReadingRecord"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_officer_board: {
         parameters: {
             query?: never;
@@ -12495,6 +15477,37 @@ export interface operations {
                 "application/json": components["schemas"]["DecisionBody"];
             };
         };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Grants"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_grants_grant_id_end: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                grant_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
         responses: {
             /** @description OK */
             200: {

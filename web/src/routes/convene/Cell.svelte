@@ -19,6 +19,7 @@
   import FirstSteps from './FirstSteps.svelte';
   import Members from './Members.svelte';
   import Permits from './Permits.svelte';
+  import Calendar from '../course/Calendar.svelte';
 
   let { cell }: { cell: string } = $props();
   const t = texts(convene);
@@ -49,13 +50,16 @@
 
   const PARTS = {
     sessions: 'cell.sessions',
+    calendar: 'cell.calendar',
     members: 'cell.members',
     permit: 'cell.permit',
     above: 'cell.above',
   } as const;
   type Part = keyof typeof PARTS;
   /** An administrator keeps the list of members, and no more of a cell. */
-  const parts = $derived<Part[]>(role ? ['sessions', 'members', 'permit', 'above'] : ['members']);
+  const parts = $derived<Part[]>(
+    role ? ['sessions', 'calendar', 'members', 'permit', 'above'] : ['members'],
+  );
   const asked = $derived(new URLSearchParams(place.search).get('phan') as Part);
   let chosen = $state<Part>('sessions');
   $effect.pre(() => {
@@ -142,6 +146,8 @@
       {:else}
         <p class="second" role="status">{t('loading')}</p>
       {/if}
+    {:else if tab === 'calendar'}
+      <Calendar {cell} />
     {:else if tab === 'members'}
       <Members {cell} />
     {:else if tab === 'above'}

@@ -26,11 +26,14 @@
   import { date } from './hour';
   import { door, isOver, isRunning, order } from './sessions';
   import { tasks } from '../tasks';
+  import Later from '$lib/ui/Later.svelte';
+  import type { MyTasks } from '../course/types';
 
   const t = texts(member);
   const say = texts(stages);
   let sessions = $state.raw<SessionListed[] | null>(null);
   let notices = $state.raw<Notices['notices']>([]);
+  let given = $state.raw<MyTasks['tasks']>([]);
   let trouble = $state('');
 
   function load() {
@@ -40,6 +43,10 @@
         trouble = '';
       },
       (error: unknown) => (trouble = sentence(error)),
+    );
+    get<MyTasks>('/api/me/tasks').then(
+      (answer) => (given = answer.tasks),
+      () => {},
     );
     get<Notices>('/api/me/notices').then(
       (answer) => (notices = answer.notices),
@@ -149,6 +156,10 @@
     </Card>
   {/if}
   {#if joining}{@render told()}{/if}
+  {#if given.length}<Later
+      of={() => import('../course/OpenTasks.svelte')}
+      given={{ tasks: given }}
+    />{/if}
 
   {#snippet list(title: string, rows: SessionListed[])}
     {#if rows.length}

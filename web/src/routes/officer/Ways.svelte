@@ -5,12 +5,14 @@
   import { figures } from '$texts/vi/figures';
   import { search } from '$texts/vi/search';
   import Send from '../dispatches/Send.svelte';
+  import { t as calendar } from '$texts/vi/calendar';
 
   const t = texts(figures);
 </script>
 
 <nav aria-label={t('ways')}>
   <Button small href="/cap-tren/so-lieu">{t('title')}</Button>
+  <Button small href="/cap-tren/lich">{calendar('title')}</Button>
   <Button small href="/tim-kiem">{texts(search)('title')}</Button>
   <Send />
 </nav>

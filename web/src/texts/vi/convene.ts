@@ -10,6 +10,7 @@ export const convene = {
 
   'cell.sections': 'Các phần của chi bộ',
   'cell.sessions': 'Buổi họp',
+  'cell.calendar': 'Lịch, việc',
   'cell.members': 'Đảng viên',
   'cell.above': 'Cấp trên gửi',
   'cell.permit': 'Điều kiện họp',

@@ -49,7 +49,6 @@ export const course = {
   'task.line': 'Đồng chí {name}, hạn {day}',
   'task.missing': 'Mời đồng chí ghi đủ việc cần làm, người thực hiện và thời hạn.',
   'task.mine': 'Việc chi bộ giao cho tôi',
-  'task.mine.line': 'Giao ngày {given}, hạn {day}',
   choose: 'Chưa chọn',
   'petition.make': 'Thêm kiến nghị',
   'petition.text': 'Kiến nghị với cấp trên',

@@ -1,0 +1,79 @@
+"""Handlers: a cell's calendar for its leaders, all calendars for an officer, a member's tasks."""
+
+from collections import defaultdict
+from datetime import datetime, timedelta
+
+from server.followup import models as m
+from server.followup.calendar import MONTHS_BACK, Sitting, duties
+from server.followup.open_work import open_tasks, petitions
+from server.followup.roll import Roll
+from server.http.call import Call
+from server.recordings import accesses
+from server.sight import Cell
+from server.store import followup as store
+from server.store import need_to_know
+from server.store.database import Connection
+from server.store.people import Line
+from server.store.rulings import rules_on
+from server.texts import say
+
+
+async def show_calendar(call: Call) -> m.CellCalendar:
+    cell_id = call.path["cell_id"]
+
+    def read(conn: Connection) -> m.CellCalendar:
+        sittings = [_sitting(row) for row in store.own_sittings(conn, cell_id, _since(call))]
+        return m.CellCalendar(
+            duties=duties(sittings, rules_on(conn, call.actor.today), call.now),
+            tasks=[task.line for task in open_tasks(conn, cell_id)],
+            petitions=[one for _, one in reversed(petitions(conn, cell_id))],
+        )
+
+    return await call.services.database.read(read)
+
+
+async def list_calendars(call: Call) -> m.Calendars:
+    """Of the cells that the officer may see whole."""
+
+    def read(conn: Connection) -> list[m.CellDuties]:
+        today = call.actor.today
+        sight = need_to_know.sight(conn, call.principal.account_id or "", today)
+        rules, held = rules_on(conn, today), defaultdict[Cell, list[Sitting]](list)
+        for row in store.followed_sittings(conn, sight, _since(call)):
+            held[row["peer_id"], row["cell_id"]].append(_sitting(row))
+        return [
+            m.CellDuties(
+                peer_id=cell[0],
+                cell_id=cell[1],
+                name=name,
+                duties=duties(held[cell], rules, call.now),
+            )
+            for cell, name in need_to_know.cells(conn).items()
+            if sight.whole(cell)
+        ]
+
+    cells = await call.services.database.read(read)
+    await accesses.record_across(call, "tabled", say("course.calendar"))  # it names absentees
+    cells.sort(key=lambda one: (-sum(duty.urgency == "missed" for duty in one.duties), one.name))
+    return m.Calendars(cells=cells)
+
+
+async def list_my_tasks(call: Call) -> m.MyTasks:
+    def read(conn: Connection) -> m.MyTasks:
+        mine = store.memberships(conn, call.principal.account_id or "")
+        lines = (task.line for cell_id in mine.values() for task in open_tasks(conn, cell_id))
+        return m.MyTasks(tasks=[line for line in lines if line.member_id in mine])
+
+    return await call.services.database.read(read)
+
+
+def _since(call: Call) -> datetime:
+    """Further back than the calendar tells of, to know that the cell met here before."""
+    return call.now - timedelta(days=2 * 31 * MONTHS_BACK)
+
+
+def _sitting(row: Line) -> Sitting:
+    kept = (row["figures"] or {}).get("roll")
+    roll = Roll.model_validate(kept) if kept else None
+    kind = roll.kind if roll else row.get("kind", "")
+    return Sitting(row["title"], kind, row["starts_at"], row["stage"], row["received"], roll)

@@ -1,0 +1,35 @@
+<!-- For an officer: the calendar of each cell that they follow, the one that has missed most first. -->
+<script lang="ts">
+  import { get, sentence } from '$lib/api/client';
+  import { self } from '$lib/me.svelte';
+  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import Trouble from '$lib/ui/Trouble.svelte';
+  import { t } from '$texts/vi/calendar';
+  import Duties from './Duties.svelte';
+  import type { Calendars } from './types';
+</script>
+
+<svelte:head><title>{t('title')}</title></svelte:head>
+<DeskHeader title={t('title')} who={self.me?.name ?? ''} back="/cap-tren" />
+<main>
+  {#await get<Calendars>('/api/officer/calendars')}
+    <p class="second" role="status">{t('loading')}</p>
+  {:then { cells }}
+    <p class="second">{t(cells.length ? 'only' : 'cells.none')}</p>
+    {#each cells as cell (`${cell.peer_id}/${cell.cell_id}`)}
+      <Duties title={cell.name} duties={cell.duties} />
+    {/each}
+  {:catch error}
+    <Trouble text={sentence(error)} />
+  {/await}
+</main>
+
+<style>
+  main {
+    display: grid;
+    gap: 14px;
+    width: min(100%, 960px);
+    margin: 0 auto;
+    padding: 20px var(--side) 40px;
+  }
+</style>

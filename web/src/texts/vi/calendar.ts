@@ -1,0 +1,23 @@
+/** The calendar of a cell, for its leaders and for officers. */
+import { texts } from '$lib/i18n';
+
+export const t = texts({
+  title: 'Lịch sinh hoạt',
+  loading: 'Đang tải…',
+  only: 'Chỉ tính những buổi họp ghi trên hệ thống này.',
+  month: 'Sinh hoạt thường kỳ',
+  theme: 'Sinh hoạt chuyên đề',
+  absence: 'Đảng viên vắng nhiều',
+  report: 'Thời hạn sau buổi họp',
+  missed: 'Cần xem xét',
+  due: 'Lưu ý',
+  met: 'Đã xong',
+  none: 'Không có.',
+  tasks: 'Việc đã giao, chưa xong',
+  overdue: 'Quá hạn',
+  petitions: 'Kiến nghị với cấp trên',
+  made: 'Nêu ngày {day}',
+  unanswered: 'Chờ trả lời',
+  answer: 'Trả lời: {text}',
+  'cells.none': 'Đồng chí chưa theo dõi chi bộ nào.',
+});
