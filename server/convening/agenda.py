@@ -50,6 +50,8 @@ def checked_items(
         motion = paragraphs(body.motion or "")
         if Content.STATE_SECRET in body.contents:  # whatever was sent, none of it is kept
             title, motion = say("course.secret.title"), say("course.secret.words")
+            if body.kind == "vote" and body.decision not in ("ordinary", "resolution"):
+                raise Conflict("secret_about_people", number=number)
         if not 3 <= len(title) <= 300:
             raise BadInput("bad_item_title", number=number)
         if not 1 <= body.minutes <= MAX_MINUTES:

@@ -62,6 +62,8 @@ def test_no_word_about_a_secret_item_reaches_the_log() -> None:
     assert m.refused("p03", "note", text=words).code == "secret_words"
     assert m.refused("p04", "say", text=words).code == "secret_words"
     assert m.refused("p01", "finish-item", item="i1", conclusion=words).code == "secret_words"
+    matter = {"item": "i1", "purpose": "warning", "names": ["p04"]}
+    assert m.refused("p01", "propose-matter", **matter).code == "secret_words"
     m.give("p01", "propose-motion", item="i1", text=words).voted(**YES)
     m.give("p04", "reserve-opinion", text=words).give("p01", "finish-item", item="i1")
     assert m.refused("p03", "note", item="i1", text=words).code == "secret_words"

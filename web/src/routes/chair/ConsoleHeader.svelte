@@ -12,6 +12,7 @@
   import { t } from '$texts/vi/chair';
   import { secondsSince } from './clock';
   import type { Desk } from './desk.svelte';
+  import { t as course } from '$texts/vi/course';
 
   let { desk, onleave }: { desk: Desk; onleave?: () => void } = $props();
   /** There the log's lines and the session's name stand with the agenda. */
@@ -53,6 +54,8 @@
         {#snippet icon()}<Lock size={18} />{/snippet}
         {t('head.closed', { time: clock(desk.view.closed_at) })}
       </Chip>
+    {:else if desk.view.mode === 'in_room'}
+      <Chip>{course('room.chip')}</Chip>
     {:else}
       <RecordingChip
         state={desk.view.recorder.state}
