@@ -79,6 +79,7 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     how.add_argument("--back", action="store_true", help="trả về như trước lần nâng gần nhất")
     add("openapi", openapi, "in mô tả OpenAPI 3.1 của máy chủ")
     add("rotate-key", rotate_key, "đổi khóa ký của máy chủ này; các máy đã ghép được báo")
+    add("rotate-recording-key", rotate_recording_key, "đổi khóa mở các bản ghi của máy chủ này")
     add("replace-lost-keys", replace_lost_keys, "làm khóa mới khi các tệp khóa đã mất hẳn")
     key_command = add("recording-key", recording_key, "tạo khóa mã hóa bản ghi (age)")
     key_command.add_argument("file", type=Path, help="tệp giữ khóa riêng; để ngoài cơ sở dữ liệu")
@@ -219,6 +220,25 @@ def rotate_key(_options: argparse.Namespace) -> int:
     from server.operations.rotation import rotate_key as change
 
     print(change(settings(at_work=False), datetime.now(UTC)))
+    return 0
+
+
+def rotate_recording_key(_options: argparse.Namespace) -> int:
+    from contextlib import closing
+
+    from server.composition import build_core
+    from server.own_keys import require_keys
+    from server.store.database import Database
+    from server.store.schema import require_current
+    from server.vault.rotation import rotate
+
+    config = settings(at_work=False)
+    with closing(Database(config.database_url)) as database:
+        database.write_now(require_current)
+        database.write_now(require_keys, config)
+    services = build_core(config)
+    with closing(services.database):
+        print(asyncio.run(rotate(services)))
     return 0
 
 

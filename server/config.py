@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Self
-from urllib.parse import quote, urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 from server.operations.settings import UpkeepSettings
 from server.outgoing.gateway import BadGateway, Gateway
@@ -192,6 +192,11 @@ class Config:
             if urlsplit(value).scheme not in schemes:
                 begins = " hoặc ".join(f"{scheme}://" for scheme in schemes)
                 found.append(say("config.scheme", name=name, value=value, begins=begins))
+        store = urlsplit(self.recording_url)
+        if store.scheme == "file" and Path(unquote(store.path)).resolve().is_relative_to(
+            self.recording_dir
+        ):
+            found.append(say("vault.same_folder"))  # moving a file onto itself would delete it
         if not self.database_url.startswith(
             ("sqlite:///", "postgresql://", "postgresql+psycopg://")
         ):

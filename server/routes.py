@@ -48,6 +48,8 @@ from server.session.view import models as s
 from server.session.view import paper_models
 from server.submission import api as submission
 from server.submission import models as f
+from server.vault import api as vault
+from server.vault import models as kept
 
 
 def of_command(name: str, law: Law) -> Route:
@@ -170,6 +172,17 @@ ROUTES: list[Route] = [
     Route("DELETE", "/api/officer/sessions/{session_id}/films/{kind}", None, films.Films, Who.READER, films.stop),
     Route("GET", "/api/officer/sessions/{session_id}/films/{kind}", None, None, Who.READER_WATCHING, films.read, rate=WATCH),
     Route("GET", "/api/officer/sessions/{session_id}/films/{kind}/parentage", None, None, Who.READER, films.read_parentage),
+    # keeping of recordings
+    Route("GET", "/api/sessions/{session_id}/space", None, kept.RecordingSpace, Who.SESSION_LEADER, vault.show_space),
+    Route("GET", "/api/sessions/{session_id}/keeping", None, kept.Keeping, Who.SESSION_LEADER, vault.show_keeping),
+    Route("POST", "/api/sessions/{session_id}/keeping", kept.KeepingBody, kept.Keeping, Who.SESSION_LEADER_STEPPED_UP, vault.change_keeping),
+    Route("GET", "/api/officer/sessions/{session_id}/keeping", None, kept.Keeping, Who.READER, vault.show_keeping_of_copy),
+    Route("POST", "/api/officer/sessions/{session_id}/keeping", kept.KeepingBody, kept.Keeping, Who.READER_STEPPED_UP, vault.change_keeping_of_copy),
+    Route("GET", "/api/admin/recordings", None, kept.Keepings, Who.ADMINISTRATOR, vault.list_keepings),
+    Route("POST", "/api/admin/recordings/{session_id}", kept.KeepingBody, kept.Keeping, Who.ADMINISTRATOR_STEPPED_UP, vault.decide_destruction),
+    Route("GET", "/api/peer/vault", None, kept.AuditKey, Who.PEER, vault.show_audit_key, rate=PEER),
+    Route("POST", "/api/peer/vault/{session_id}", kept.Deposit, kept.Deposited, Who.PEER, vault.take_deposit, max_body=32 * 1024 * 1024, rate=PEER),
+    Route("POST", "/api/peer/vault/{session_id}/destruction", kept.DestructionCertificate, kept.DestructionCertificate, Who.PEER, vault.give_consent, max_body=1024 * 1024, rate=PEER),
     # reports
     Route("GET", "/api/sessions/{session_id}/reports/{kind}.{form}", None, None, Who.SESSION_LEADER, reports.read_report, rate=HEAVY),
     Route("GET", "/api/sessions/{session_id}/export", None, None, Who.SESSION_LEADER, reports.export_session, rate=HEAVY),

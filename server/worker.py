@@ -38,6 +38,9 @@ from server.submission.handover import HandingOver
 from server.submission.reviews import ask_reviews
 from server.submission.rotation import announce
 from server.submission.witness import BadCountersignature, Witness
+from server.vault.destroying import Destroyer
+from server.vault.escort import Escort
+from server.vault.moving import Mover
 
 LEASE, RENEW = 6, 2.0  # seconds; another worker takes over this soon after a kill
 LOOK = 0.5  # seconds between two looks at the database; the close of a session is seen this soon
@@ -82,6 +85,8 @@ class Worker:
         self.witness = Witness(services, self.app, self.client)
         self.keeper = Keeper(services, self.client)
         self.handing_over = HandingOver(services, self.client, chance)
+        self.escort = Escort(services, self.client)
+        self.mover, self.destroyer = Mover(services), Destroyer(services, self.escort)
         self.watchman = Watchman(services, Senses(), speaks=False, others=self._with_app)
         self._committee_away: bool | None = None  # None: a worker before us may have noted it
         self._leading = asyncio.Event()
@@ -100,7 +105,8 @@ class Worker:
             (self._email, PEOPLE),
             (self._sms, PEOPLE),
             (self._back_up, REVIEWS),
-            (self.handing_over.step, LOOK),
+            (self._hand_over, LOOK),
+            (self._keep_recordings, RETRY),
         )
         woken = ((self._prepare, self._something_taken), (self._send, self._something_queued))
         self._tasks = [asyncio.create_task(self._lead())]
@@ -187,6 +193,16 @@ class Worker:
 
     async def _announce(self) -> None:
         await announce(self.services, self.client)
+
+    async def _hand_over(self) -> None:
+        """The key before the files, so that what arrives can be played."""
+        await self.escort.step()
+        await self.handing_over.step()
+
+    async def _keep_recordings(self) -> None:
+        """One after the other, so that nothing is uploaded while it is being destroyed."""
+        await self.destroyer.step()
+        await self.mover.step()
 
     async def _back_up(self) -> None:
         if self.services.config.upkeep.backup_dir is not None:

@@ -35,6 +35,16 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
         "tiếng, màn hình trình chiếu, và hình của người chủ trì, người phát biểu trong lúc đó.",
     ),
     _choice(
+        "recording.kept_months",
+        60,
+        "Thời hạn lưu bản ghi. Hết thời hạn, một người đề nghị và người thứ hai duyệt thì mới hủy.",
+    ),
+    _choice(
+        "recording.kept_for_term",
+        True,
+        "Cấp trên đã chấp nhận báo cáo thì có còn phải giữ bản ghi đến hết thời hạn lưu không?",
+    ),
+    _choice(
         "reading.grant_days",
         30,
         "Cán bộ cấp trên không theo dõi chi bộ được cho xem hồ sơ nhiều nhất bấy nhiêu ngày.",

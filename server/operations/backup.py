@@ -78,6 +78,10 @@ def make_backup(
         elsewhere = (
             f" Tài liệu và văn bản ở {config.blob_url} không nằm trong tệp này: sao lưu kho."
         )
+    if config.recording_url:
+        elsewhere += f" {say('vault.backup_elsewhere', url=config.recording_url)}"
+    if not passphrase_file:
+        elsewhere += f" {say('vault.backup_keys')}"
     return f"Đã sao lưu {len(listed)} tệp vào {target} ({keys}).{elsewhere}"
 
 

@@ -12,6 +12,7 @@ CERTIFICATE_SOON = timedelta(days=14)  # authorities that renew by themselves do
 RESTARTING = timedelta(seconds=30)  # a process that was killed is back before that
 UNWITNESSED = timedelta(minutes=3)  # a committee that only starts again is back before that
 WAITS_LONG = timedelta(hours=1)  # a report that the upper committee has not taken
+UPLOAD_WAITS = timedelta(minutes=5)
 CLOCK_REMEMBERED = timedelta(hours=6)
 EXPIRED = "certificate_expired"
 # What a full disk brings with it, and room alone mends.
@@ -40,6 +41,8 @@ class Condition:
     recorder_silent: timedelta = timedelta(0)  # since it was heard, or since we listen
     worker: str = "ok"  # ok, idle, away, unknown
     disks: dict[str, int] = field(default_factory=dict)  # free bytes, by what lies there
+    disk_needed: int = 0  # bytes, for the recordings of the coming week
+    upload_waits: datetime | None = None  # since when the store of recordings takes nothing
     certificate_ends: datetime | None = None  # of the first that ends
     certificate_faults: Mapping[str, str] = field(default_factory=dict)  # sentences by alarm
     backups: Backups | None = None  # None: of a trial, nobody keeps any
@@ -97,6 +100,10 @@ def _soon(seen: Condition, now: datetime) -> list[Alarm]:
     low = [free for free in seen.disks.values() if DISK_FLOOR <= free < DISK_LOW]
     if low:
         found.append(Alarm("disk_low", params={"free": min(low)}))
+    elif DISK_LOW <= (free := seen.disks.get("recordings", 0)) < seen.disk_needed:
+        found.append(Alarm("disk_short", params={"free": free, "needed": seen.disk_needed}))
+    if seen.upload_waits and now - seen.upload_waits > UPLOAD_WAITS:
+        found.append(Alarm("upload_waits", params={"since": seen.upload_waits}))
     if seen.storage != "ok":
         found.append(Alarm("storage_away"))
     if seen.worker in ("away", "idle"):

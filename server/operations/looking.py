@@ -23,6 +23,7 @@ from server.setup.machine import free_bytes
 from server.store import heartbeats, leases, upkeep
 from server.store.database import FULL, Connection
 from server.store.schema import SchemaBehind, require_current
+from server.vault import space
 
 TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
 RECORDER_SILENCE = timedelta(seconds=5)  # it asks every second
@@ -82,7 +83,7 @@ async def look(services: CoreServices, senses: Senses, now: datetime) -> Conditi
     kept = _Kept()
     with suppress(Exception):  # away: the word above says so
         async with asyncio.timeout(TIMEOUT):
-            kept = await services.database.read(_kept, now)
+            kept = await services.database.read(_kept, config, now)
     told = [receiver.name for receiver in receivers(config)]
     seen = max((t for t in (senses.recorder_seen, kept.recorder_at) if t), default=None)
     return Condition(
@@ -93,6 +94,8 @@ async def look(services: CoreServices, senses: Senses, now: datetime) -> Conditi
         recorder_silent=now - (seen or senses.listening_since),
         worker=kept.worker,
         disks=_free(config),
+        disk_needed=kept.disk_needed,
+        upload_waits=kept.upload_waits,
         certificate_ends=min((one.ends for one in certificates if one.ends), default=None),
         certificate_faults=dict(fault for one in certificates for fault in one.faults(now)),
         backups=None if config.demo else kept.backups,
@@ -112,22 +115,27 @@ class _Kept:
     recorder_problem: str = ""
     waiting_since: datetime | None = None
     committee_away: datetime | None = None
+    disk_needed: int = 0
+    upload_waits: datetime | None = None
     backups: Backups | None = None
     unsent: Mapping[str, datetime] = field(default_factory=dict)
 
 
-def _kept(conn: Connection, now: datetime) -> _Kept:
+def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
     """`worker` is idle when some live, and none has been able to take the work upon itself."""
     alive = heartbeats.any_alive(conn, "worker", now)
     worker = "ok" if leases.is_held(conn, "worker") else "idle" if alive else "away"
     recorder, committee = upkeep.get(conn, "recorder"), upkeep.get(conn, "committee_away")
     waiting = [t for t in (upkeep.waiting_since(conn), upkeep.unsealed_since(conn)) if t]
+    upload = upkeep.get(conn, "upload_waits")
     return _Kept(
         worker=worker,
         recorder_at=recorder[1] if recorder else None,
         recorder_problem=recorder[0]["problem"] if recorder else "",
         waiting_since=min(waiting, default=None),
         committee_away=committee[1] if committee else None,
+        disk_needed=space.needed(conn, bool(config.recording_url), now),
+        upload_waits=upload[1] if upload else None,
         backups=kept_backups(conn),
         unsent=unsent.kept(conn),
     )

@@ -14,6 +14,7 @@ from server.operations.rotation import RotationRefused, require_stopped
 from server.store import accounts, people, sessions
 from server.store.database import Connection, Database
 from server.submission.fingerprints import fingerprint
+from server.texts import say
 
 
 def replace_lost_keys(config: Config, now: datetime) -> str:
@@ -32,6 +33,7 @@ def replace_lost_keys(config: Config, now: datetime) -> str:
         f"Đã làm khóa mới. Mã đối chiếu: {print_}. Mật khẩu và mã đăng nhập cũ không dùng được "
         "nữa: khởi động lại chibo, người quản trị mở đường dẫn được in ra rồi mời lại từng người. "
         "Ghép lại với cấp trên: bên đó gõ mã đối chiếu nghe đọc. "
+        f"{say('vault.lost_keys')} "
         f"{again}Máy đã từng vào họp sẽ báo chữ ký sai cho đến khi xóa dữ liệu của trang này."
     )
 

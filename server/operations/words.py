@@ -33,7 +33,7 @@ def _text(name: str, value: Any) -> str:
     match value:
         case datetime():
             return date_vi(value) if name == "ends" else hour_vi(value)
-        case int() if name == "free":
+        case int() if name in ("free", "needed"):
             return size(value)
         case _:
             return str(value)

@@ -9,6 +9,7 @@ from server.blobs import BlobMissing
 from server.core import CoreServices
 from server.http.errors import Unavailable
 from server.store import handed_files as store
+from server.store import vault
 from server.store.database import RowMapping
 from server.store.handed_files import File
 
@@ -25,6 +26,9 @@ async def keep(services: CoreServices, row: RowMapping, file: File, data: bytes)
     await services.blobs.put(_blob(row["session_id"], file.sha256), data)
     key, now = (row["peer_id"], row["session_id"]), services.clock()
     await services.database.write(store.keep, *key, file, now)
+    if await services.database.read(vault.destroyed, row["session_id"]):  # while it was on its way
+        await services.blobs.delete(_blob(row["session_id"], file.sha256))
+        await services.database.write(store.forget, row["session_id"], True)
 
 
 async def kept(services: CoreServices, row: RowMapping, name: str, sha256: str) -> bytes | None:
@@ -49,5 +53,9 @@ def digest_of(data: bytes) -> str:
     return hashlib.sha256(data).hexdigest()
 
 
+def folder(session_id: str) -> str:
+    return f"recording/{session_id}"
+
+
 def _blob(session_id: str, sha256: str) -> str:
-    return f"recording/{session_id}/{sha256}"
+    return f"{folder(session_id)}/{sha256}"

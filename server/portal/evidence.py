@@ -4,6 +4,7 @@ import asyncio
 import hashlib
 import time
 from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from urllib.parse import quote
@@ -13,6 +14,7 @@ from recording.manifest import NAME as MANIFEST
 from server.aside import aside
 from server.blobs import BlobMissing
 from server.core import CoreServices
+from server.http.errors import Conflict
 from server.portal import copies
 from server.portal.recorded import (
     Answer,
@@ -25,10 +27,11 @@ from server.portal.recorded import (
     to_fetch,
 )
 from server.session.log.times import from_text
-from server.store import handed_files, submission
+from server.store import handed_files, submission, vault
 from server.store import received as store
 from server.store.database import Connection, RowMapping
 from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.vault import keys
 from server.verify.chain import Line
 from server.verify.recordings import read_manifest
 
@@ -136,7 +139,22 @@ async def gathered(services: CoreServices, row: RowMapping, answer: Answer) -> R
         head,
         told_at,
         held={one["name"]: (one["sha256"], one["kept_at"]) for one in handed if one["kept_at"]},
+        destroyed=await services.database.read(vault.certificates, session_id),
+        seals=services.keys.seals,
+        keyless=await _keyless(services, row, handed),
     )
+
+
+async def _keyless(services: CoreServices, row: RowMapping, handed: Sequence[RowMapping]) -> bool:
+    """Tried on a file: a cell could have handed over any key."""
+    one = next((one for one in handed if one["kept_at"] and one["name"].endswith(".age")), None)
+    data = await copies.kept(services, row, one["name"], one["sha256"]) if one else None
+    try:
+        if data:
+            await aside(keys.opened, data, await keys.openers(services, row["session_id"]))
+    except Conflict:
+        return True
+    return False
 
 
 async def last_head(services: CoreServices, row: RowMapping) -> tuple[str, datetime | None]:
@@ -173,7 +191,7 @@ async def fetch_files(
     if isinstance(manifest, int):
         return False
     left = to_fetch(manifest, received, services.clock() - budget.again)
-    if received.answer != "given":
+    if received.answer != "given" or received.destroyed:
         left = [record for record in left if holds(received, record)]
     until = time.monotonic() + budget.seconds
     found: list[tuple[str, str]] = []

@@ -18,6 +18,8 @@ from server.reports.bundle import LOG, unpacked
 from server.reports.export import EPOCH, add_recording
 from server.services import Services
 from server.store.database import RowMapping
+from server.vault.custody import statements_of
+from server.verify.recordings import STATEMENTS
 from server.verify.reports import PACKAGE, SIGNATURE
 from voting.signing import canonical_bytes, to_base64url
 
@@ -29,10 +31,14 @@ async def export(services: Services, row: RowMapping, with_recording: bool) -> P
     except BlobMissing:
         raise Unavailable("report_damaged") from None
     package = await aside(unpacked, data)
+    statements, recorder = await statements_of(services, row["session_id"])
+    keys = _keys(services, data) | {"recorder": recorder}
     with tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target:
         try:
             with zipfile.ZipFile(target, "w") as archive:
-                _write(archive, "keys.json", canonical_bytes(_keys(services, data)))
+                _write(archive, "keys.json", canonical_bytes(keys))
+                if statements:
+                    await asyncio.to_thread(_write, archive, STATEMENTS, statements)
                 await asyncio.to_thread(_write, archive, LOG, package.files[LOG])
                 await asyncio.to_thread(_write, archive, PACKAGE, data)
                 await add_recording(archive, services, row["session_id"], with_recording)
@@ -56,4 +62,4 @@ def _keys(services: Services, package: bytes) -> dict[str, object]:
         for key in services.keys.seals
     ]
     sender = {"spki": seal["spki"], "rotations": seal.get("rotations", [])}
-    return {"installation": sender, "recorder": None, "committees": ours}
+    return {"installation": sender, "committees": ours}

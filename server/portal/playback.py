@@ -25,6 +25,7 @@ from server.recordings.models import HandedRecording, Recording
 from server.recordings.timeline import THUMBNAIL, recording_of
 from server.services import Services
 from server.store import handed_files as store
+from server.store import vault
 from server.store.database import RowMapping
 from server.submission.client import PeerAway, PeerClient, PeerRefused, To
 from server.vault import keys
@@ -47,18 +48,21 @@ async def recording(call: Call, row: RowMapping) -> HandedRecording:
     services, away = call.services, False
     await keys.require_kept(services, row["session_id"])
     ours, here = await opened(services, row), await _kept(services, row)
+    gone = await services.database.read(vault.certificates, row["session_id"])  # at the cell
     if ours is None or not ours.whole:
         async with PeerClient(services.keys, services.clock) as client:
             away = await renew(services, client, row) == "away"
         ours = await opened(services, row)
-    elif not ours.files.keys() <= here:
+    elif not gone and not ours.files.keys() <= here:
         away = not await _answers(services, row)
     base = f"/api/officer/sessions/{row['session_id']}/recording"
-    if ours is None or (ours.sealed and not await _has_key(services, row)):
+    if ours is None or (ours.sealed and not await keys.is_here(services, row["session_id"])):
         told = await _told(services, row)  # it alone can open the files, so that it must be there
         if ours is None:
             return _shown(relocated(told, base))
     found = _shown(await aside(recording_of, ours.state, ours.timeline, base))
+    if gone:
+        return _of_these(found, ours, here).model_copy(update={"elsewhere": ()})
     return _of_these(found, ours, here) if away else found
 
 
@@ -182,7 +186,7 @@ async def _passed_on(call: Call, row: RowMapping, record: Record | None) -> Resp
 
 async def _from_here(services: Services, row: RowMapping, record: Record) -> bytes | None:
     """The segment in the clear; None when it is sealed and no key here opens it."""
-    if is_sealed(record) and not await _has_key(services, row):
+    if is_sealed(record) and not await keys.is_here(services, row["session_id"]):
         return None
     data = await segments.checked(services, row, record)
     with suppress(Conflict):
@@ -190,12 +194,6 @@ async def _from_here(services: Services, row: RowMapping, record: Record) -> byt
             in_the_clear, record, data, await keys.openers(services, row["session_id"])
         )
     return None
-
-
-async def _has_key(services: Services, row: RowMapping) -> bool:
-    """The session's own, or one for all sessions that this committee was given."""
-    given = services.config.recording_identity_file.is_file()
-    return given or await keys.of_segments(services, row["session_id"]) is not None
 
 
 async def _thumbnail(services: Services, row: RowMapping) -> Response:

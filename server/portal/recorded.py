@@ -15,7 +15,8 @@ from server.texts import say
 from server.verify import coverage
 from server.verify.chain import Line
 from server.verify.contradictions import contradictions
-from server.verify.findings import Finding
+from server.verify.destruction import Certificate, check_certificate
+from server.verify.findings import Finding, Findings
 from server.verify.held import held
 from server.verify.recordings import (
     Manifest,
@@ -25,6 +26,7 @@ from server.verify.recordings import (
     person_of,
     read_manifest,
 )
+from voting.signing import PublicKey
 
 # Why the cell gives no manifest: it is away, has none, or does not know that we may ask.
 Answer = Literal["given", "away", "gone", "unasked", "garbled"]
@@ -53,6 +55,9 @@ class Received:
     earlier: bool = False  # followed by a version of ours that did not ask for the end
     # The SHA-256 of each file in our own store, and since when, by the last part of its name.
     held: Mapping[str, tuple[str, datetime]] = field(default_factory=dict)
+    destroyed: Sequence[Certificate] = ()  # the cell's copy, or ours
+    seals: Sequence[PublicKey] = ()  # our own, with which those were signed
+    keyless: bool = False  # no key here opens our copy
 
 
 def believed(log: Sequence[Line], received: Received) -> Copy | None:
@@ -131,7 +136,8 @@ def findings(
             yield Finding("unchecked", _say("unbound"))
         if copy is None:
             return
-    if received.answer == "gone" and (points or received.last_head):
+    gone = any(one["statement"]["side"] == "cell" for one in received.destroyed)
+    if received.answer == "gone" and (points or received.last_head) and not gone:
         if copy and _all_held(received, copy):
             yield Finding("note", _say("gone_there"))
         else:
@@ -151,6 +157,12 @@ def findings(
     yield from _coverage(log, manifest, received, times)
     yield from _changes(received, copy, manifest, people)
     yield from _files(manifest, received, people)
+    certified = Findings()
+    for certificate in received.destroyed:
+        check_certificate(certificate, log, manifest.heads, received.seals, certified)
+    for one in certified.found:  # with all of it here, nothing is left that cannot be recomputed
+        whole = one.level == "erased" and _all_held(received, copy)
+        yield replace(one, level="note") if whole else one
 
 
 def _heads(
@@ -261,7 +273,11 @@ def _files(manifest: Manifest, received: Received, people: "Names") -> Iterator[
             yield _broken(kind, track=track, time=time, count=len(records))
     total = len(manifest.segments)
     left = sum(not _of(received, record) for record in manifest.segments)
-    if left:
+    here = sum(holds(received, record) for record in manifest.segments)
+    if received.destroyed and here < total:
+        if here:
+            yield Finding("ok", _say("files_some", count=here, total=total))
+    elif left:
         away = "files_away" if received.answer == "away" else "files_left"
         yield Finding("unchecked", _say(away, left=left, total=total))
         if good:
@@ -271,6 +287,8 @@ def _files(manifest: Manifest, received: Received, people: "Names") -> Iterator[
         yield Finding("ok", _say("files", count=total, **times))
     if any(one["file"].endswith(".age") and not clear_name(one) for one in manifest.segments):
         yield Finding("note", _say("sealed"))
+    elif received.keyless:
+        yield Finding("note", say("vault.no_key"))
 
 
 class Names:

@@ -11,6 +11,7 @@ from server.portal.copies import MOST_FILE
 from server.portal.evidence import keep, path_of
 from server.portal.recorded import Record, short_name
 from server.recordings.timeline import segment_name
+from server.store import vault
 from server.store.database import RowMapping
 from server.store.handed_files import File
 from server.submission.client import PeerAway, PeerClient, PeerRefused, To
@@ -54,6 +55,8 @@ async def opened_by_cell(services: CoreServices, row: RowMapping, record: Record
 
 
 async def _asked(services: CoreServices, row: RowMapping, record: Record, path: str) -> bytes:
+    if await services.database.read(vault.certificates, row["session_id"]):
+        raise Conflict("recording_destroyed")
     if record["bytes"] > MOST_FILE:
         raise Conflict("recording_file_altered")
     async with PeerClient(services.keys, services.clock) as client:

@@ -19,7 +19,7 @@ from server.portal.selection import RULE
 from server.services import Services
 from server.session.log.times import VIETNAM
 from server.store import handed_files as store
-from server.store import submission
+from server.store import submission, vault
 from server.store.database import Connection, RowMapping
 from server.store.handed_files import File
 from server.store.rulings import rules_on
@@ -37,7 +37,9 @@ async def wanted_sessions(services: Services, peer_id: str, now: datetime) -> Re
 
 async def offered(services: Services, peer_id: str, session_id: str, now: datetime) -> WantedFiles:
     """What we want next of a recording that the cell has finished. Raises Conflict."""
-    row, key = await _reported(services, peer_id, session_id), (peer_id, session_id)
+    row, key = await reported(services, peer_id, session_id), (peer_id, session_id)
+    if await services.database.read(vault.certificates, session_id):
+        return WantedFiles(files=[], files_left=0, bytes_left=0)
     end, _ = await last_head(services, row)
     manifest = await services.database.read(store.row, *key, MANIFEST)
     if manifest is None or manifest["sha256"] != end:
@@ -62,7 +64,7 @@ async def take(
 
     Raises Conflict for another file than the recorder's, which the verdict then names.
     """
-    row, key = await _reported(services, peer_id, session_id), (peer_id, session_id, name)
+    row, key = await reported(services, peer_id, session_id), (peer_id, session_id, name)
     known = await services.database.read(store.row, *key)
     if known is None:
         raise Conflict("recording_file_unasked")
@@ -137,7 +139,7 @@ def _manifest(end: str) -> File:
     return File(MANIFEST, end, 0, -1)
 
 
-async def _reported(services: Services, peer_id: str, session_id: str) -> RowMapping:
+async def reported(services: Services, peer_id: str, session_id: str) -> RowMapping:
     """The report of that session, by which we know whom its recording shows. Raises Conflict."""
     row = await services.database.read(submission.received, session_id)
     if row is None or row["peer_id"] != peer_id:
@@ -147,6 +149,8 @@ async def _reported(services: Services, peer_id: str, session_id: str) -> RowMap
 
 async def ask_for_all(services: Services, row: RowMapping) -> None:
     """An officer wants what the rules leave at the cell; it comes when the cell asks next."""
+    if await services.database.read(vault.certificates, row["session_id"]):
+        raise Conflict("recording_destroyed")
     key, ours = (row["peer_id"], row["session_id"]), await opened(services, row)
     if ours is None:  # of a recording that was finished before cells handed them over
         async with PeerClient(services.keys, services.clock) as client:
@@ -170,5 +174,6 @@ async def copy_of(services: Services, row: RowMapping, now: datetime) -> Recordi
         bytes=sum(file.bytes for file in files),
         bytes_here=sum(file.bytes for file in kept),
         coming=left.files,
+        destroyed=bool(await services.database.read(vault.certificates, row["session_id"])),
         last_at=max((here[file.name] for file in kept), default=None),
     )

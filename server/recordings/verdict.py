@@ -10,18 +10,26 @@ from typing import Any
 from recording import playback
 from recording.errors import RecordingError
 from server.aside import at_leisure
-from server.http.errors import NotFound
-from server.recordings.disk import directory_of
+from server.http.errors import NotFound, Unavailable
+from server.recordings.disk import directory_of, listed_in
 from server.recordings.models import Verdict
 from server.recordings.statements import enrolled_key
 from server.services import Services
 from server.session.log.chain import Entry
-from server.store import events, peer_keys, sessions
+from server.store import events, peer_keys, sessions, vault
 from server.store.people import Line as Row
 from server.texts import say
+from server.vault import shelf
 from server.verify.chain import Line, read_log
 from server.verify.findings import Findings
-from server.verify.recordings import FOLDER, MANIFEST, STATEMENTS, check_recording
+from server.verify.recordings import (
+    DESTRUCTION,
+    FOLDER,
+    MANIFEST,
+    STATEMENTS,
+    Home,
+    check_recording,
+)
 from server.verify.session import check_witness, read_session
 from server.verify.source import LOG, Folder
 from voting.signing import PublicKey, canonical_bytes
@@ -41,12 +49,17 @@ async def session_verdict(services: Services, session_id: str, now: datetime) ->
     committees = await database.read(peer_keys.committees)
     key = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
     kept = Kept(entries, statements, directory_of(services, session_id))
+    if certificates := await database.read(vault.certificates, session_id):
+        kept.add(DESTRUCTION, canonical_bytes(certificates))
+    elif services.config.recording_url:
+        await _look_in_store(services, session_id, kept)
     witnesses = [PublicKey.from_text(row["spki"]) for row in committees]
     findings = await at_leisure(judge, kept, head, key, witnesses)
     return Verdict(
         intact=findings.intact,
         erased=any(finding.level == "erased" for finding in findings.found)
         and findings.first_break is None,
+        unchecked=sum(finding.level == "unchecked" for finding in findings.found),
         notes=sum(finding.level == "note" for finding in findings.found),
         checks=[
             {"ok": f.level == "ok", "level": f.level, "sentence": f.sentence}
@@ -56,11 +69,27 @@ async def session_verdict(services: Services, session_id: str, now: datetime) ->
     )
 
 
+async def _look_in_store(services: Services, session_id: str, kept: "Kept") -> None:
+    """Each file where it lies at that moment: they move while we look."""
+    try:
+        listed = await asyncio.to_thread(listed_in, kept.recording)
+    except NotFound:
+        return
+    records = list(listed.files.values())
+    try:
+        kept.digests = await shelf.digests(services, session_id, records)
+    except Unavailable:
+        here = set(await asyncio.to_thread(kept.names))
+        kept.unasked = {one["file"] for one in records if FOLDER + one["file"] not in here}
+
+
 class Kept:
     """The evidence in database and recording folder, under the names of an export."""
 
     def __init__(self, entries: Iterable[Entry], statements: Iterable[Row], folder: Path) -> None:
         self._folder = Folder(folder)
+        self.digests: Mapping[str, str] = {}  # of segments that were read already
+        self.unasked: set[str] = set()
         self._lines = {
             LOG: _lines(
                 {**e.header(), "hash": e.hash, "salt": e.salt, "body": e.body} for e in entries
@@ -70,8 +99,11 @@ class Kept:
             ),
         }
 
+    def add(self, name: str, data: bytes) -> None:
+        self._lines[name] = data
+
     def names(self) -> list[str]:
-        return [*self._lines, *(FOLDER + name for name in self._folder.names())]
+        return [*self._lines, *(FOLDER + name for name in {*self._folder.names(), *self.digests})]
 
     def read(self, name: str) -> bytes:
         if name in self._lines:
@@ -81,7 +113,8 @@ class Kept:
     def sha256(self, name: str) -> str:
         if name in self._lines:
             return hashlib.sha256(self._lines[name]).hexdigest()
-        return self._folder.sha256(name.removeprefix(FOLDER))
+        file = name.removeprefix(FOLDER)
+        return self.digests.get(file) or self._folder.sha256(file)
 
     @property
     def recording(self) -> Path:
@@ -106,14 +139,16 @@ def judge(
         if MANIFEST not in kept.names():
             findings.broken(say("verdict.recording_missing"))
             return findings
-        _judge_recording(kept, log, recorder, findings)
+        _judge_recording(kept, log, recorder, Home(witnesses, kept.unasked), findings)
     return findings
 
 
 def _judge_recording(
-    kept: Kept, log: list[Line], recorder: PublicKey | None, findings: Findings
+    kept: Kept, log: list[Line], recorder: PublicKey | None, home: Home, findings: Findings
 ) -> None:
-    check_recording(kept, log, recorder, findings)
+    check_recording(kept, log, recorder, findings, home=home)
+    if home.unasked:
+        findings.unchecked(say("vault.store_away", count=len(home.unasked)))
     if all(line.type != "recording-finished" for line in log):
         findings.note(say("verdict.recording_running"))
     try:

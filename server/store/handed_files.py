@@ -110,6 +110,12 @@ def lose(conn: Connection, peer_id: str, session_id: str, name: str) -> None:
     _change(conn, peer_id, session_id, name, kept_at=None)
 
 
+def forget(conn: Connection, session_id: str, kept_too: bool) -> None:
+    """Of a destroyed recording nothing is wanted any more."""
+    these = handed_file.delete().where(handed_file.c.session_id == session_id)
+    conn.execute(these if kept_too else these.where(handed_file.c.kept_at.is_(None)))
+
+
 def _change(conn: Connection, peer_id: str, session_id: str, name: str, **values: object) -> bool:
     this = update(handed_file).where(_of(peer_id, session_id), handed_file.c.name == name)
     return conn.execute(this.values(**values)).rowcount == 1

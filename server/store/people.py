@@ -10,8 +10,8 @@ from server.store.tables import account, audit, authorisation, cell, factor, mem
 
 Line = Mapping[Any, Any]  # a row by column name
 
-_CURRENT = member.c.left_at.is_(None)
-_OWN = _CURRENT & (member.c.temporary != "here")
+CURRENT = member.c.left_at.is_(None)
+_OWN = CURRENT & (member.c.temporary != "here")
 
 
 def cells(conn: Connection, only: Iterable[str] | None = None) -> Sequence[Line]:
@@ -62,7 +62,7 @@ def members(conn: Connection, cell_id: str) -> Sequence[Line]:
 
 
 def current_members(conn: Connection, cell_id: str) -> Sequence[Line]:
-    query = _members().where(member.c.cell_id == cell_id, _CURRENT)
+    query = _members().where(member.c.cell_id == cell_id, CURRENT)
     return conn.execute(query).mappings().all()
 
 
@@ -95,7 +95,7 @@ def change_member(conn: Connection, member_id: str, values: Line) -> None:
 
 def members_of_account(conn: Connection, account_id: str) -> Sequence[Line]:
     """Current memberships of one account, in any cell."""
-    query = select(member).where(member.c.account_id == account_id, _CURRENT)
+    query = select(member).where(member.c.account_id == account_id, CURRENT)
     return conn.execute(query).mappings().all()
 
 

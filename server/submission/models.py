@@ -219,6 +219,7 @@ class RecordingCopy(Model):
     bytes_here: int
     coming: int  # files that are wanted and not here yet
     last_at: datetime | None  # when the last one came
+    destroyed: bool = False  # here or at the cell: no more will come
 
 
 class DossierListed(Model):

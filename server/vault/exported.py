@@ -23,7 +23,8 @@ from server.vault import keys, shelf
 from server.vault.reading import in_the_clear
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.recordings import FOLDER, MANIFEST, clear_name, read_manifest
+from server.verify.recordings import DESTRUCTION, FOLDER, MANIFEST, clear_name, read_manifest
+from voting.signing import canonical_bytes
 
 
 async def recording_files(
@@ -31,11 +32,13 @@ async def recording_files(
 ) -> AsyncIterator[tuple[str, bytes]]:
     """The manifest, and of the files that it names those that are here. Raises Unavailable."""
     read = services.database.read
-    row = None if keys.is_cell(services) else await read(submission.received, session_id)
-    lines = await _manifest(services, session_id, row)
+    row = await _report(services, session_id)
+    lines = await manifest_of(services, session_id)
     if not lines:
         return
     yield MANIFEST, lines
+    if certificates := await read(vault.certificates, session_id):
+        yield DESTRUCTION, canonical_bytes(certificates)
     if not with_segments or await read(vault.destroyed, session_id):
         return
     manifest = await aside(read_manifest, lines_of(lines))
@@ -51,7 +54,15 @@ async def recording_files(
         yield FOLDER + name, data
 
 
-async def _manifest(services: CoreServices, session_id: str, row: RowMapping | None) -> bytes:
+async def _report(services: CoreServices, session_id: str) -> RowMapping | None:
+    """None at a cell."""
+    read = services.database.read
+    return None if keys.is_cell(services) else await read(submission.received, session_id)
+
+
+async def manifest_of(services: CoreServices, session_id: str) -> bytes:
+    """The recorder's, or the copy that a committee believes; empty when there is none."""
+    row = await _report(services, session_id)
     if row is None:
         with suppress(NotFound):
             return await shelf.as_recorded(services, session_id, NAME)

@@ -7,6 +7,7 @@ has two in its blob store: the one that the cell handed over, and one for what i
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import lru_cache
 
 import structlog
 from pyrage import DecryptError, x25519
@@ -89,14 +90,26 @@ async def recipient_for(services: CoreServices, session_id: str) -> str:
         named = services.config.recording_recipient
         return named or (await session_key(services, session_id)).recipient
     except (Conflict, Unavailable) as refusal:
-        log.warning("no_session_key", session=session_id, reason=refusal.code)
+        _warn(session_id, refusal.code)
         return archive.recipient(services)
+
+
+@lru_cache(maxsize=256)
+def _warn(session_id: str, reason: str) -> None:
+    """Once: the recorder asks every second."""
+    log.warning("no_session_key", session=session_id, reason=reason)
 
 
 async def of_segments(services: CoreServices, session_id: str) -> SessionKey | None:
     """The key that the recorder was given, if it is here and ours opens it."""
     which = OWN if is_cell(services) else HANDED
     return unwrapped(services, session_id, await stored(services, session_id, which))
+
+
+async def is_here(services: CoreServices, session_id: str) -> bool:
+    """The session's key, or one for all sessions that this installation was given."""
+    given = services.config.recording_identity_file.is_file()
+    return given or await of_segments(services, session_id) is not None
 
 
 async def openers(services: CoreServices, session_id: str) -> list[str]:
@@ -117,6 +130,8 @@ async def keep(services: CoreServices, key: SessionKey, which: str = OWN) -> Non
     """Wraps it to the keys of today, in the place of the file that was there."""
     store, name = _place(services, key.session_id, which)
     await store.put(name, key.wrapped(*await _readers(services)))
+    if services.config.recording_url:  # its copy there is renewed too
+        await services.database.write(vault.change, key.session_id, {"moved_at": None})
     if await services.database.read(vault.destroyed, key.session_id):  # meanwhile
         await destroy(services, key.session_id)
 

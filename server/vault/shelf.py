@@ -1,16 +1,20 @@
 """Where a cell's segments lie: in the recorder's folder, or in the store they were moved to."""
 
 import asyncio
+import hashlib
+from collections.abc import Sequence
 from contextlib import suppress
 from functools import lru_cache
 
 from recording.manifest import NAME as MANIFEST
+from recording.manifest import Record
 from server.blobs import NAME, BlobMissing, local_faults, open_blobs
 from server.core import Blobs, CoreServices
 from server.http.errors import NotFound
 from server.recordings.disk import directory_of, file_in
 from server.vault.keys import require_kept
 
+AT_ONCE = 8  # files being read
 _opened = lru_cache(maxsize=4)(open_blobs)
 
 
@@ -37,3 +41,19 @@ async def as_recorded(services: CoreServices, session_id: str, name: str) -> byt
         with suppress(BlobMissing):
             return await store.get(there)
     raise NotFound("recording_damaged")
+
+
+async def digests(
+    services: CoreServices, session_id: str, records: Sequence[Record]
+) -> dict[str, str]:
+    """The SHA-256 of each of those files that is anywhere, by its name. Raises Unavailable."""
+    found: dict[str, str] = {}
+
+    async def read(file: str) -> None:
+        with suppress(NotFound):
+            data = await as_recorded(services, session_id, file.rpartition("/")[2])
+            found[file] = (await asyncio.to_thread(hashlib.sha256, data)).hexdigest()
+
+    for at in range(0, len(records), AT_ONCE):
+        await asyncio.gather(*(read(one["file"]) for one in records[at : at + AT_ONCE]))
+    return found

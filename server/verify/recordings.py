@@ -2,20 +2,23 @@
 
 import hashlib
 import json
-from collections.abc import Mapping, Sequence
+import time
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from server.verify.chain import FIRST_PREV, Line
+from server.verify.destruction import check_certificate, some_of
 from server.verify.findings import Findings
 from server.verify.session import ENDS
 from server.verify.shape import SAID, STATEMENT, misfit
-from server.verify.source import Source, read_lines
+from server.verify.source import Source, read_json, read_lines
 from voting.signing import PublicKey
 
 STATEMENTS = "statements.jsonl"
 FOLDER = "recording/"
 MANIFEST = FOLDER + "manifest.jsonl"
+DESTRUCTION = FOLDER + "destruction.json"
 _NAMED = {"checkpointed": "manifest_head", "recording-finished": "head"}
 _SILENT = ("resume", "pause", "end")  # what a recorder may add once all is told: nothing recorded
 
@@ -30,6 +33,14 @@ class Manifest:
     @property
     def segments(self) -> list[dict[str, Any]]:
         return [record for record in self.records if record["type"] == "segment"]
+
+
+@dataclass(frozen=True, slots=True)
+class Home:
+    """What the cell's server knows when it checks itself, where no file may be left out."""
+
+    committees: Collection[PublicKey]
+    unasked: Collection[str] = ()  # files in a store that does not answer
 
 
 def person_of(record: Mapping[str, Any]) -> str:
@@ -89,6 +100,7 @@ def check_recording(
     key: PublicKey | None,
     findings: Findings,
     part: bool = False,
+    home: Home | None = None,
 ) -> Manifest | None:
     """Statements against the log, manifest against both, files against the manifest, which is
     returned unless there is none or it is broken. `part`: files may be lacking, and are counted."""
@@ -111,8 +123,11 @@ def check_recording(
     if told:
         findings.ok(f"Bản kê bản ghi khớp với {len(wanted)} lần máy ghi báo vào nhật ký.")
     vouched = max((manifest.heads[head] for _, head in told), default=0)
-    _files(source, manifest, vouched, findings, part)
+    gone = _destroyed(source, log, manifest, findings, part, home)
+    _files(source, manifest, vouched, findings, part, home, gone)
     _tail(manifest, vouched, log, findings)
+    if home is None:  # a verdict has its own sentence, beside a timeline that shows them
+        _gaps(manifest, findings)
     return manifest
 
 
@@ -120,7 +135,11 @@ def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings
     """In an export nothing lies beside the recording that its manifest does not list."""
     if manifest is None:
         return  # what is wrong has been named
-    listed = {MANIFEST, *(FOLDER + name for one in manifest.segments for name in forms(one))}
+    listed = {
+        MANIFEST,
+        DESTRUCTION,
+        *(FOLDER + name for one in manifest.segments for name in forms(one)),
+    }
     for name in source.names():
         if not name.startswith(FOLDER) or name in listed:
             continue
@@ -153,6 +172,8 @@ def _statements(
         told = (row["key_id"], *(said.get(name) for name in ("session_id", "seq", "head")))
         posted[hashlib.sha256(body).hexdigest()] = told
     points = [(line, line.data) for line in log if line.type == "checkpointed" and line.data]
+    if points and key is not None and all(data["key_id"] != key.key_id for _, data in points):
+        signed = []  # a key that the log does not name vouches for nothing
     for line, data in points if posted else ():
         told = (data["key_id"], line.session, data["manifest_seq"], data["manifest_head"])
         if data["hash"] not in posted:
@@ -199,12 +220,35 @@ def _no_manifest(source: Source, log: Sequence[Line], findings: Findings) -> Non
         findings.note("Bản xuất không kèm bản ghi âm, ghi hình.")
 
 
+def _destroyed(
+    source: Source,
+    log: Sequence[Line],
+    manifest: Manifest,
+    findings: Findings,
+    part: bool,
+    home: Home | None,
+) -> bool:
+    """Whether a certificate accounts for what is not there. The committee's excuses no cell."""
+    known, gone = home.committees if home else (), False
+    for one in read_json(source, DESTRUCTION) or ():
+        if check_certificate(one, log, manifest.heads, known, findings):
+            gone |= part or one["statement"]["side"] == "cell"
+    return gone
+
+
 def _files(
-    source: Source, manifest: Manifest, vouched: int, findings: Findings, part: bool
+    source: Source,
+    manifest: Manifest,
+    vouched: int,
+    findings: Findings,
+    part: bool,
+    home: Home | None,
+    gone: bool,
 ) -> None:
     """Of each file the first record counts: a later one of the same name is a forgery."""
     there = set(source.names())
     seen: set[str] = set()
+    missing: list[str] = []
     checked = good = 0
     for record in manifest.segments:
         name = record["file"]
@@ -214,6 +258,7 @@ def _files(
         seen.add(name)
         found = {form: digest for form, digest in forms(record).items() if FOLDER + form in there}
         if not found:
+            missing += [] if home and name in home.unasked else [name]
             continue
         for form, digest in found.items():
             if source.sha256(FOLDER + form) != digest:
@@ -221,16 +266,28 @@ def _files(
                 return
         checked += 1
         good += record["seq"] < vouched
-    if checked == 0 and seen:
+    if gone or not missing:
+        if good or not seen:
+            findings.ok(f"{good} tệp bản ghi nguyên vẹn.")
+    elif checked == 0 and home is None:
         findings.note(f"Bản xuất chỉ kèm bản kê, không kèm {len(seen)} tệp bản ghi.")
-    elif checked < len(seen) and part:
-        left = len(seen) - checked
+    elif part:
         findings.ok(f"{good} tệp bản ghi nguyên vẹn.")
-        findings.unchecked(f"{left} tệp bản ghi không kèm theo bản xuất.")
-    elif checked < len(seen):
-        findings.broken(f"Thiếu {len(seen) - checked} tệp bản ghi mà bản kê có nêu.")
-    elif good or not seen:
-        findings.ok(f"{good} tệp bản ghi nguyên vẹn.")
+        findings.unchecked(f"{len(missing)} tệp bản ghi không kèm theo bản xuất.")
+    else:
+        findings.broken(f"Thiếu {len(missing)} tệp bản ghi mà bản kê có nêu: {some_of(missing)}.")
+
+
+def _gaps(manifest: Manifest, findings: Findings) -> None:
+    """The times of which the recorder says that it has nothing at all."""
+
+    def clock(ms: int) -> str:
+        return time.strftime("%H:%M:%S", time.gmtime((ms // 1000 + 7 * 3600) % 86400))  # in Vietnam
+
+    gaps = [one for one in manifest.records if one["type"] == "gap" and not one["track"]]
+    spans = [f"từ {clock(one['from_ms'])} đến {clock(one['to_ms'])}" for one in gaps]
+    if spans:
+        findings.note(f"Việc ghi gián đoạn {len(spans)} lần: {some_of(spans)}.")
 
 
 def _tail(manifest: Manifest, vouched: int, log: Sequence[Line], findings: Findings) -> None:

@@ -29,6 +29,7 @@ FILES: Mapping[str, Shape] = {
         "recorder": ({"spki": str}, NoneType),
         "committees": [{"spki": str}],
     },
+    "recording/destruction.json": [dict],
     "signature.json": {"spki": str, "signature": str, "rotations?": _ROTATIONS},
     "manifest.json": {
         "head": {"seq": int, "hash": str},

@@ -79,6 +79,17 @@ async def survives_many_at_once(blobs: Blobs) -> None:
     assert found == [name.encode() for name in names]
 
 
+async def lets_the_first_count_and_clears_one_folder(blobs: Blobs) -> None:
+    for name in ("key/a/own", "key/ab/own"):
+        await blobs.put_new(name, b"first")
+        await blobs.put_new(name, b"second")
+    for _ in range(2):
+        await blobs.clear("key/a")
+    assert await blobs.get("key/ab/own") == b"first"
+    with pytest.raises(BlobMissing):
+        await blobs.get("key/a/own")
+
+
 async def is_ready(blobs: Blobs) -> None:
     await blobs.check()
 
@@ -90,5 +101,6 @@ CONTRACT = [
     gives_the_part_that_is_asked_for,
     streams_what_is_large,
     survives_many_at_once,
+    lets_the_first_count_and_clears_one_folder,
     is_ready,
 ]

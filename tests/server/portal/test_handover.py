@@ -290,8 +290,14 @@ async def test_a_full_committee_says_so_and_gets_the_rest_once_there_is_room(
             [peer] = ok(await administrator.get("/api/admin/peers"))["peers"]
             assert peer["recordings"] == {"sessions": 1, "why": row["error"]}
         assert not stored(pair[1])
+    await pair[0].stop()
+    verdict = await get_verdict(pair[1])
+    assert (sentences(verdict, "broken"), verdict["unchecked"]) == ("", 1)
+    assert "Chưa kiểm được 5/5 tệp" in sentences(verdict, "unchecked")
+    await pair[0].start()
     await handed_over(pair)
     assert stored(pair[1]) == segments(pair[0])
+    assert (await get_verdict(pair[1]))["intact"]
 
 
 async def test_a_committee_of_the_released_version_is_left_alone_for_a_day(

@@ -1,0 +1,91 @@
+"""The committee takes a session's key and the recorder's statements into its custody."""
+
+import gzip
+import json
+from contextlib import suppress
+from typing import Any
+
+from recording.errors import BadConfig
+from recording.sealing import sealer
+from server.aside import aside
+from server.blobs import BlobMissing
+from server.core import CoreServices
+from server.http.errors import BadInput
+from server.store import vault
+from server.vault import archive, keys
+from server.vault.keys import SessionKey
+from server.vault.models import AuditKey, Deposit, Deposited
+from voting.errors import VotingError
+from voting.signing import PublicKey, canonical_bytes, from_base64url, to_base64url
+
+MOST_IDENTITIES = 8  # of one session; a second comes only after a loss
+
+
+def audit_statement(recipient: str, nonce: str) -> dict[str, str]:
+    return {"purpose": "audit-key", "recipient": recipient, "nonce": nonce}
+
+
+def deposit_statement(session_id: str, key: str) -> dict[str, str]:
+    return {"purpose": "key-deposited", "session": session_id, "key": key}
+
+
+def audit_key(services: CoreServices, nonce: str) -> AuditKey:
+    ours = archive.recipient(services)
+    return AuditKey(recipient=ours, signature=services.keys.seal.sign(audit_statement(ours, nonce)))
+
+
+async def take(services: CoreServices, session_id: str, told: Deposit) -> Deposited:
+    """Only adds to what is here, so that a cell takes nothing back; one that has lost the key gets
+    it again. Raises BadInput."""
+    try:
+        sealer(told.recipient)
+        given = keys.unwrapped(services, session_id, from_base64url(told.key) if told.key else b"")
+        recorder = PublicKey.from_text(told.recorder) if told.recorder else None
+    except (VotingError, BadConfig):
+        raise BadInput("deposit_unusable") from None
+    await _keep_statements(services, session_id, told, recorder)
+    had = await keys.of_segments(services, session_id)
+    key = joined(had, given)
+    if key and key != had:
+        await keys.keep(services, key, keys.HANDED)
+    row = await services.database.read(vault.row, session_id)
+    gone = row and (row["certificate"] or row["cells_certificate"])
+    back = to_base64url(key.wrapped(told.recipient)) if key and not gone else ""
+    return Deposited(
+        key=back, signature=services.keys.seal.sign(deposit_statement(session_id, back))
+    )
+
+
+def joined(had: SessionKey | None, other: SessionKey | None) -> SessionKey | None:
+    if had is None or other is None:
+        return had or other
+    both = tuple(dict.fromkeys((*had.identities, *other.identities)))
+    return SessionKey(had.session_id, both[:MOST_IDENTITIES])
+
+
+async def statements_of(
+    services: CoreServices, session_id: str
+) -> tuple[bytes, dict[str, str] | None]:
+    """`statements.jsonl` of an export, and the recorder's key for its `keys.json`."""
+    with suppress(BlobMissing):
+        data = await aside(gzip.decompress, await services.blobs.get(_blob(session_id)))
+        recorder, _, lines = data.partition(b"\n")
+        return lines, json.loads(recorder)
+    return b"", None
+
+
+async def _keep_statements(
+    services: CoreServices, session_id: str, told: Deposit, recorder: PublicKey | None
+) -> None:
+    """The first that come: the recording is finished by then, and later ones could only spoil
+    them. What they are worth the verifier says, against the log."""
+    if not told.statements:
+        return
+    named = recorder and {"key_id": recorder.key_id, "spki": told.recorder}
+    rows: list[Any] = [named, *(one.model_dump() for one in told.statements)]
+    data = await aside(lambda: gzip.compress(b"".join(canonical_bytes(r) + b"\n" for r in rows)))
+    await services.blobs.put_new(_blob(session_id), data)
+
+
+def _blob(session_id: str) -> str:
+    return f"statements/{session_id}.jsonl.gz"

@@ -1,0 +1,209 @@
+"""What two people have approved is destroyed: counted, signed for, and only then deleted.
+
+The certificate is written before the first file goes, and the key goes first; so whatever a crash
+leaves is given out no more, and is deleted at the next step.
+"""
+
+import asyncio
+import json
+import shutil
+import time
+from contextlib import suppress
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any
+
+import structlog
+
+from server.aside import aside
+from server.blobs import local_faults
+from server.core import CoreServices
+from server.http.errors import Conflict, NotFound, Refused
+from server.keys import Keyring
+from server.portal import copies
+from server.portal.evidence import lines_of
+from server.portal.recorded import short_name
+from server.recordings.disk import directory_of
+from server.session.log.times import VIETNAM, to_text
+from server.store import handed_files, handovers, people, recordings, submission, vault
+from server.store.database import Connection
+from server.submission.client import PeerAway, PeerRefused, To
+from server.texts import say
+from server.vault import derived, keeping, keys, shelf
+from server.vault.escort import PATH, Escort
+from server.vault.exported import manifest_of
+from server.vault.models import DestructionCertificate
+from server.verify.destruction import PURPOSE, Certificate, fault_of
+from server.verify.recordings import Manifest, read_manifest
+from voting.signing import to_base64url
+
+SOON, SELDOM = 10.0, 3600.0  # seconds before the first and the later tries; each reads all files
+_OF_COMMITTEE = ("recording_held", "recording_not_due", "recording_not_accepted", "files_wanted")
+log = structlog.get_logger()
+
+
+def sealed(ring: Keyring, statement: Any) -> dict[str, Any]:
+    """A signature that can be traced to the keys which the installation had years ago."""
+    return {
+        "spki": to_base64url(ring.seal.public.spki),
+        "signature": ring.seal.sign(statement),
+        "rotations": [asdict(one) for one in ring.rotations],
+    }
+
+
+class Destroyer:
+    """One per worker."""
+
+    def __init__(self, services: CoreServices, escort: Escort) -> None:
+        self.services, self.escort = services, escort
+        self._tried: dict[tuple[str, str], tuple[float, float]] = {}  # when, and the pause after
+
+    async def step(self) -> None:
+        for row in await self.services.database.read(vault.to_destroy):
+            session_id = row["session_id"]
+            approval = session_id, row["approved"]["time"]
+            then, pause = self._tried.get(approval, (0.0, 0.0))
+            if time.monotonic() < then + pause:
+                continue
+            self._tried[approval] = time.monotonic(), min(max(SOON, 2 * pause), SELDOM)
+            try:
+                if not row["certificate"]:
+                    await self._certify(session_id)
+                await _wipe(self.services, session_id)
+            except (Refused, PeerAway, PeerRefused) as error:
+                log.info("destruction_waits", session=session_id, reason=str(error))
+                await self.services.database.write(vault.waits, session_id, _why(error))
+
+    async def _certify(self, session_id: str) -> None:
+        services, cell = self.services, keys.is_cell(self.services)
+        counted = await (_at_cell if cell else _at_committee)(services, session_id)
+        decided = await services.database.read(self._decided, session_id)
+        statement = {
+            "purpose": PURPOSE,
+            "session": session_id,
+            "installation": services.keys.installation_id,
+            "side": services.config.installation_kind,
+            "time": to_text(services.clock()),
+            **decided,
+            **counted,
+        }
+        certificate: Certificate = {
+            "statement": statement,
+            "seal": sealed(services.keys, statement),
+        }
+        if cell:
+            certificate = await self._with_consent(session_id, certificate)
+
+        def write(conn: Connection) -> None:
+            vault.locked(conn, session_id)
+            if self._decided(conn, session_id) != decided:
+                raise Conflict("keeping_changed")
+            vault.change(conn, session_id, {"certificate": json.dumps(certificate), "waits": ""})
+            handed_files.forget(conn, session_id, kept_too=True)
+            for forget in derived.FORGET:
+                forget(conn, session_id)
+            people.write_audit(conn, services.clock(), None, "recording.destroy", session_id)
+
+        await services.database.write(write)
+
+    def _decided(self, conn: Connection, session_id: str) -> dict[str, Any]:
+        """By whom and under which rule, if that still holds. Raises Conflict."""
+        today = self.services.clock().astimezone(VIETNAM).date()
+        now, _ = keeping.standing(conn, session_id, today)
+        if obstacle := now.obstacle(today):
+            raise obstacle
+        if not now.approved:
+            raise Conflict("keeping_changed")
+        rule = {"months": now.term.months, "source": now.term.source}
+        return {"rule": rule, "asked": now.asked, "approved": now.approved}
+
+    async def _with_consent(self, session_id: str, certificate: Certificate) -> Certificate:
+        """Whoever runs this server has its seal; so it takes the committee's as well."""
+        database, escort = self.services.database, self.escort
+        committee = await database.read(submission.committee)
+        if committee is None:
+            raise PeerAway("no committee")
+        # Its copy must not be left without a key.
+        await escort.deposit(committee, await escort.learn(committee), session_id)
+        to, path = To(committee["id"], committee["url"]), f"{PATH}/{session_id}/destruction"
+        asked = DestructionCertificate(**certificate)
+        try:
+            answer = await escort.client.post_model(to, path, asked, DestructionCertificate)
+        except PeerRefused as refusal:
+            if refusal.code == "files_wanted":
+                await database.write(handovers.begin, session_id, self.services.clock())
+            raise
+        whole = {**certificate, "consent": answer.consent}
+        if fault_of(whole) or whole["consent"]["spki"] != committee["spki"]:
+            raise PeerAway("not signed by the committee")
+        return whole
+
+
+async def _at_cell(services: CoreServices, session_id: str) -> dict[str, Any]:
+    """Reads every file: what is missing or altered now was lost, and is certified as that."""
+    manifest = await _manifest(services, session_id)
+    row = await services.database.read(recordings.by_session, session_id)
+    if row is None or row["head"] not in manifest.heads:
+        raise Conflict("destruction_without_manifest")
+    found = await shelf.digests(services, session_id, manifest.segments)
+    lost = [one["seq"] for one in manifest.segments if found.get(one["file"]) != one["sha256"]]
+    return {"head": row["head"], "files": len(manifest.segments) - len(lost), "lost": lost}
+
+
+async def _at_committee(services: CoreServices, session_id: str) -> dict[str, Any]:
+    """Of the files that were to be here."""
+    manifest, read = await _manifest(services, session_id), services.database.read
+    row = await read(submission.received, session_id)
+    if row is None:
+        raise NotFound("no_recording")
+    wanted = {one["name"] for one in await read(handed_files.rows, row["peer_id"], session_id)}
+    ours = [one for one in manifest.segments if short_name(one) in wanted]
+    lost = [
+        one["seq"]
+        for one in ours
+        if await copies.kept(services, row, short_name(one), one["sha256"]) is None
+    ]
+    return {"head": list(manifest.heads)[-1], "files": len(ours) - len(lost), "lost": lost}
+
+
+async def _manifest(services: CoreServices, session_id: str) -> Manifest:
+    manifest = await aside(read_manifest, lines_of(await manifest_of(services, session_id)))
+    if isinstance(manifest, int) or not manifest.records:
+        raise Conflict("destruction_without_manifest")
+    return manifest
+
+
+async def _wipe(services: CoreServices, session_id: str) -> None:
+    """All but the manifest, which holds no picture or sound and shows what there was."""
+    await keys.destroy(services, session_id)
+    if keys.is_cell(services):
+        with local_faults():
+            await asyncio.to_thread(_empty, directory_of(services, session_id))
+        if store := shelf.store_of(services):
+            await store.delete(f"{session_id}/{keys.OWN}")
+            await store.clear(f"{session_id}/segments")
+    await services.blobs.clear(copies.folder(session_id))
+    await services.blobs.clear(derived.folder(session_id))
+    await services.blobs.delete(f"thumbnail/{session_id}.jpg")  # earlier versions kept one
+    await services.database.write(vault.change, session_id, {"wiped_at": services.clock()})
+    log.info("recording_destroyed", session=session_id)
+
+
+def _empty(folder: Path) -> None:
+    for name in ("segments", "open"):
+        with suppress(FileNotFoundError):
+            shutil.rmtree(folder / name)
+    for half_written in folder.glob(f".{keys.OWN}.*"):
+        half_written.unlink()
+
+
+def _why(error: Refused | PeerAway | PeerRefused) -> str:
+    match error:
+        case Refused():
+            return error.message
+        case PeerAway():
+            return say("vault.waits.away")
+        case PeerRefused(status=404 | 405):
+            return say("vault.waits.old")
+        case _:
+            return say(f"vault.waits.{error.code if error.code in _OF_COMMITTEE else 'refused'}")

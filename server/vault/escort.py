@@ -1,0 +1,125 @@
+"""The cell gives its committee the key of each reported recording, and the recorder's statements.
+
+It does so again whenever either side has another age key. That is how a committee that was enrolled
+or upgraded later gets them, and how a side that lost its keys can read again.
+"""
+
+import asyncio
+import hashlib
+import json
+import secrets
+import time
+from collections.abc import Mapping
+
+import structlog
+
+from recording.sealing import sealer
+from server.core import CoreServices
+from server.recordings.statements import enrolled_key
+from server.store import sessions, submission, upkeep, vault
+from server.store.database import Connection, RowMapping
+from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.vault import archive, keys
+from server.vault.custody import audit_statement, deposit_statement, joined
+from server.vault.models import AuditKey, Deposit, Deposited, RecorderStatement
+from voting.signing import PublicKey, from_base64url, to_base64url
+
+PATH = "/api/peer/vault"
+LEARN = 600.0  # seconds between two questions for the audit key, and before what was refused
+RETRY = 15.0  # seconds, while the committee is away
+AT_ONCE = 5  # sessions in one step
+log = structlog.get_logger()
+
+
+class Escort:
+    """One per worker."""
+
+    def __init__(self, services: CoreServices, client: PeerClient) -> None:
+        self.services, self.client = services, client
+        self._audit = ""
+        self._learn_at = 0.0  # of the steady clock
+        self._refused: set[str] = set()
+
+    async def step(self) -> None:
+        read = self.services.database.read
+        committee = await read(submission.committee)
+        if committee is None:
+            return
+        try:
+            if time.monotonic() >= self._learn_at:
+                self._audit, self._learn_at = "", time.monotonic() + LEARN
+                self._refused.clear()
+                self._audit = await self.learn(committee)
+            if self._audit:
+                await self._next(committee)
+        except PeerAway:
+            self._audit, self._learn_at = "", time.monotonic() + RETRY
+        except PeerRefused as refusal:
+            if refusal.status not in (404, 405):  # else of a version that has no audit key
+                self._learn_at = time.monotonic() + RETRY
+
+    async def _next(self, committee: RowMapping) -> None:
+        asked = committee["id"], self._between(self._audit), self._refused, AT_ONCE
+        for session_id in await self.services.database.read(vault.unescorted, *asked):
+            self._refused.add(session_id)  # whatever fails, the others go on
+            try:
+                await self.deposit(committee, self._audit, session_id)
+            except PeerRefused as refusal:
+                log.warning("key_not_deposited", session=session_id, reason=refusal.code)
+            else:
+                self._refused.discard(session_id)
+
+    async def learn(self, committee: RowMapping) -> str:
+        """Its audit key, to which keys are wrapped from now on. Raises PeerAway or PeerRefused."""
+        nonce, to = secrets.token_hex(16), To(committee["id"], committee["url"])
+        told = await self.client.get(to, f"{PATH}?nonce={nonce}", AuditKey)
+        _require_signed(committee, audit_statement(told.recipient, nonce), told.signature)
+        sealer(told.recipient)  # one that is none must not keep sessions from getting their keys
+        known, now = {"recipient": told.recipient}, self.services.clock()
+        await self.services.database.write(upkeep.put, keys.AUDIT, known, now)
+        return told.recipient
+
+    async def deposit(self, committee: RowMapping, audit: str, session_id: str) -> None:
+        """Raises PeerAway, PeerRefused or Unavailable."""
+        services, between = self.services, self._between(audit)
+        ours = await keys.of_segments(services, session_id)
+        # A file that we can open no more may still be wrapped to the committee.
+        file = ours.wrapped(audit) if ours else await keys.stored(services, session_id)
+        recorder = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
+        told = Deposit(
+            key=to_base64url(file),
+            recipient=archive.recipient(services),
+            recorder=to_base64url(recorder.spki) if recorder else "",
+            statements=await services.database.read(_statements, session_id),
+        )
+        to = To(committee["id"], committee["url"])
+        back = await self.client.post_model(to, f"{PATH}/{session_id}", told, Deposited)
+        _require_signed(committee, deposit_statement(session_id, back.key), back.signature)
+        theirs = keys.unwrapped(services, session_id, from_base64url(back.key) if back.key else b"")
+        if key := joined(ours, theirs):
+            await keys.keep(services, key)
+        await services.database.write(vault.change, session_id, {"escorted": between})
+
+    def _between(self, audit: str) -> str:
+        return f"{archive.recipient(self.services)} {audit}"
+
+
+def _require_signed(committee: RowMapping, statement: Mapping[str, str], signature: str) -> None:
+    """Requests are signed and answers are not: whoever sat between could name a key of theirs."""
+    if not PublicKey.from_text(committee["spki"]).verify(statement, signature):
+        raise PeerAway("not signed by the committee")
+
+
+def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
+    """Those that the log names, and the last words, which vouch for the end of the manifest."""
+    named = {one["hash"] for one in vault.logged(conn, session_id, "checkpointed")}
+    rows = sessions.checkpoints(conn, session_id)
+    found = [
+        RecorderStatement(body=row["body"], key_id=row["key_id"], signature=row["signature"])
+        for row in rows
+        if row is rows[-1] or hashlib.sha256(row["body"].encode()).hexdigest() in named
+    ]
+    kept = vault.row(conn, session_id)
+    if kept and kept["end_statement"]:
+        found.append(RecorderStatement(**json.loads(kept["end_statement"])))
+    return found

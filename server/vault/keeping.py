@@ -1,0 +1,123 @@
+"""How a recording stands under the rules of retention, read, changed and put into words."""
+
+import json
+from collections.abc import Iterator
+from datetime import date
+
+from server.caller import Actor
+from server.http.errors import NotFound
+from server.session.log.times import date_vi, from_text, to_text
+from server.store import access, accesses, accounts, need_to_know, people, vault
+from server.store.database import Connection, RowMapping
+from server.store.rulings import rules_on
+from server.texts import say
+from server.vault.models import Keeping, KeepingBody, Keepings
+from server.vault.retention import Deed, Role, Standing, Term, decide, open_acts
+from server.verify.destruction import losses, months_after, told
+from server.written import one_line
+
+MOST_DUE = 50  # listed at once
+
+
+def standing(conn: Connection, session_id: str, today: date) -> tuple[Standing, RowMapping]:
+    """With its row of `vault.subject`. Raises NotFound."""
+    row = vault.subject(conn, session_id)
+    if row is None:
+        raise NotFound("no_recording")
+    reviews = [one["state"] for one in vault.logged(conn, session_id, "report-reviewed")]
+    term, accepted = Term.of(rules_on(conn, today)), "accepted" in (row["review"], *reviews)
+    deeds = row["hold"], row["asked"], row["approved"]
+    return Standing(term, row["since"], accepted, *deeds, bool(row["certificate"])), row
+
+
+def act(conn: Connection, session_id: str, body: KeepingBody, actor: Actor, admin: bool) -> Keeping:
+    """Writes it down, and tells everybody else who has a say. Raises Refused."""
+    standing(conn, session_id, actor.today)  # no row for what is no session
+    vault.locked(conn, session_id)
+    (now, row), account = standing(conn, session_id, actor.today), actor.account_id or ""
+    name, reason = accesses.name_of(conn, account), one_line(body.reason)
+    deed = {"account": account, "name": name, "time": to_text(actor.now), "reason": reason}
+    role = _role(conn, row, account, admin)
+    vault.change(conn, session_id, decide(now, body.act, role, deed, actor.today))
+    subject = f"{row['cell_name']}, {row['title']}"
+    actor.audit(conn, f"recording.{body.act}", f"{subject}: {reason}" if reason else subject)
+    others = {*_keepers(conn, row), *(p["id"] for p in people.holders(conn, "administrator", None))}
+    words = {"name": name, "title": row["title"], "cell": row["cell_name"], "reason": reason}
+    notice = {"code": f"recording_{body.act}", "params": words, "created_at": actor.now}
+    accounts.notify(
+        conn, [{"id": actor.new_id(), "account_id": to, **notice} for to in others - {account}]
+    )
+    return shown(conn, session_id, actor, admin)
+
+
+def shown(conn: Connection, session_id: str, actor: Actor, admin: bool) -> Keeping:
+    (now, row), account = standing(conn, session_id, actor.today), actor.account_id or ""
+    states = {
+        "destroyed": now.destroyed,
+        "held": now.hold,
+        "approved": now.approved,
+        "asked": now.asked,
+        "due": now.obstacle(actor.today) is None,
+    }
+    return Keeping.model_validate(
+        {
+            **{name: row[name] for name in ("title", "cell_name")},
+            "session_id": session_id,
+            "ended_at": row["since"],
+            "kept_until": now.until,
+            "state": next((state for state, holds in states.items() if holds), "kept"),
+            "sentences": list(_sentences(now, row)),
+            "acts": open_acts(now, _role(conn, row, account, admin), account, actor.today),
+        }
+    )
+
+
+def listed(conn: Connection, actor: Actor) -> Keepings:
+    term = Term.of(rules_on(conn, actor.today))
+    due = [
+        row["id"]
+        for row in vault.oldest(conn, MOST_DUE)
+        if months_after(row["since"], term.months) <= actor.today
+    ]
+    found = (shown(conn, one, actor, True) for one in dict.fromkeys((*vault.pending(conn), *due)))
+    return Keepings(rule=_rule(term), recordings=[one for one in found if one.state != "kept"])
+
+
+def _role(conn: Connection, row: RowMapping, account: str, admin: bool) -> Role:
+    return "keeper" if account in _keepers(conn, row) else "administrator" if admin else "reader"
+
+
+def _keepers(conn: Connection, row: RowMapping) -> set[str]:
+    if not row["peer_id"]:
+        held = (people.holders(conn, role, row["cell_id"]) for role in access.LEADERS)
+        return {one["id"] for holders in held for one in holders}
+    assigned = need_to_know.assigned(conn).get((row["peer_id"], row["cell_id"]))
+    return set(assigned or need_to_know.officers(conn))
+
+
+def _sentences(now: Standing, row: RowMapping) -> Iterator[str]:
+    for text in (row["certificate"], row["cells_certificate"]):
+        if text:
+            yield told(json.loads(text))
+            yield from losses(json.loads(text))
+    if now.destroyed:
+        yield say("vault.backups" if row["wiped_at"] else "vault.wiping")
+        return
+    yield _rule(now.term)
+    if now.until and now.term.months:
+        yield say("vault.until", day=f"{now.until:%d/%m/%Y}")
+    for what, deed in (("hold", now.hold), ("asked", now.asked), ("approved", now.approved)):
+        if deed:
+            yield _deed(what, deed)
+    if row["waits"]:
+        yield row["waits"]
+
+
+def _rule(term: Term) -> str:
+    length = say("vault.months", n=term.months) if term.months else say("vault.no_months")
+    source = say("vault.uncertain") if term.uncertain else say("vault.source", source=term.source)
+    return f"{length} {source}"
+
+
+def _deed(what: str, deed: Deed) -> str:
+    return say(f"vault.{what}", day=date_vi(from_text(deed["time"])), **deed)

@@ -1,0 +1,131 @@
+"""Segments go to the store of `CHIBO_RECORDING_URL` while the session is still being recorded.
+
+The recorder writes to its folder as ever, so that no session waits for a store. Each upload is read
+back; once the recording has ended it is read back again, and only then leaves the folder.
+"""
+
+import asyncio
+import hashlib
+import time
+from pathlib import Path
+
+import structlog
+
+from recording.manifest import NAME as MANIFEST
+from recording.manifest import Record
+from server.blobs import BlobMissing, LocalBlobs
+from server.core import Blobs, CoreServices
+from server.http.errors import NotFound, Unavailable
+from server.recordings.disk import directory_of, file_in, listed_in
+from server.store import upkeep, vault
+from server.store.database import Connection, RowMapping
+from server.vault import keys, shelf
+
+AT_ONCE = 4  # files on the way
+TURN = 20.0  # seconds for one recording, and for all that have ended: running ones must not wait
+PATIENCE = 120.0  # seconds for one file, there and back
+LISTED = 60.0  # seconds between two uploads of a manifest that grows
+log = structlog.get_logger()
+
+
+class Mover:
+    """One per worker. How far it has come stands in the database and in the folder."""
+
+    def __init__(self, services: CoreServices) -> None:
+        self.services = services
+        self._listed_at: dict[str, float] = {}
+
+    async def step(self) -> None:
+        database, until = self.services.database, time.monotonic() + TURN
+        try:
+            if store := shelf.store_of(self.services):
+                for row in await database.read(vault.unmoved):
+                    if row["finished_at"] and time.monotonic() > until:
+                        break
+                    await self._turn(store, row)
+        except Unavailable as refusal:
+            log.warning("upload_waits", reason=refusal.code)
+            await database.write(self._note_trouble)
+        else:
+            if await database.read(upkeep.get, "upload_waits"):
+                await database.write(upkeep.forget, "upload_waits")
+
+    def _note_trouble(self, conn: Connection) -> None:
+        if upkeep.get(conn, "upload_waits") is None:
+            upkeep.put(conn, "upload_waits", {}, self.services.clock())
+
+    async def _turn(self, store: Blobs, row: RowMapping) -> None:
+        session_id, write = row["session_id"], self.services.database.write
+        folder, ended = directory_of(self.services, session_id), row["finished_at"] is not None
+        try:
+            left = await asyncio.to_thread(_lying, folder, 0 if ended else row["uploaded"] or 0)
+        except NotFound:  # nothing yet, or a manifest that the verdict will speak of
+            return
+        if ended or time.monotonic() - self._listed_at.get(session_id, -LISTED) >= LISTED:
+            for name in (keys.OWN, MANIFEST):
+                await _upload(store, f"{session_id}/{name}", folder / name)
+            self._listed_at[session_id] = time.monotonic()
+        until = time.monotonic() + TURN
+        for at in range(0, len(left), AT_ONCE):
+            some = left[at : at + AT_ONCE]
+            going = (_segment(store, session_id, *one, ended) for one in some)
+            for outcome in await asyncio.gather(*going, return_exceptions=True):
+                if isinstance(outcome, BaseException):
+                    raise outcome
+            if not ended:
+                await write(vault.change, session_id, {"uploaded": some[-1][1]["seq"] + 1})
+            if time.monotonic() > until:
+                return
+        if ended:
+            self._listed_at.pop(session_id)
+            await write(vault.change, session_id, {"moved_at": self.services.clock()})
+
+
+def _lying(folder: Path, since: int) -> list[tuple[Path, Record]]:
+    """The segments from that line of the manifest on which are still in the folder."""
+    listed = listed_in(folder).files
+    paths = ((file_in(folder, name), one) for name, one in listed.items() if one["seq"] >= since)
+    return [(path, record) for path, record in paths if path.is_file()]
+
+
+async def _segment(store: Blobs, session_id: str, path: Path, record: Record, ended: bool) -> None:
+    name = f"{session_id}/segments/{path.name}"
+    if await _upload(store, name, path, record["sha256"]) and ended:
+        await asyncio.to_thread(_leave, store, name, path)
+
+
+def _leave(store: Blobs, name: str, path: Path) -> None:
+    """One folder can be mounted under two names; then this is the only copy."""
+    if not (isinstance(store, LocalBlobs) and path.samefile(store.folder / name)):
+        path.unlink()
+
+
+async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool:
+    """Whether the store has it now. A file that is not the recorder's stays where it is, and takes
+    the place of no good one. Raises Unavailable."""
+    try:
+        data = await asyncio.to_thread(path.read_bytes)
+    except FileNotFoundError:
+        return False
+    digest = hashlib.sha256(data).hexdigest()
+    try:
+        async with asyncio.timeout(PATIENCE):
+            if await _there(store, name) == (sha256 or digest):
+                return True
+            if sha256 and digest != sha256:
+                log.error("recording_file_altered", file=name)
+                return False
+            await store.put(name, data)
+            if await _there(store, name) == digest:
+                return True
+    except TimeoutError:
+        raise Unavailable("storage_away") from None
+    log.error("upload_lost", file=name)
+    raise Unavailable("storage_away")
+
+
+async def _there(store: Blobs, name: str) -> str:
+    try:
+        return hashlib.sha256(await store.get(name)).hexdigest()
+    except BlobMissing:
+        return ""

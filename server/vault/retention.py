@@ -1,0 +1,102 @@
+"""How long a recording is kept, and who may hold it or have it destroyed. Pure.
+
+Nothing is destroyed by the calendar alone: one person asks, and another approves.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Any, Literal, Self, get_args
+
+from server.http.errors import BadInput, Conflict, Forbidden, Refused
+from server.vault.models import Act
+from server.verify.destruction import months_after
+from voting.ruleset import RuleSet
+
+MONTHS, FOR_TERM = "recording.kept_months", "recording.kept_for_term"
+REASON_MIN = 5  # characters
+Deed = Mapping[str, str]  # account, name, time, reason
+# Keepers are the cell's leaders, or the officers who follow it. An administrator can be the second
+# person, for many cells have no deputy; a reader only looks.
+Role = Literal["keeper", "administrator", "reader"]
+
+
+@dataclass(frozen=True, slots=True)
+class Term:
+    """No months: it is kept until the report is accepted."""
+
+    months: int
+    source: str
+    uncertain: bool
+
+    @classmethod
+    def of(cls, rules: RuleSet) -> Self:
+        counted = rules.flag(FOR_TERM)
+        rule = rules.rule(MONTHS if counted else FOR_TERM)
+        return cls(rules.number(MONTHS) if counted else 0, rule.source, rule.to_be_confirmed)
+
+
+@dataclass(frozen=True, slots=True)
+class Standing:
+    """`since` is when the term began; None while the recording has not ended."""
+
+    term: Term
+    since: datetime | None
+    accepted: bool
+    hold: Deed | None = None
+    asked: Deed | None = None
+    approved: Deed | None = None
+    destroyed: bool = False
+
+    @property
+    def until(self) -> date | None:
+        """The first day on which it may be destroyed."""
+        return months_after(self.since, self.term.months) if self.since else None
+
+    def obstacle(self, today: date) -> Conflict | None:
+        """Why the rules do not let it be destroyed today."""
+        if self.hold:
+            return Conflict("recording_held")
+        if self.until and today < self.until:
+            return Conflict("recording_not_due", day=f"{self.until:%d/%m/%Y}")
+        return None if self.until and self.accepted else Conflict("recording_not_accepted")
+
+
+def refusal(now: Standing, act: Act, role: Role, account: str, today: date) -> Refused | None:
+    if role == "reader" or (role == "administrator" and act not in ("approve", "withdraw")):
+        return Forbidden("keeping_of_others")
+    if now.destroyed:
+        return Conflict("recording_destroyed")
+    fits = {
+        "hold": not now.hold,
+        "release": now.hold,
+        "ask": not now.asked,
+        "approve": now.asked and not now.approved,
+        "withdraw": now.asked,
+    }
+    if not fits[act]:
+        return Conflict("keeping_changed")
+    if act == "approve" and now.asked and now.asked["account"] == account:
+        return Forbidden("destruction_by_two")
+    return now.obstacle(today) if act in ("ask", "approve") else None
+
+
+def open_acts(now: Standing, role: Role, account: str, today: date) -> list[Act]:
+    return [act for act in get_args(Act) if refusal(now, act, role, account, today) is None]
+
+
+def decide(now: Standing, act: Act, role: Role, deed: Deed, today: date) -> dict[str, Any]:
+    """What changes. A hold ends a request: after it two people decide anew. Raises Refused."""
+    if refused := refusal(now, act, role, deed["account"], today):
+        raise refused
+    if act in ("hold", "release", "ask") and len(deed["reason"]) < REASON_MIN:
+        raise BadInput("keeping_without_reason")
+    unasked = {"asked": None, "approved": None, "waits": ""}
+    changes: dict[Act, dict[str, Any]] = {
+        "hold": {"hold": deed, **unasked},
+        "release": {"hold": None},
+        "ask": {"asked": deed},
+        "approve": {"approved": deed},
+        "withdraw": unasked,
+    }
+    return changes[act]

@@ -1,0 +1,29 @@
+"""`chibo rotate-recording-key`: a new age key, and each session's small key file wrapped to it.
+
+No segment is touched, and the server may run meanwhile. Broken off, everything still opens.
+"""
+
+import asyncio
+
+from server.core import CoreServices
+from server.store import people, vault
+from server.texts import say
+from server.vault import archive, keys
+
+
+async def rotate(services: CoreServices) -> str:
+    """What was done, and what is left to people."""
+    database, folder = services.database, services.config.keys_dir
+    await asyncio.to_thread(archive.renew, folder)
+    await database.write(people.write_audit, services.clock(), None, "recording.rotate", "")
+    done, closed = 0, list[str]()
+    for session_id in await database.read(vault.all_sessions):
+        for which in (keys.OWN, keys.HANDED):
+            data = await keys.stored(services, session_id, which)
+            if key := keys.unwrapped(services, session_id, data):
+                await keys.keep(services, key, which)
+                done += 1
+            elif data:
+                closed.append(session_id)
+    left = f" {say('vault.not_rotated', sessions=', '.join(closed))}" if closed else ""
+    return say("vault.rotated", count=done, file=folder / archive.FILE) + left

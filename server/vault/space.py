@@ -1,0 +1,30 @@
+"""Whether the recorder's disk has room for the sessions to come."""
+
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from server.session.law.recording import DISK_FLOOR
+from server.store import vault
+from server.store.database import Connection, RowMapping
+
+PER_PERSON_MINUTE = 3_750_000  # bytes of a camera and a microphone: docs/recording.md
+LEAST_MINUTES = 90  # an agenda's minutes leave out the gathering, the roll call and the close
+AHEAD = timedelta(days=7)  # time enough to buy a disk
+BEGUN = timedelta(hours=12)  # one that was convened for longer ago will hardly be held
+
+
+def needed(conn: Connection, moved: bool, now: datetime, session_id: str = "") -> int:
+    """Bytes for that session and those convened before it; else for those of the coming week."""
+    rows = vault.coming(conn, now - BEGUN, session_id)
+    until = next((row["starts_at"] for row in rows if row["id"] == session_id), now + AHEAD)
+    return of_sessions((row for row in rows if row["starts_at"] <= until), moved)
+
+
+def of_sessions(rows: Iterable[RowMapping], moved: bool) -> int:
+    """With everybody's camera on. Where recordings are `moved` to a store, one day's at a time."""
+    by_day: dict[object, int] = {}
+    for row in rows:
+        size = row["people"] * max(row["minutes"] or 0, LEAST_MINUTES) * PER_PERSON_MINUTE
+        day = row["starts_at"].date() if moved else None
+        by_day[day] = by_day.get(day, 0) + size
+    return max(by_day.values()) + DISK_FLOOR if by_day else 0

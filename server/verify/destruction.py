@@ -1,0 +1,176 @@
+"""Certificates of destruction: whether a recording is gone under a rule (docs/keeping.md).
+
+Only the upper committee's signature makes one count. A cell's operator has the cell's seal.
+"""
+
+import calendar
+from collections.abc import Collection, Mapping, Sequence
+from datetime import date, datetime, timedelta, timezone
+from typing import Any
+
+from server.verify.chain import Line
+from server.verify.findings import Findings, fingerprint
+from server.verify.session import ENDS
+from server.verify.shape import Shape, misfit
+from voting.errors import VotingError
+from voting.signing import PublicKey
+from voting.succession import Rotation, successors
+
+PURPOSE = "recording-destruction"
+Certificate = Mapping[str, Any]
+_VIETNAM = timezone(timedelta(hours=7))
+_OF_COMMITTEE = ("head-witnessed", "report-received", "report-reviewed")
+_SIDES = {"cell": "chi bộ", "committee": "cấp trên"}
+_DEED: Shape = dict.fromkeys(("account", "name", "time", "reason"), str)
+_SEAL: dict[str, Shape] = {"spki": str, "signature": str, "rotations": [dict]}
+_CONSENT: Shape = {"consent": {"time": str, "lost": [int], **_SEAL}}
+_CERTIFICATE: Shape = {
+    "statement": {
+        **dict.fromkeys(("purpose", "session", "installation", "side", "time", "head"), str),
+        "rule": {"months": int, "source": str},
+        "asked": _DEED,
+        "approved": _DEED,
+        "files": int,
+        "lost": [int],
+    },
+    "seal": _SEAL,
+}
+
+
+def months_after(time: datetime, months: int) -> date:
+    """The same day in Vietnam so many months on, or that month's last."""
+    day = time.astimezone(_VIETNAM).date()
+    year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
+    if year > date.max.year:
+        return date.max
+    return date(year, month + 1, min(day.day, calendar.monthrange(year, month + 1)[1]))
+
+
+def consent_statement(certificate: Certificate) -> dict[str, Any]:
+    return {
+        "purpose": "destruction-consent",
+        "statement": certificate["statement"],
+        "sealed_by": certificate["seal"]["spki"],
+        **{name: certificate["consent"][name] for name in ("time", "lost")},
+    }
+
+
+def own_fault(certificate: Any) -> str:
+    """What is wrong with it as its maker signed it; empty if nothing."""
+    if misfit(certificate, _CERTIFICATE) is not None:
+        return "không đúng mẫu"
+    said = certificate["statement"]
+    fits = said["purpose"] == PURPOSE and said["side"] in _SIDES and said["rule"]["months"] >= 0
+    if not fits or _day(certificate) == date.min:
+        return "không đúng mẫu"
+    if not _signs(certificate["seal"], said):
+        return "có chữ ký không đúng"
+    if said["asked"]["account"] == said["approved"]["account"]:
+        return "không do hai người quyết định"
+    return ""
+
+
+def fault_of(certificate: Any) -> str:
+    """The same, and of the consent that a cell's needs."""
+    if (fault := own_fault(certificate)) or certificate["statement"]["side"] != "cell":
+        return fault
+    given = misfit(certificate, _CONSENT) is None
+    if given and _signs(certificate["consent"], consent_statement(certificate)):
+        return ""
+    return "không có chữ ký đồng ý của cấp trên"
+
+
+def check_certificate(
+    certificate: Any,
+    log: Sequence[Line],
+    heads: Collection[str],
+    known: Collection[PublicKey],
+    findings: Findings,
+) -> bool:
+    """Whether it accounts for files that are not there. `heads` are the manifest's; `known` are
+    keys of the committee that did not come with the evidence."""
+    if fault := fault_of(certificate) or _not_of(certificate, log, heads):
+        findings.broken(f"Chứng nhận hủy bản ghi {fault}.")
+        return False
+    upper = certificate["consent" if certificate["statement"]["side"] == "cell" else "seal"]
+    key = PublicKey.from_text(upper["spki"])
+    compare = f"Mã đối chiếu: {fingerprint(key)}."
+    trusted = key in known or _witnessed_by(key, upper["rotations"], log)
+    if trusted:
+        findings.erased(f"{told(certificate)} {compare}")
+    else:
+        other = "Chứng nhận hủy bản ghi ký bằng khóa mà nhật ký không cho thấy là của cấp trên"
+        findings.unchecked(f"{other}, nên chưa coi là đã hủy. {compare}")
+    for sentence in losses(certificate):
+        findings.broken(sentence)
+    return trusted
+
+
+def told(certificate: Certificate) -> str:
+    said = certificate["statement"]
+    months = said["rule"]["months"]
+    term = f"lưu {months} tháng" if months else "lưu đến khi báo cáo được chấp nhận"
+    return (
+        f"Bản ghi ở máy của {_SIDES[said['side']]} đã hủy theo quy định ngày "
+        f"{_day(certificate):%d/%m/%Y}: {said['files']} tệp, {term} ({said['rule']['source']}). "
+        f"Đồng chí {said['asked']['name']} đề nghị, đồng chí {said['approved']['name']} duyệt, "
+        "máy chủ của cấp trên ký xác nhận."
+    )
+
+
+def losses(certificate: Certificate) -> list[str]:
+    """A sentence about what was not there to be destroyed, if anything."""
+    said = certificate["statement"]
+    seen = certificate["consent"]["lost"] if said["side"] == "cell" else ()
+    lost = [str(seq + 1) for seq in sorted({*said["lost"], *seen})]
+    sentence = (
+        f"{len(lost)} tệp ở máy của {_SIDES[said['side']]} đã thiếu hoặc hỏng từ trước khi hủy, "
+        f"không phải hủy theo quy định (bản kê, dòng {some_of(lost)})."
+    )
+    return [sentence] if lost else []
+
+
+def some_of(names: Sequence[str], most: int = 8) -> str:
+    return ", ".join(names[:most]) + (", …" if len(names) > most else "")
+
+
+def _not_of(certificate: Certificate, log: Sequence[Line], heads: Collection[str]) -> str:
+    said = certificate["statement"]
+    if said["session"] != log[0].session or said["head"] not in heads:
+        return "là của bản ghi khác"
+    ended = next((line.time for line in log if line.type in ENDS), None)
+    if ended is None or _day(certificate) < months_after(ended, said["rule"]["months"]):
+        return "được lập khi chưa hết thời hạn lưu"
+    return ""
+
+
+def _witnessed_by(key: PublicKey, rotations: Sequence[Any], log: Sequence[Line]) -> bool:
+    """Whether it is the key that first signed for the committee in the log, or has followed it.
+    Lines with other keys could have been added at the end."""
+    first = next((x.data["key_id"] for x in log if x.type in _OF_COMMITTEE and x.data), None)
+    try:
+        changes = [Rotation(**row) for row in rotations]
+        formers = ((PublicKey.from_text(one.former), one.installation) for one in changes)
+        return key.key_id == first or any(
+            key in successors(former, of, changes)
+            for former, of in formers
+            if former.key_id == first
+        )
+    except (VotingError, TypeError):
+        return False
+
+
+def _signs(seal: Mapping[str, Any], statement: Any) -> bool:
+    try:
+        return PublicKey.from_text(seal["spki"]).verify(statement, seal["signature"])
+    except VotingError:
+        return False
+
+
+def _day(certificate: Certificate) -> date:
+    """The earliest of all for what is no time."""
+    try:
+        time = datetime.fromisoformat(certificate["statement"]["time"])
+        return time.astimezone(_VIETNAM).date() if time.tzinfo else date.min
+    except (ValueError, OverflowError):
+        return date.min

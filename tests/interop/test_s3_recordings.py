@@ -1,0 +1,143 @@
+"""Recordings in a real bucket that refuses, is slow, and loses what it was given."""
+
+import http.client
+import threading
+from collections.abc import Iterator
+from datetime import timedelta
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+import pytest
+
+from server.operations.condition import Condition, alarms_of
+from server.store import upkeep
+from server.vault import moving, shelf
+from server.vault.moving import Mover
+from tests.interop.minio_rig import Minio
+from tests.interop.test_s3_storage import minio
+from tests.server.portal.test_handover import Pair, handed_over, segments
+from tests.server.portal.test_officer import get_verdict, sentences
+from tests.server.submission.installations import SESSION, Installation, ok
+from tests.server.vault.conftest import (
+    LEADER,
+    SAID,
+    Taping,
+    cell_side,
+    checked_export,
+    committee,
+    leader,
+    pair,
+    reported,
+    said,
+)
+from tests.server.vault.test_destruction import accepted, do, seconded, without_term, worked
+
+__all__ = ["cell_side", "committee", "minio", "pair"]
+
+
+class Front(ThreadingHTTPServer):
+    """Stands before the bucket. `fault` is refusing, slow, losing, or none."""
+
+    def __init__(self, behind: int) -> None:
+        super().__init__(("127.0.0.1", 0), Passing)
+        self.behind, self.fault, self.over = behind, "", threading.Event()
+        self.uploaded: list[str] = []
+
+
+class Passing(BaseHTTPRequestHandler):
+    server: Front
+
+    def answer(self) -> None:
+        body = self.rfile.read(int(self.headers.get("content-length", 0)))
+        fault, upload = self.server.fault, self.command == "PUT" and "/segments/" in self.path
+        status, headers, data = 200, [("ETag", '"0"'), ("Content-Length", "0")], b""
+        if fault == "slow":
+            self.server.over.wait()
+            return
+        if fault == "refusing":
+            status = 403
+        elif not (fault == "losing" and upload):
+            bucket = http.client.HTTPConnection("127.0.0.1", self.server.behind)
+            bucket.request(self.command, self.path, body, dict(self.headers))
+            given = bucket.getresponse()
+            status, headers, data = given.status, given.getheaders(), given.read()
+            bucket.close()
+            self.server.uploaded += [self.path.rpartition("/")[2]] if upload else []
+        self.send_response_only(status)
+        for name, value in headers:
+            self.send_header(name, value)
+        self.end_headers()
+        self.wfile.write(data)
+
+    do_GET = do_PUT = do_POST = do_DELETE = answer
+
+
+@pytest.fixture
+def front(minio: Minio, monkeypatch: pytest.MonkeyPatch) -> Iterator[Front]:
+    with Front(minio.port) as server:
+        endpoint = {"AWS_ENDPOINT_URL": f"http://127.0.0.1:{server.server_port}"}
+        for name, value in (minio.env | endpoint).items():
+            monkeypatch.setenv(name, value)
+        threading.Thread(target=server.serve_forever).start()
+        yield server
+        server.over.set()
+        server.shutdown()
+
+
+async def alarmed(cell: Installation) -> bool:
+    """After one step of a worker that has just begun, and some minutes."""
+    await Mover(cell.services).step()
+    now = cell.services.clock() + timedelta(minutes=6)
+    waits = await cell.services.database.read(upkeep.get, "upload_waits")
+    return bool(alarms_of(Condition(upload_waits=waits and waits[1]), now))
+
+
+async def test_nothing_is_lost_to_a_bad_bucket_and_what_it_loses_later_is_named(
+    front: Front, pair: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    cell = pair[0]
+    object.__setattr__(cell.config, "recording_url", f"s3://chibo/{front.server_port}")
+    taping, bucket = await Taping.begun(cell), shelf.store_of(cell.services)
+    for fault in ("refusing", "slow", "losing"):
+        front.fault = fault
+        monkeypatch.setattr(moving, "PATIENCE", 0.2 if fault == "slow" else 60)
+        assert await alarmed(cell), fault
+        assert (len(segments(cell)), front.uploaded) == (3, [])
+    front.fault = ""
+    for _ in range(2):  # while the session runs, and each file once
+        assert not await alarmed(cell)
+        assert (len(segments(cell)), len(front.uploaded)) == (3, 3)
+
+    await bucket.delete(f"{SESSION}/segments/TR_mic1-00000.webm.age")
+    await reported(pair, taping)
+    await Mover(cell.services).step()
+    assert not segments(cell)
+    assert set(front.uploaded[3:]) == {"TR_mic1-00000.webm.age", "TR_mic1-00001.webm.age"}
+    for name in (f"{SESSION}/manifest.jsonl", f"{SESSION}/key.age"):
+        assert await bucket.get(name) == (cell.config.recording_dir / name).read_bytes()
+    async with await leader(cell) as secretary:
+        voice = await secretary.get(f"{LEADER}/recording/TR_mic1-0.webm")
+        assert voice.content == SAID + b"TR_mic1-0"
+        assert (await checked_export(secretary, LEADER, tmp_path)).intact
+
+        front.fault = "refusing"  # which is no loss
+        verdict = ok(await secretary.get(f"{LEADER}/verdict"))
+        assert "chưa kiểm được 4 tệp" in sentences(verdict, "unchecked")
+        assert sentences(verdict, "broken") == sentences(await get_verdict(pair[1]), "broken") == ""
+
+        front.fault = ""
+        await bucket.delete(f"{SESSION}/segments/TR_cam5-00000.webm.age")
+        missing = "Thiếu 1 tệp bản ghi mà bản kê có nêu: segments/TR_cam5-00000.webm.age."
+        assert sentences(ok(await secretary.get(f"{LEADER}/verdict")), "broken") == missing
+        assert said(await checked_export(secretary, LEADER, tmp_path), "broken") == missing
+
+        await accepted(pair)
+        for side in pair:
+            await without_term(side)
+        await do(secretary, LEADER, "ask")
+        await seconded(cell)
+        await worked(cell, secretary, LEADER)
+        await handed_over(pair)
+        assert "1 tệp ở máy của chi bộ đã thiếu" in await worked(cell, secretary, LEADER)
+    left = [one["path"] for one in bucket.store.list().collect()]
+    assert left == [f"{SESSION}/manifest.jsonl"]
