@@ -5,6 +5,7 @@ import { cells, detail, eligibility, listed, members, permits } from './convene.
 import { demo, installation, me, notices, signIns } from './me.ts';
 import { films } from './archive.ts';
 import * as desk from './desk.ts';
+import { keeping, keepings } from './keeping.ts';
 import { board, brokenVerdict, copy, dossier, openVerdict, rules, verdict } from './officer.ts';
 import { recording } from './recording.ts';
 import { baseView } from './session.ts';
@@ -127,6 +128,7 @@ const plain: Record<string, () => unknown> = {
   '/api/admin/grants': grants,
   '/api/admin/followers': followers,
   '/api/admin/readings': readings,
+  '/api/admin/recordings': keepings,
 };
 
 const verdicts: Record<string, () => unknown> = {
@@ -143,6 +145,8 @@ const bySession: Record<string, (id: string) => unknown> = {
   copy,
   figures: () => desk.history(1),
   dispatches: desk.threads,
+  keeping,
+  space: () => ({ warning: '' }),
   purpose: () => ({ done: true }),
   access: () => ({ cell: dossier().access, committee: dossier().access, handover: null }),
 };

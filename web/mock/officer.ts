@@ -261,6 +261,7 @@ export function rules(): RulesInForce {
 
 /** All sound, and the pictures of whoever presided or spoke. */
 export const copy = (): RecordingCopy => ({
+  destroyed: false,
   files: 3120,
   files_here: 1460,
   bytes: 2_340_000_000,

@@ -117,6 +117,9 @@ export type UnusualReading = S['UnusualReading'];
 export type UnusualReadings = S['UnusualReadings'];
 export type SessionAccess = S['SessionAccess'];
 export type Handover = S['Handover'];
+export type Keeping = S['Keeping'];
+export type Keepings = S['Keepings'];
+export type RecordingSpace = S['RecordingSpace'];
 export type RecordingCopy = S['RecordingCopy'];
 
 export type Peer = S['Peer'];

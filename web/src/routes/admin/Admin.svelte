@@ -10,6 +10,7 @@
   import DeskHeader from '$lib/ui/DeskHeader.svelte';
   import Tabs from '$lib/ui/Tabs.svelte';
   import { admin } from '$texts/vi/admin';
+  import KeepingPart from '../keeping/KeepingPart.svelte';
   import AlarmList from './AlarmList.svelte';
   import AuditPart from './AuditPart.svelte';
   import CellsPart from './CellsPart.svelte';
@@ -30,6 +31,7 @@
     rules: RulesPart,
     audit: AuditPart,
     readings: ReadingsPart,
+    keeping: KeepingPart,
     health: HealthPart,
   };
   type Part = keyof typeof PARTS;

@@ -10,6 +10,7 @@
   import Access from '../dossier/Access.svelte';
   import type { Player } from '../dossier/player.svelte';
   import Viewer from '../dossier/Viewer.svelte';
+  import Keeping from '../keeping/Keeping.svelte';
   import Handover from './Handover.svelte';
 
   let { id }: { id: string } = $props();
@@ -47,6 +48,7 @@
 />
 <main>
   <Viewer base="/api/sessions/{id}" bind:player />
+  <Keeping base="/api/sessions/{id}" />
   {#if access}
     {#if access.handover}<Handover handover={access.handover} />{/if}
     <Access title={t('access.title')} record={access.cell} />

@@ -23,6 +23,7 @@
   import Tabs from '$lib/ui/Tabs.svelte';
   import { t } from '$texts/vi/chair';
   import RecordingChip from '$lib/ui/RecordingChip.svelte';
+  import { minutesLeft } from '../keeping/space';
   import FactorPrompt from '../member/FactorPrompt.svelte';
   import VoteSheet from '../member/vote/VoteSheet.svelte';
   import AgendaColumn from './AgendaColumn.svelte';
@@ -167,6 +168,8 @@
 </svelte:head>
 
 {#snippet banner()}
+  {@const connected = desk.view.people.filter((person) => person.connected).length}
+  {@const minutes = minutesLeft(desk.view.recorder.disk_free, connected)}
   {#if live.alarm}
     <Banner urgent title={live.alarm.titleDesk}>{live.alarm.whyDesk}</Banner>
   {:else if live.link === 'lost'}
@@ -184,6 +187,8 @@
     >
       {t('banner.recorder.more')}
     </Banner>
+  {:else if minutes !== null && desk.view.recorder.state === 'recording'}
+    <Banner title={t('banner.disk', { minutes })}>{t('banner.disk.more')}</Banner>
   {:else if !away && !desk.view.upper_committee_connected && admitted && desk.view.opened_at}
     <Banner kind="quiet" title={t('banner.offline')}>{t('banner.offline.more')}</Banner>
   {/if}

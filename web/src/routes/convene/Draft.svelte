@@ -17,6 +17,7 @@
   import { convene } from '$texts/vi/convene';
   import { linesOf, localTime, type Draft } from './agenda';
   import Changes from './Changes.svelte';
+  import Space from '../keeping/Space.svelte';
   import Documents from './Documents.svelte';
   import DraftForm from './DraftForm.svelte';
   import SummonsList from './SummonsList.svelte';
@@ -135,6 +136,7 @@
         {/if}
       </div>
       <div class="aside">
+        <Space {session} />
         {#if session.obstacles.length}
           <section class="obstacles" aria-labelledby="obstacles-title">
             <h2 id="obstacles-title">{t('draft.obstacles')}</h2>

@@ -52,6 +52,8 @@
     {#if elsewhere.length}<p class="warn">{t('elsewhere', { names: elsewhere.join(', ') })}</p>{/if}
     {#if copy.files && copy.files_here === copy.files}
       <p>{t('whole', { size: bytes(copy.bytes) })}</p>
+    {:else if copy.destroyed}
+      <p>{t(copy.files_here ? 'destroyed.rest' : 'destroyed', { here: bytes(copy.bytes_here) })}</p>
     {:else}
       <p>
         {#if copy.files_here}

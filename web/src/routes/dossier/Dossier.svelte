@@ -23,6 +23,7 @@
   import Paper from '$lib/ui/Paper.svelte';
   import { access } from '$texts/vi/access';
   import { desk } from '$texts/vi/desk';
+  import Keeping from '../keeping/Keeping.svelte';
   import Asking from '../officer/Asking.svelte';
   import Findings from '../officer/Findings.svelte';
   import type { Player } from './player.svelte';
@@ -209,6 +210,7 @@
     </Viewer>
     <Findings {base} {player} />
     <Copy {base} recording={player?.recording ?? null} />
+    {#key dossier.state}<Keeping {base} />{/key}
     {#if dossier.access}<Access title={t('access.title')} record={dossier.access} />{/if}
   </main>
   {#if dossier.state === 'received'}

@@ -43,6 +43,8 @@ export const chairConsole = {
 
   'banner.trouble': 'Hệ thống chưa ghi được nhật ký',
   'banner.recorder': 'Máy ghi đã dừng: {reason}.',
+  'banner.disk': 'Ổ đĩa của máy chủ chỉ còn đủ ghi khoảng {minutes} phút',
+  'banner.disk.more': 'Mời đồng chí gọi người quản trị ngay. Hết chỗ thì không biểu quyết được.',
   'banner.recorder.more':
     'Máy ghi tự khởi động lại. Phiếu vẫn được nhận, nhưng chưa công bố được kết quả.',
   'banner.recorder.unknown': 'chưa rõ nguyên nhân',

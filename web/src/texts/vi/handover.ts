@@ -3,6 +3,8 @@ export const handover = {
   // The officer's dossier.
   title: 'Bản ghi ở máy này',
   whole: 'Đã có đủ: {size}.',
+  destroyed: 'Bản ghi đã hủy theo quy định.',
+  'destroyed.rest': 'Đã có {here}. Phần còn lại đã hủy theo quy định ở máy của chi bộ.',
   coming: 'Đang nhận: còn {n} tệp.',
   here: 'Đã có {here} trên {size}.',
   last: 'Lần gần nhất: {time}, {day}.',

@@ -1,0 +1,71 @@
+<!-- How one recording is kept, and the acts that are open to whoever looks. -->
+<script lang="ts">
+  import { Acting } from '$lib/acting.svelte';
+  import { post } from '$lib/api/client';
+  import type { Keeping } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
+  import { keeping } from '$texts/vi/keeping';
+  import Proving from '../member/Proving.svelte';
+
+  type Act = Keeping['acts'][number];
+  let { kept, url, onchanged }: { kept: Keeping; url: string; onchanged: () => void } = $props();
+  const t = texts(keeping);
+  const acting = new Acting();
+  let act = $state<Act | null>(null);
+  let reason = $state('');
+
+  function begin(chosen: Act) {
+    act = chosen;
+    reason = acting.trouble = '';
+  }
+
+  async function send() {
+    await post(url, { act, reason });
+    act = null;
+    onchanged();
+  }
+</script>
+
+<p role="status"><b>{t(`state.${kept.state}`)}</b></p>
+{#each kept.sentences as sentence, i (i)}<p>{sentence}</p>{/each}
+{#if kept.acts.length}
+  <div class="acts">
+    {#each kept.acts as one (one)}
+      <Button small onclick={() => begin(one)}>{t(`act.${one}`)}</Button>
+    {/each}
+  </div>
+{/if}
+{#if act && !acting.unproven}
+  <FormDialog
+    {acting}
+    title={t(`act.${act}`)}
+    act={t(`act.${act}`)}
+    cancel={t('back')}
+    onact={send}
+    onclose={() => (act = null)}
+  >
+    <p><b>{kept.cell_name}, {kept.title}</b></p>
+    <p>{t(`about.${act}`)}</p>
+    {#if act !== 'approve' && act !== 'withdraw'}
+      <Field label={t('reason')} bind:value={reason} rows={3} maxlength={500} />
+    {/if}
+  </FormDialog>
+{/if}
+<Proving {acting} />
+
+<style>
+  p {
+    max-width: 75ch;
+    margin: 6px 0;
+    overflow-wrap: anywhere;
+  }
+  .acts {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+    margin-top: 10px;
+  }
+</style>
