@@ -93,6 +93,7 @@ bench: .venv/installed-dev web/dist/index.html build/livekit-server build/bench-
 
 faults: .venv/installed-dev web/dist/index.html
 	$(BIN)/python -m tests.faults $(ARGS)
+	$(BIN)/python -m tests.faults.takeover
 
 faults-short: .venv/installed-dev web/dist/index.html native build/bench-load
 	tests/run tests/faults

@@ -54,8 +54,8 @@ def check_acknowledged(people: Sequence[Keeper], log: list[dict[str, Any]]) -> i
     return total
 
 
-async def check_verified(export: Path) -> None:
-    """`chibo verify` finds nothing."""
+async def check_verified(export: Path) -> str:
+    """`chibo verify` finds nothing wrong. Returns what it printed."""
     done = await asyncio.to_thread(
         subprocess.run,
         [sys.executable, "-m", "server.cli", "verify", str(export)],
@@ -66,3 +66,4 @@ async def check_verified(export: Path) -> None:
     )
     if done.returncode != 0:
         raise Lost(f"chibo verify:\n{done.stdout}{done.stderr}")
+    return done.stdout
