@@ -10,7 +10,6 @@ from server.blobs import BlobMissing
 from server.core import CoreServices
 from server.http.errors import BadInput, Conflict, NotFound, Unavailable
 from server.reports.bundle import Package, PackageUnusable, check, unpacked
-from server.services import Services
 from server.session.log.times import from_text, to_millisecond, to_text
 from server.store import key_directory as directory
 from server.store import peer_keys
@@ -34,7 +33,7 @@ AHEAD = timedelta(days=400)  # a session further away than this is a mistake of 
 
 
 async def take_schedule(
-    services: Services, peer_id: str, body: ScheduleBody, now: datetime
+    services: CoreServices, peer_id: str, body: ScheduleBody, now: datetime
 ) -> None:
     """A session to come, or its new time, or that it is not held.
 
@@ -85,7 +84,7 @@ def _followed(
 
 
 async def take_running(
-    services: Services, peer_id: str, body: RunningBody, now: datetime
+    services: CoreServices, peer_id: str, body: RunningBody, now: datetime
 ) -> Countersignature:
     """Countersigns a head that extends what we have witnessed.
 
@@ -186,7 +185,7 @@ def _header_row(
 
 
 async def take_report(
-    services: Services, peer_id: str, data: bytes, now: datetime
+    services: CoreServices, peer_id: str, data: bytes, now: datetime
 ) -> ReportReceipt:
     """Keeps a sealed report and signs for it; the same report again gets the same receipt.
 
@@ -242,7 +241,7 @@ def _opened(data: bytes, peer_id: str, keys: Sequence[PublicKey], now: datetime)
     return package
 
 
-def _signed_now(services: Services, receipt: ReportReceipt) -> ReportReceipt:
+def _signed_now(services: CoreServices, receipt: ReportReceipt) -> ReportReceipt:
     """The same receipt by the key that we have now, which is the one the sender knows."""
     seal = services.keys.seal
     if receipt.key_id == seal.key_id:
@@ -267,7 +266,7 @@ def _plain_id(value: object) -> bool:
 
 def _receive(
     conn: Connection,
-    services: Services,
+    services: CoreServices,
     peer_id: str,
     package: Package,
     blob: str,
@@ -347,7 +346,7 @@ def _end_following(conn: Connection, peer_id: str, package: Package, now: dateti
     store.put_followed(conn, values)
 
 
-async def report_status(services: Services, peer_id: str, session_id: str) -> ReportStatus:
+async def report_status(services: CoreServices, peer_id: str, session_id: str) -> ReportStatus:
     """What became of the report of that session. Raises NotFound."""
     row = await services.database.read(store.inbox_row, peer_id, session_id)
     if row is None:

@@ -99,7 +99,9 @@ async def test_one_changed_byte_of_a_recording_names_the_file(
     path.write_bytes(data)
     assert await broken(desk) == ["Tệp bản ghi segments/TR_mic4-00000.webm bị sửa."]
     path.unlink()
-    assert await broken(desk) == ["Thiếu 1 tệp bản ghi mà bản kê có nêu."]
+    assert await broken(desk) == [
+        "Thiếu 1 tệp bản ghi mà bản kê có nêu: segments/TR_mic4-00000.webm."
+    ]
 
 
 async def test_a_recording_that_lost_its_end_is_found_by_the_log(

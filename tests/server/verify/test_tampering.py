@@ -210,7 +210,7 @@ def test_a_segment(evidence: Path) -> None:
     (evidence / "recording/segments/1.webm").write_bytes(b"another")
     assert broken(evidence) == ["Tệp bản ghi segments/1.webm bị sửa."]
     (evidence / "recording/segments/1.webm").unlink()
-    assert broken(evidence) == ["Thiếu 1 tệp bản ghi mà bản kê có nêu."]
+    assert broken(evidence) == ["Thiếu 1 tệp bản ghi mà bản kê có nêu: segments/1.webm."]
 
 
 def test_the_manifest_of_the_recording(evidence: Path) -> None:
