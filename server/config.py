@@ -12,6 +12,7 @@ from urllib.parse import quote, unquote, urlsplit
 from server.operations.settings import UpkeepSettings
 from server.outgoing.gateway import BadGateway, Gateway
 from server.outgoing.settings import BadMailServer, MailServer
+from server.signatures.settings import SigningSettings
 from server.texts import say
 from signaling.client.inside import reachable
 
@@ -85,6 +86,7 @@ class Config:
     mail: MailServer | None  # where e-mail is handed in; None: none is sent
     sms: Gateway | None
     upkeep: UpkeepSettings
+    signing: SigningSettings
     seat: str  # of a process under a supervisor: never held by two living ones
     instance: str = field(default_factory=lambda: secrets.token_hex(8))
 
@@ -159,6 +161,9 @@ class Config:
             mail=read.mail_server(),
             sms=read.gateway(),
             upkeep=UpkeepSettings.read(env, read.problems),
+            signing=SigningSettings.read(
+                env, data, read.secret("CHIBO_TSA_URL").value, read.problems
+            ),
             seat=env.get("CHIBO_SEAT", ""),
             name=env.get("CHIBO_NAME") or "Sinh hoạt chi bộ trực tuyến",
             operator=env.get("CHIBO_OPERATOR", ""),

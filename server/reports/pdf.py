@@ -27,9 +27,12 @@ def pdf(document: Document, at: datetime) -> bytes:
     data = printable(_data(document))
     if UNKNOWN in canonical_bytes(data).decode():
         data["footer"] += " " + say("reports.unprintable")
-    compiler = typst.Compiler(
-        input=(HERE / "page.typ").read_bytes(), root=HERE, font_paths=_fonts()
-    )
+    return typeset((HERE / "page.typ").read_bytes(), data, at)
+
+
+def typeset(source: bytes, data: object, at: datetime) -> bytes:
+    """`source` is ours and reads `data` as JSON: people's words are never markup."""
+    compiler = typst.Compiler(input=source, root=HERE, font_paths=_fonts())
     made = compiler.compile(
         format="pdf",
         sys_inputs={"document": canonical_bytes(data).decode()},

@@ -15,6 +15,7 @@ SECRETS = frozenset(
         "CHIBO_SMS_HEADERS",
         "CHIBO_SMS_URL",
         "CHIBO_SMTP_URL",
+        "CHIBO_TSA_URL",
         "LIVEKIT_API_SECRET",
     )
 )
@@ -54,6 +55,7 @@ NAMES = SECRETS | {
     "CHIBO_MEDIA_WORKERS",
     "CHIBO_NAME",
     "CHIBO_OPERATOR",
+    "CHIBO_PKCS11_MODULE",
     "CHIBO_PLACE",
     "CHIBO_PORT",
     "CHIBO_PROXY_CERT",
@@ -69,6 +71,7 @@ NAMES = SECRETS | {
     "CHIBO_TLS_CERT",
     "CHIBO_TLS_KEY",
     "CHIBO_TRUSTED_PROXIES",
+    "CHIBO_TRUST_DIR",
     "CHIBO_WEB_DIST",
     "LIVEKIT_API_KEY",
     "LIVEKIT_INTERNAL_URL",

@@ -1,0 +1,1 @@
+"""PAdES signatures on PDF files: making them, stamping their time, checking them offline."""

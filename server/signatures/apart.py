@@ -1,0 +1,55 @@
+"""Signs and checks in a process of its own: neither an uploaded file nor a token's library can
+take a running session down. All raise Unsound, and wait: call them through `in_turn`."""
+
+import json
+import os
+import pickle
+import subprocess
+import sys
+from datetime import datetime
+
+import structlog
+
+from server.aside import Turns
+from server.signatures.terms import Checked, Expected, Key, Signed, Stamping, Token, Unsound
+
+PATIENCE = 120.0  # seconds
+in_turn = Turns("signatures")
+log = structlog.get_logger()
+
+
+def check(pdf: bytes, expected: Expected) -> Checked:
+    return _run("check", pdf, expected)
+
+
+def sign(pdf: bytes, expected: Expected, by: Stamping, turn: int, key: Key | Token) -> Checked:
+    return _run("sign", pdf, expected, by, turn, key)
+
+
+def preserve(pdf: bytes, expected: Expected, by: Stamping, turn: int | None) -> Checked:
+    return _run("preserve", pdf, expected, by, turn)
+
+
+def _run(task: str, *given: object) -> Checked:
+    # None of our secrets; a token's library may have settings of its own.
+    env = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_", "AWS_"))}
+    try:
+        done = subprocess.run(
+            [sys.executable, "-P", "-m", "server.signatures.process"],
+            input=pickle.dumps((task, given)),
+            capture_output=True,
+            env=env,
+            timeout=PATIENCE,
+            check=True,
+        )
+    except (OSError, subprocess.SubprocessError) as error:
+        log.warning("signing_failed", task=task, reason=str(error))
+        raise Unsound("failed") from None
+    head, _, pdf = done.stdout.partition(b"\n")
+    answer = json.loads(head)
+    if "fault" in answer:
+        if answer["fault"] == "failed":
+            log.warning("signing_failed", task=task, reason=answer["cause"])
+        raise Unsound(answer["fault"], **answer["params"])
+    signatures = tuple(Signed(**one) for one in answer["signatures"])
+    return Checked(pdf, signatures, datetime.fromisoformat(answer["good_until"]))

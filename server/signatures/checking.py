@@ -1,0 +1,121 @@
+"""Checks a signed file: unchanged, by the right people in their order, each with a certificate
+that was good when a time stamp saw the signature, and each stamp renewed before it ran out."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from io import BytesIO
+
+from asn1crypto import crl, x509
+from pyhanko.pdf_utils.reader import PdfFileReader
+from pyhanko.sign.diff_analysis import ModificationLevel
+from pyhanko.sign.validation import (
+    DocumentSecurityStore,
+    EmbeddedPdfSignature,
+    async_validate_pdf_signature,
+    async_validate_pdf_timestamp,
+)
+from pyhanko_certvalidator import ValidationContext
+
+from server.session.log.times import stamp_vi
+from server.signatures.places import place_of
+from server.signatures.terms import Checked, Expected, Signed, Signer, Unsound
+from server.signatures.trust import Trust, is_of, may_sign, name_of
+from server.signatures.unchanged import require_only_signatures
+
+WEAK = {"md2", "md5", "sha1"}
+LEEWAY = 36  # points above a signer's box: a hand that draws it covers no more than their title
+
+
+@dataclass(frozen=True, slots=True)
+class Stamp:
+    revision: int
+    at: datetime
+    certificate: x509.Certificate
+    independent: bool
+
+
+async def check(pdf: bytes, expected: Expected) -> Checked:
+    """Raises Unsound with the first thing that is wrong."""
+    trust = Trust(expected)
+    reader = await intact(pdf, expected, trust)
+    if "/DSS" in reader.root:
+        store = DocumentSecurityStore.read_dss(reader)
+        trust.certificates += store.load_certs()
+        trust.carried = [crl.CertificateList.load(one.get_object().data) for one in store.crls]
+    stamps, found = await _stamps(reader, trust, expected.now), []
+    for one, signer in zip(reader.embedded_regular_signatures, expected.signers, strict=False):
+        stamp = next((stamp for stamp in stamps if stamp.revision > one.signed_revision), None)
+        if stamp is None:
+            raise Unsound("no_stamp", name=signer.name)
+        _, independent = await trust.path(one.signer_cert, stamp.at)
+        issuer, by = name_of(one.signer_cert.issuer), name_of(stamp.certificate.subject)
+        found.append(
+            Signed(signer.name, issuer, independent, stamp.at.isoformat(), by, stamp.independent)
+        )
+    return Checked(pdf, tuple(found), stamps[-1].certificate.not_valid_after)
+
+
+async def intact(pdf: bytes, expected: Expected, trust: Trust) -> PdfFileReader:
+    """All that needs no clock; `trust` learns the certificates that came along. Raises Unsound."""
+    reader, unsigned = PdfFileReader(BytesIO(pdf)), pdf[: expected.unsigned_size]
+    top = max(place_of(unsigned, signer)[3] for signer in expected.signers) + LEEWAY
+    require_only_signatures(reader, unsigned, top)
+    signatures = reader.embedded_regular_signatures
+    if not signatures:
+        raise Unsound("unsigned")
+    for one in reader.embedded_signatures:
+        await _require_whole(one)
+        trust.certificates += one.other_embedded_certs
+    for turn, one in enumerate(signatures):
+        _require_signer(one.signer_cert, turn, expected.signers)
+    return reader
+
+
+async def _require_whole(one: EmbeddedPdfSignature) -> None:
+    nobody = ValidationContext(trust_roots=[], allow_fetching=False)  # trust is asked apart
+    is_stamp = one.sig_object_type == "/DocTimeStamp"
+    validate = async_validate_pdf_timestamp if is_stamp else async_validate_pdf_signature
+    if {one.md_algorithm, one.external_md_algorithm} & WEAK:
+        raise Unsound("weak", name=name_of(one.signer_cert.subject))
+    status = await validate(one, nobody)
+    level = status.modification_level
+    if not status.intact or not status.valid or level in (None, ModificationLevel.OTHER):
+        raise Unsound("changed")
+
+
+def _require_signer(certificate: x509.Certificate, turn: int, signers: Sequence[Signer]) -> None:
+    name = name_of(certificate.subject)
+    if turn >= len(signers):
+        raise Unsound("no_authority", name=name)
+    if not is_of(certificate, signers[turn].name):
+        later = any(is_of(certificate, one.name) for one in signers[turn + 1 :])
+        raise Unsound("order" if later else "person", name=name, wanted=signers[turn].name)
+    if not may_sign(certificate):
+        raise Unsound("usage", name=name)
+
+
+async def _stamps(reader: PdfFileReader, trust: Trust, now: datetime) -> list[Stamp]:
+    """Those of authorities that count here; a signer's own program may have added others."""
+    stamps: list[Stamp] = []
+    for one in reader.embedded_timestamp_signatures:
+        certificate = one.signer_cert
+        at = one.signed_data["encap_content_info"]["content"].parsed["gen_time"].native
+        uses = certificate.extended_key_usage_value
+        if uses is None or "time_stamping" not in uses.native:
+            continue
+        try:
+            _, independent = await trust.path(certificate, at)
+        except Unsound as fault:
+            if fault.code != "untrusted":
+                raise
+        else:
+            stamps.append(Stamp(one.signed_revision, at, certificate, independent))
+    for index, stamp in enumerate(stamps):
+        # The cell's own clock cannot prolong what an independent authority vouched for.
+        later = (one.at for one in stamps[index + 1 :] if one.independent >= stamp.independent)
+        try:
+            await trust.path(stamp.certificate, max(stamp.at, next(later, now)), listed=False)
+        except Unsound:
+            raise Unsound("stamp_lapsed", at=stamp_vi(stamp.at)) from None
+    return stamps

@@ -1,0 +1,49 @@
+"""The signing process: one task from its input, one line of JSON and the file to its output."""
+
+import asyncio
+import json
+import logging
+import os
+import pickle
+import resource
+import sys
+from dataclasses import asdict
+from typing import Any
+
+from server.signatures import checking, signing
+from server.signatures.terms import Unsound
+
+MEMORY, CPU = 1 << 30, 60  # bytes, seconds
+TASKS: dict[str, Any] = {
+    "check": checking.check,
+    "sign": signing.sign,
+    "preserve": signing.preserve,
+}
+
+
+def main() -> None:
+    resource.setrlimit(resource.RLIMIT_DATA, (MEMORY, MEMORY))
+    resource.setrlimit(resource.RLIMIT_CPU, (CPU, CPU))
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+    logging.disable()
+    task, given = pickle.load(sys.stdin.buffer)  # written by our parent
+    with os.fdopen(os.dup(1), "wb") as output:
+        os.dup2(2, 1)  # a token's library may print
+        answer, pdf = _done(task, given)
+        output.write(json.dumps(answer).encode() + b"\n" + pdf)
+
+
+def _done(task: str, given: tuple[Any, ...]) -> tuple[dict[str, Any], bytes]:
+    try:
+        done = asyncio.run(TASKS[task](*given))
+    except Unsound as fault:
+        return {"fault": fault.code, "params": fault.params}, b""
+    except Exception as error:  # parsers raise anything at a file that is not what it says
+        code = "failed" if task == "sign" else "unreadable"
+        return {"fault": code, "params": {}, "cause": type(error).__name__}, b""
+    signatures = [asdict(one) for one in done.signatures]
+    return {"signatures": signatures, "good_until": done.good_until.isoformat()}, done.pdf
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,70 @@
+"""Adds a signature to a file, and makes it last (PAdES B-LTA). However it was made, here or by
+the signer's own program, it passes the same checks."""
+
+import secrets
+from io import BytesIO
+from tempfile import NamedTemporaryFile
+
+from asn1crypto import crl
+from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
+from pyhanko.sign import fields, signers
+from pyhanko.sign.general import extract_certificate_info
+from pyhanko.sign.validation import DocumentSecurityStore
+from pyhanko.stamp import StaticStampStyle
+
+from server.signatures.checking import check, intact
+from server.signatures.keys import opened
+from server.signatures.places import mark, place_of
+from server.signatures.stamps import Stamper
+from server.signatures.terms import Checked, Expected, Key, Stamping, Token, Unsound
+from server.signatures.trust import Trust
+
+
+async def sign(
+    pdf: bytes, expected: Expected, stamping: Stamping, turn: int, key: Key | Token
+) -> Checked:
+    """As the signer whose `turn` it is, from 0. Raises Unsound."""
+    who, field = expected.signers[turn], f"Signature{turn + 1}-{secrets.token_hex(4)}"
+    left, bottom, right, top = map(round, place_of(pdf[: expected.unsigned_size], who))
+    about = signers.PdfSignatureMetadata(
+        field, "sha256", name=who.name, subfilter=fields.SigSeedSubFilter.PADES
+    )
+    with opened(key, who.name) as signer, NamedTemporaryFile(suffix=".pdf") as shown:
+        shown.write(mark(who.name, expected.now))
+        shown.flush()
+        signed = await signers.PdfSigner(
+            about,
+            signer,
+            timestamper=Stamper(stamping, expected.now),
+            stamp_style=StaticStampStyle.from_pdf_file(shown.name, border_width=0),
+            new_field_spec=fields.SigFieldSpec(field, -1, (left, bottom, right, top)),
+        ).async_sign_pdf(IncrementalPdfFileWriter(BytesIO(pdf)))
+    return await preserve(signed.getvalue(), expected, stamping, turn)
+
+
+async def preserve(pdf: bytes, expected: Expected, stamping: Stamping, turn: int | None) -> Checked:
+    """Puts in what a later check needs, and a time stamp over all of it. The signature of that
+    `turn` is the new one and must be good now; without one, the stamp is renewed. Raises Unsound.
+    """
+    trust, stamper, paths = Trust(expected), Stamper(stamping, expected.now), []
+    trust.lists.append(crl.CertificateList.load(stamping.revocations))
+    signatures = (await intact(pdf, expected, trust)).embedded_regular_signatures
+    if turn is not None:
+        if len(signatures) != turn + 1:
+            raise Unsound("unsigned" if len(signatures) <= turn else "several")
+        locks = signatures[turn].docmdp_level is fields.MDPPerm.NO_CHANGES
+        if locks and turn + 1 < len(expected.signers):
+            raise Unsound("locked")
+        paths.append((await trust.path(signatures[turn].signer_cert, expected.now))[0])
+    sample = extract_certificate_info((await stamper.async_dummy_response("sha256"))["content"])
+    trust.certificates += sample.other_certs
+    try:
+        paths.append((await trust.path(sample.signer_cert, expected.now))[0])
+    except Unsound as fault:
+        raise Unsound("stamp_unfit", why=fault.sentence) from None
+    issuers = {one.issuer.hashable for path in paths for one in path.iter_certs(True)}
+    lists = [one for one in trust.lists if one.issuer.hashable in issuers]
+    writer = IncrementalPdfFileWriter(BytesIO(pdf))
+    DocumentSecurityStore.supply_dss_in_writer(writer, None, paths=paths, crls=lists)
+    stamped = await signers.PdfTimeStamper(stamper).async_timestamp_pdf(writer, "sha256")
+    return await check(stamped.getvalue(), expected)

@@ -1,0 +1,82 @@
+"""What is asked of the signing process and what it answers. Certificates and keys are DER."""
+
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+
+from server.texts import say
+
+MOST_BYTES = 16 << 20  # of a signed file, with the revocation lists in it
+# These say nothing against a signature: who checks lacks something.
+UNDECIDED = ("untrusted", "no_list", "no_stamp", "stamp_lapsed", "trust_unreadable", "failed")
+
+
+class Unsound(Exception):
+    """Why a file is not signed, or not believed; the sentence is `signatures.fault.<code>`."""
+
+    def __init__(self, code: str, **params: str) -> None:
+        super().__init__(code)
+        self.code, self.params = code, {key: value[:200] for key, value in params.items()}
+
+    @property
+    def sentence(self) -> str:
+        return say(f"signatures.fault.{self.code}", **self.params)
+
+
+@dataclass(frozen=True, slots=True)
+class Signer:
+    person: str
+    name: str
+    line: str  # under which they sign
+    left: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Expected:
+    """What a file is held against: its first `unsigned_size` bytes are the document as issued."""
+
+    unsigned_size: int
+    signers: tuple[Signer, ...]
+    now: datetime
+    trust_dir: Path | None
+    authorities: tuple[bytes, ...]  # the cell's own, which are not independent of its operator
+
+
+@dataclass(frozen=True, slots=True)
+class Key:
+    certificate: bytes
+    private: bytes = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class Token:
+    module: str
+    pin: str = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class Stamping:
+    """By the authority at `url`, or else with our own key."""
+
+    url: str = field(repr=False)
+    key: Key
+    revocations: bytes  # our own authority's list
+
+
+@dataclass(frozen=True, slots=True)
+class Signed:
+    """One signature that was found valid."""
+
+    name: str
+    issuer: str
+    independent: bool
+    at: str  # ISO, by the time stamp
+    stamped_by: str
+    stamp_independent: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Checked:
+    pdf: bytes
+    signatures: tuple[Signed, ...]
+    good_until: datetime  # when the certificate of the last time stamp ends

@@ -1,0 +1,112 @@
+"""Whether a certificate was good at a moment, by the trust folder and by what the file carries.
+
+Nothing is ever fetched: addresses in a certificate are a stranger's words.
+"""
+
+import re
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from pathlib import Path
+
+from asn1crypto import crl, pem, x509
+from pyhanko_certvalidator import CertificateValidator, ValidationContext, errors
+from pyhanko_certvalidator.path import ValidationPath
+
+from server.people.names import plain, spelled
+from server.session.log.times import stamp_vi
+from server.signatures.terms import Expected, Unsound
+
+CERTIFICATES = (".pem", ".crt", ".cer", ".der")
+
+
+class Trust:
+    def __init__(self, expected: Expected) -> None:
+        found = list(_folder(expected.trust_dir))
+        self.certificates = [one for one in found if isinstance(one, x509.Certificate)]
+        self.lists = [one for one in found if isinstance(one, crl.CertificateList)]
+        self.carried: list[crl.CertificateList] = []  # by the file
+        self._roots = [one for one in self.certificates if one.self_issued]
+        self._own = [x509.Certificate.load(one) for one in expected.authorities]
+
+    async def path(
+        self, certificate: x509.Certificate, at: datetime, listed: bool = True
+    ) -> tuple[ValidationPath, bool]:
+        """Its way to a root, and whether that is one of the folder's. `listed`: there must be a
+        revocation list of that time. Raises Unsound."""
+        name, issuer = name_of(certificate.subject), name_of(certificate.issuer)
+        for roots in (self._roots, self._own):
+            try:
+                # Our lists by themselves first: an older one in the file must not outweigh them.
+                path = await self._validate(certificate, at, roots, self.lists, "soft-fail")
+                if listed:
+                    every = self.lists + self.carried
+                    await self._validate(certificate, at, roots, every, "require")
+            except errors.RevokedError as error:
+                raise Unsound("revoked", name=name, at=stamp_vi(error.revocation_dt)) from None
+            except errors.ExpiredError as error:
+                raise Unsound("expired", name=name, at=stamp_vi(error.expired_dt)) from None
+            except errors.NotYetValidError:
+                raise Unsound("early", name=name) from None
+            except errors.InsufficientRevinfoError:
+                raise Unsound("no_list", issuer=issuer) from None
+            except errors.DisallowedAlgorithmError:
+                raise Unsound("weak", name=name) from None
+            except (errors.PathError, errors.ValidationError):
+                continue
+            return path, roots is self._roots
+        raise Unsound("untrusted", name=name, issuer=issuer)
+
+    async def _validate(
+        self,
+        certificate: x509.Certificate,
+        at: datetime,
+        roots: list[x509.Certificate],
+        lists: list[crl.CertificateList],
+        mode: str,
+    ) -> ValidationPath:
+        context = ValidationContext(
+            trust_roots=roots,
+            other_certs=self.certificates,
+            moment=at,
+            crls=lists,
+            revocation_mode=mode,
+            retroactive_revinfo=True,
+            time_tolerance=timedelta(seconds=10),
+            allow_fetching=False,
+        )
+        return await CertificateValidator(certificate, None, context).async_validate_path()
+
+
+def name_of(name: x509.Name) -> str:
+    parts = name.native
+    return str(parts.get("common_name") or parts.get("given_name") or name.human_friendly)
+
+
+def is_of(certificate: x509.Certificate, person: str) -> bool:
+    """Authorities write names in capitals, without diacritics, or with a number after them."""
+    named = re.sub(r"[ -]+\d{6,}$", "", name_of(certificate.subject)[:400])
+    same = plain if named.isascii() else spelled
+    return same(named) == same(person)
+
+
+def may_sign(certificate: x509.Certificate) -> bool:
+    usage = certificate.key_usage_value
+    signs = usage is None or bool(usage.native & {"digital_signature", "non_repudiation"})
+    return signs and not certificate.ca
+
+
+def _folder(folder: Path | None) -> Iterator[x509.Certificate | crl.CertificateList]:
+    for file in sorted(folder.glob("[!.]*")) if folder else ():
+        suffix = file.suffix.lower()
+        if suffix not in (*CERTIFICATES, ".crl"):
+            continue
+        try:
+            data = file.read_bytes().removeprefix(b"\xef\xbb\xbf")
+            parts = pem.unarmor(data, multiple=True) if pem.detect(data) else [("", {}, data)]
+            for label, _, der in parts:
+                is_list = suffix == ".crl" or label == "X509 CRL"
+                one = (crl.CertificateList if is_list else x509.Certificate).load(der)
+                name_of(one.issuer)  # it is parsed only when read
+                yield one
+        except (OSError, ValueError, TypeError):
+            raise Unsound("trust_unreadable", file=file.name) from None
