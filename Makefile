@@ -28,6 +28,7 @@ help:
 	@echo 'make fuzz bench faults ahead soak          dữ liệu ngẫu nhiên mới, đo, làm hỏng, đồng hồ chạy trước, chạy dài'
 	@echo 'make wheel                                 tệp cài đặt cho máy khác, vào build/'
 	@echo 'make packages                              cài lên một Debian trống, nâng cấp, quay lại'
+	@echo 'make pdfa                                  kiểm tra PDF/A của từng loại văn bản bằng veraPDF'
 	@echo 'make lock                                  ghim lại các thư viện Python'
 
 run: .venv/installed web/dist/index.html native
@@ -121,6 +122,15 @@ build/libraries: requirements.txt | .venv/bin/python
 	rm -rf $@ $@.new
 	$(PIP) download --python-version 3.11 --only-binary :all: --require-hashes -r $< -d $@.new
 	mv $@.new $@
+
+# Every kind of document before veraPDF; needs Java and Maven.
+.PHONY: pdfa
+pdfa: .venv/installed-dev build/verapdf
+	$(BIN)/python -m tests.pdfa
+
+build/verapdf: tests/pdfa/pom.xml
+	rm -rf $@
+	mvn --quiet --batch-mode --file $< dependency:copy-dependencies -DoutputDirectory=$(CURDIR)/$@
 
 lock: .venv/installed-dev
 	export UV_CUSTOM_COMPILE_COMMAND='make lock'

@@ -26,6 +26,9 @@ from server.http.routing import Route, Who
 from server.identity import api as identity
 from server.identity import models as i
 from server.identity import own_factors, passkeys, recovery
+from server.issuing import api as issuing
+from server.issuing import models as v
+from server.issuing import receiving
 from server.operations import api as operations
 from server.operations import models as o
 from server.people import api as people
@@ -46,8 +49,11 @@ from server.session.running import api as session
 from server.session.running import ballots
 from server.session.view import models as s
 from server.session.view import paper_models
+from server.signatures.terms import MOST_BYTES as MOST_SIGNED
 from server.submission import api as submission
+from server.submission import holdings, parcels
 from server.submission import models as f
+from server.submission.pieces import PIECE
 from server.vault import api as vault
 from server.vault import models as kept
 
@@ -187,12 +193,25 @@ ROUTES: list[Route] = [
     Route("GET", "/api/sessions/{session_id}/reports/{kind}.{form}", None, None, Who.SESSION_LEADER, reports.read_report, rate=HEAVY),
     Route("GET", "/api/sessions/{session_id}/export", None, None, Who.SESSION_LEADER, reports.export_session, rate=HEAVY),
     Route("POST", "/api/worker/notes", f.WorkerNote, Done, Who.WORKER, submission.take_note),
+    # issued and signed documents
+    Route("GET", "/api/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.PARTICIPANT, issuing.list_issued, rate=HEAVY),
+    Route("GET", "/api/sessions/{session_id}/issued/{name}", None, None, Who.PARTICIPANT, issuing.show_draft, rate=HEAVY),
+    Route("PUT", "/api/sessions/{session_id}/issued/{name}", v.WritingBody, v.IssuedDocuments, Who.PARTICIPANT, issuing.write_draft, max_body=256 * 1024, rate=HEAVY),
+    Route("POST", "/api/sessions/{session_id}/issued/{name}", v.IssueBody, v.IssuedDocuments, Who.PARTICIPANT, issuing.fix_version, rate=HEAVY),
+    Route("GET", "/api/sessions/{session_id}/issued/{name}/{version}.{form}", None, None, Who.PARTICIPANT, issuing.read_issued, rate=HEAVY),
+    Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signature", v.SignBody, v.IssuedDocuments, Who.PARTICIPANT_STEPPED_UP, issuing.sign_here, rate=LOOK),
+    Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signed", None, v.IssuedDocuments, Who.PARTICIPANT_STEPPED_UP, issuing.take_signed, max_body=MOST_SIGNED, rate=LOOK),
+    Route("POST", "/api/peer/issued", None, Done, Who.PEER, receiving.take_issued, max_body=2 * MOST_SIGNED, rate=HEAVY),
+    Route("GET", "/api/officer/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.READER, receiving.list_received, rate=HEAVY),
+    Route("GET", "/api/officer/sessions/{session_id}/issued/{name}/{version}.pdf", None, None, Who.READER, receiving.read_received, rate=HEAVY),
+    Route("POST", "/api/officer/sessions/{session_id}/issued/{name}/{version}/check", None, v.IssuedDocuments, Who.READER, receiving.check_again, rate=LOOK),
     # between installations
     Route("GET", "/api/admin/peers", None, f.Peers, Who.ADMINISTRATOR, submission.list_peers),
     Route("POST", "/api/admin/peers/code", None, f.EnrolmentCode, Who.ADMINISTRATOR, submission.make_code),
     Route("POST", "/api/admin/peers", f.EnrolBody, f.Peer, Who.ADMINISTRATOR, submission.enrol),
     Route("POST", "/api/admin/peers/{peer_id}/confirm", f.SeenKeyBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.confirm),
     Route("POST", "/api/admin/peers/{peer_id}/address", f.AddressBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.change_address),
+    Route("POST", "/api/admin/peers/{peer_id}/removal", f.RemovalBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.remove_peer),
     Route("POST", "/api/admin/peers/{peer_id}/contact", f.ContactBody, f.Peer, Who.ADMINISTRATOR, submission.name_contact),
     Route("POST", "/api/admin/peers/{peer_id}/key", f.NewKeyBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.accept_key),
     Route("POST", "/api/admin/peers/{peer_id}/key/refuse", None, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.refuse_key),
@@ -200,6 +219,10 @@ ROUTES: list[Route] = [
     Route("POST", "/api/peer/enrol", f.PeerHello, f.PeerCard, Who.ANYONE, submission.accept_enrolment),
     Route("POST", "/api/peer/schedule", f.ScheduleBody, Done, Who.PEER, submission.take_schedule, rate=PEER),
     Route("POST", "/api/peer/running", f.RunningBody, f.Countersignature, Who.PEER, submission.take_running, max_body=1024 * 1024, rate=PEER),
+    Route("GET", "/api/peer/parcels/{sha256}", None, f.PiecesHeld, Who.PEER, parcels.list_pieces, rate=PEER),
+    Route("POST", "/api/peer/parcels/{sha256}/{place}", None, Done, Who.PEER, parcels.take_piece, max_body=PIECE, rate=PEER),
+    Route("GET", "/api/peer/holdings", None, f.Holdings, Who.PEER, holdings.show_holdings, rate=HEAVY),
+    Route("POST", "/api/peer/holdings", f.OwnWords, Done, Who.PEER, holdings.take_own_words, max_body=256 * 1024, rate=PEER),
     Route("POST", "/api/peer/reports", None, f.ReportReceipt, Who.PEER, submission.take_report, max_body=32 * 1024 * 1024, rate=REPORT),
     Route("GET", "/api/peer/reports/{session_id}", None, f.ReportStatus, Who.PEER, submission.show_report_status, rate=PEER),
     Route("GET", "/api/peer/reports/{session_id}/access", None, r.AccessRecord, Who.PEER, submission.peer_access, rate=PEER),

@@ -21,6 +21,7 @@ from server.core import CoreServices
 from server.desk.indexing import Indexer
 from server.dispatches.fetching import Courier
 from server.films.queue import make_next
+from server.issuing.tending import Tending
 from server.operations.backup_times import back_up_when_due
 from server.operations.condition import Condition
 from server.operations.copies import require_original
@@ -33,6 +34,7 @@ from server.store import reports as report_store
 from server.store.schema import require_current
 from server.submission.app_client import AppAway, AppClient
 from server.submission.client import PeerAway, PeerClient, PeerRefused
+from server.submission.comparing import Comparing
 from server.submission.delivery import Deliverer
 from server.submission.handover import HandingOver
 from server.submission.reviews import ask_reviews
@@ -82,6 +84,8 @@ class Worker:
         self.app = AppClient(services.config, services.keys)
         self.client = PeerClient(services.keys, services.clock)
         self.deliverer = Deliverer(services, self.app, self.client, chance)
+        self.tending = Tending(services, self.client, chance)
+        self.comparing = Comparing(services, self.client)
         self.witness = Witness(services, self.app, self.client)
         self.keeper = Keeper(services, self.client)
         self.handing_over = HandingOver(services, self.client, chance)
@@ -99,6 +103,10 @@ class Worker:
             (self._reviews, REVIEWS),
             (Courier(self.services, self.client).exchange, DISPATCHES),
             (Indexer(self.services).index, PEOPLE),
+            (self.comparing.when_due, REVIEWS),
+            (self.tending.send_due, PEOPLE),
+            (self.tending.look, PEOPLE),
+            (self.tending.remind, REVIEWS),
             (self._announce, REVIEWS),
             (self.keeper.look, REVIEWS),
             (self._film, PEOPLE),

@@ -45,6 +45,24 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
         "Cấp trên đã chấp nhận báo cáo thì có còn phải giữ bản ghi đến hết thời hạn lưu không?",
     ),
     _choice(
+        "numbers.by_term",
+        True,
+        "Số của từng loại văn bản có ghi liên tục trong nhiệm kỳ cấp ủy không? Nếu không thì mỗi "
+        "năm ghi lại từ đầu.",
+    ),
+    _choice("numbers.term_year", 2025, "Năm bắt đầu nhiệm kỳ cấp ủy, để ghi số văn bản."),
+    _choice("numbers.term_month", 1, "Tháng bắt đầu nhiệm kỳ cấp ủy, để ghi số văn bản."),
+    _choice("numbers.term_months", 60, "Độ dài nhiệm kỳ cấp ủy; sau đó số văn bản ghi lại từ đầu."),
+    _choice(
+        "signature.server_key",
+        True,
+        "Có được ký văn bản bằng khóa cá nhân giữ trên máy chủ không? Nếu không thì chỉ ký bằng "
+        "chứng thư do tổ chức chứng thực cấp.",
+    ),
+    _choice(
+        "signature.remind_hours", 12, "Văn bản chưa ký thì cứ bấy nhiêu giờ lại nhắc người ký."
+    ),
+    _choice(
         "reading.grant_days",
         30,
         "Cán bộ cấp trên không theo dõi chi bộ được cho xem hồ sơ nhiều nhất bấy nhiêu ngày.",

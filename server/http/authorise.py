@@ -340,6 +340,7 @@ CHECKS: dict[Who, Check] = {
     Who.CELL_LEADER: cell_leader,
     Who.CELL_KEEPER: cell_keeper,
     Who.PARTICIPANT: participant,
+    Who.PARTICIPANT_STEPPED_UP: _and_proven(participant, step_up_lasts),
     Who.SESSION_LEADER: session_leader,
     Who.SESSION_LEADER_STEPPED_UP: _and_proven(session_leader, step_up_lasts),
     Who.SESSION_LEADER_WATCHING: _and_proven(session_leader, watching_lasts),

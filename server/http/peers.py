@@ -44,8 +44,10 @@ async def peer_of(
     read. Raises NotSignedIn, TooMany."""
     headers = request.headers
     row = await core.database.read(access.peer_by_id, headers.get("x-peer", ""))
-    if row is None or row["confirmed_at"] is None or row["key_id"] != headers.get("x-key-id"):
+    if row is None or row["key_id"] != headers.get("x-key-id"):
         raise NotSignedIn("peer_unknown")
+    if row["confirmed_at"] is None:
+        raise NotSignedIn("peer_removed" if row["removed_at"] else "peer_unknown")
     # One installation may hold keys of many; what was signed for another must not count here.
     receiver = core.keys.installation_id
     if headers.get("x-receiver") != receiver:

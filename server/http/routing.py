@@ -19,6 +19,7 @@ class Who(Enum):
     CELL_LEADER = "cell_leader"  # secretary or deputy of {cell_id}
     CELL_KEEPER = "cell_keeper"  # leader of {cell_id}, or an administrator
     PARTICIPANT = "participant"  # on the roster of {session_id}, not removed
+    PARTICIPANT_STEPPED_UP = "participant_stepped_up"  # and proved the second factor lately
     SESSION_LEADER = "session_leader"  # secretary or deputy of the cell that holds {session_id}
     SESSION_LEADER_STEPPED_UP = "session_leader_stepped_up"  # and proved the second factor lately
     SESSION_LEADER_WATCHING = "session_leader_watching"  # or not long ago: what they opened goes on

@@ -24,9 +24,8 @@ def kind_paragraphs(facts: Facts) -> Iterable[Paragraph]:
         yield paragraph(text("secret", numbers=", ".join(map(str, course.secret_items))))
 
 
-def on_behalf(facts: Facts) -> str:
-    """In whose name the chair signs."""
-    kind = facts.course.kind
+def on_behalf(kind: str) -> str:
+    """In whose name the chair of that kind of session signs."""
     own = kind in ("congress", "committee", "group")
     return text(f"on_behalf.{kind}") if own else say("reports.report.on_behalf")
 

@@ -107,10 +107,14 @@ def grouped(digits: str) -> str:
 
 
 def manner(facts: Facts) -> str:
-    if facts.mode == ONE_ROOM:
-        return course.text("one_room", place=facts.place)
-    if facts.mode == "hybrid":
-        return say("reports.hybrid", place=facts.place)
+    return manner_of(facts.mode, facts.place)
+
+
+def manner_of(mode: str, place: str) -> str:
+    if mode == ONE_ROOM:
+        return course.text("one_room", place=place)
+    if mode == "hybrid":
+        return say("reports.hybrid", place=place)
     return say("reports.online")
 
 
@@ -364,7 +368,7 @@ def _item(item: ItemFacts, steps: Iterable[Paragraph]) -> Iterable[Paragraph]:
     for said in item.said:
         yield paragraph(spoken(said))
     for vote in item.votes:
-        yield from _vote(vote)
+        yield from vote_told(vote)
     if item.conclusion:
         yield paragraph(text("conclusion", text=sentence(item.conclusion)))
     if put_off:
@@ -413,7 +417,7 @@ def by_paper(vote: VoteFacts) -> Paragraph:
     return paragraph(say("ballots.minutes.put", attempt=_attempt(vote), text=quoted(vote.text)))
 
 
-def _vote(vote: VoteFacts) -> Iterable[Paragraph]:
+def vote_told(vote: VoteFacts) -> Iterable[Paragraph]:
     yield from passed_over(vote)
     if vote.paper:
         yield from (by_paper(vote), *paper_paragraphs(vote.paper), *_objections(vote))

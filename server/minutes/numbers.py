@@ -7,8 +7,17 @@ from server.session.log.state import MotionStage, State
 from server.session.log.times import VIETNAM
 from server.texts import say
 from voting.decision import DecisionKind
+from voting.rules import RuleSet
 
-SYMBOLS = {"minutes": "BB", "resolution": "NQ", "report": "BC"}
+SYMBOLS = {
+    "minutes": "BB",
+    "resolution": "NQ",
+    "report": "BC",
+    "conclusion": "KL",
+    "decision": "QĐ",
+    "notice": "TB",
+    "summons": "TB",  # a notice like the others, and numbered among them
+}
 
 
 def kinds_of(state: State) -> tuple[str, ...]:
@@ -23,8 +32,16 @@ def kinds_of(state: State) -> tuple[str, ...]:
     return ("minutes", "resolution", "report") if passed else ("minutes", "report")
 
 
-def year_of(at: datetime) -> int:
-    return at.astimezone(VIETNAM).year
+def register_years(rules: RuleSet, at: datetime) -> range:
+    """The years so far of the register that runs at that time: it begins with the committee's
+    term, or with the year where a body has ruled so."""
+    local = at.astimezone(VIETNAM)
+    if not rules.flag("numbers.by_term"):
+        return range(local.year, local.year + 1)
+    first = rules.number("numbers.term_year") * 12 + rules.number("numbers.term_month") - 1
+    month = local.year * 12 + local.month - 1
+    began = month - (month - first) % rules.number("numbers.term_months")
+    return range(began // 12, local.year + 1)
 
 
 def shown(kind: str, numbers: Sequence[tuple[str, int]]) -> str:

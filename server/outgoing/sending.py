@@ -88,7 +88,8 @@ async def _hand_over(config: Config, line: MailLine | None, message: Line) -> No
 
 def link_to(url: str, message: Line) -> str:
     """Through the sign-in to what there is to read; minutes before the session, to its door."""
-    return f"{url}/phien/{message['session_id']}" + ("/vao" if message["kind"] == "soon" else "")
+    page = {"soon": "/vao", "sign": "/van-ban"}.get(message["kind"], "")
+    return f"{url}/phien/{message['session_id']}{page}"
 
 
 def claim(conn: Connection, message_id: str, now: datetime) -> Line | None:
@@ -125,7 +126,7 @@ def _is_idle(conn: Connection, message: Line) -> bool:
     """Whether nobody needs it any more."""
     if message["left_at"] is not None:
         return True
-    if message["kind"] == "cancelled":
+    if message["kind"] in ("cancelled", "sign"):
         return False
     if message["stage"] not in store.AHEAD:
         return True

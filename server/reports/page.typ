@@ -1,4 +1,4 @@
-// Minutes and report on A4; margins and sizes after 05-HD/VPTW. All text comes as data.
+// Every document on A4; margins and sizes after 05-HD/VPTW. All text comes as data.
 #let doc = json(bytes(sys.inputs.document))
 #set document(title: doc.title + " " + doc.subject)
 #set page(
@@ -72,7 +72,7 @@
   text(size: 16pt, weight: "bold", doc.title)
   linebreak()
   text(weight: "bold", doc.subject)
-  if doc.kind != "minutes" {
+  if doc.place_date != "" {
     linebreak()
     text[\-\-\-\-\-]
   }
@@ -82,7 +82,11 @@
   align(center, text(style: "italic", doc.addressee))
   v(2mm)
 }
-#for part in doc.blocks.slice(0, -1) { shown(part) }
+// What is sealed keeps its bytes, for the committee makes it anew and compares.
+#let sealed = doc.kind in ("minutes", "report", "addendum")
+#for part in doc.blocks.slice(0, -1) {
+  if part.type == "heading" and not sealed { block(sticky: true, shown(part)) } else { shown(part) }
+}
 // The last paragraph stays with the signatures: a page of signatures alone proves nothing.
 #block(breakable: false, width: 100%, {
   shown(doc.blocks.last())

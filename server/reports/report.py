@@ -47,7 +47,11 @@ def text(key: str, **params: object) -> str:
 
 
 def report(facts: Facts) -> Document:
-    signs = (course.on_behalf(facts), facts.chair_title.upper()) if facts.chair_title else ()
+    signs = (
+        (course.on_behalf(facts.course.kind), facts.chair_title.upper())
+        if facts.chair_title
+        else ()
+    )
     return Document(
         kind="report",
         superior=superior_of(facts.committee),
@@ -64,7 +68,7 @@ def report(facts: Facts) -> Document:
             text("recipient_committee", committee=facts.committee),
             text("recipient_keep"),
         ),
-        right=Signature(signs or (course.on_behalf(facts),), facts.chair),
+        right=Signature(signs or (course.on_behalf(facts.course.kind),), facts.chair),
         footer=footer(facts),
     )
 
@@ -75,10 +79,10 @@ def _capital(words: str) -> str:
 
 def _blocks(facts: Facts) -> Iterable[Block]:
     yield Heading(text("section_session"))
-    yield from _session(facts)
+    yield from session_told(facts)
     yield from course.score_blocks(facts)
     yield Heading(text("section_votes"))
-    yield from _votes(facts)
+    yield from votes_told(facts)
     yield Heading(text("section_tasks"))
     yield from _tasks(facts)
     yield from course.review_table(facts)
@@ -90,7 +94,7 @@ def _blocks(facts: Facts) -> Iterable[Block]:
     yield from _evidence(facts)
 
 
-def _session(facts: Facts) -> Iterable[Block]:
+def session_told(facts: Facts) -> Iterable[Block]:
     begun, ended = date_vi(facts.opened_at), date_vi(facts.ended_at)
     yield paragraph(
         text(
@@ -142,7 +146,7 @@ def _attendance(facts: Facts) -> Iterable[str]:
         yield text("turned_away", count=len(facts.turned_away))
 
 
-def _votes(facts: Facts) -> Iterable[Block]:
+def votes_told(facts: Facts) -> Iterable[Block]:
     rows = [_row(str(item.number), vote) for item in facts.items for vote in item.votes]
     if not rows:
         yield paragraph(text("no_votes"))

@@ -27,6 +27,7 @@ peer = Table(
     Column("key_id", Word(40), nullable=False),
     at("enrolled_at"),
     at("confirmed_at", nullable=True),
+    at("removed_at", nullable=True),  # and then not confirmed any more
     Column("told_key_id", Word(40)),  # the key of ours that it last took
     Column("contact", Text, nullable=False, server_default=""),  # whom to phone when it is late
     Column("phone", Text, nullable=False, server_default=""),

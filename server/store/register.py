@@ -1,35 +1,33 @@
-"""The register of document numbers of each cell."""
+"""The register of document numbers of each cell, named by the year in which it was begun."""
 
 from collections.abc import Sequence
 
 from sqlalchemy import Connection, func, insert, select
 
-from server.store.tables import document_number
+from server.store.tables import document_number as table
 
 
 def assign(
-    conn: Connection, session_id: str, cell_id: str, year: int, kinds: Sequence[str]
+    conn: Connection, session_id: str, cell_id: str, years: range, kinds: Sequence[str]
 ) -> tuple[tuple[str, int], ...]:
-    """The session's numbers: those it has, or the next of each kind. Asked again, the same.
+    """The session's numbers: those it has, or the next of each kind. Asked again, the same."""
+    query = select(table.c.kind, table.c.number).where(table.c.session_id == session_id)
+    had = {row.kind: row.number for row in conn.execute(query)}
+    return tuple(
+        (kind, had.get(kind) or take(conn, session_id, cell_id, years, kind)) for kind in kinds
+    )
+
+
+def take(conn: Connection, session_id: str, cell_id: str, years: range, kind: str) -> int:
+    """The next number. `years` go from the register's first to this one: it goes on after the
+    numbers that were given year by year in that time.
 
     The primary key decides between two writers; who comes second asks again.
     """
-    table = document_number
-    had = conn.execute(
-        select(table.c.kind, table.c.number).where(table.c.session_id == session_id)
-    ).all()
-    if had:
-        by_kind = {row.kind: row.number for row in had}
-        return tuple((kind, by_kind[kind]) for kind in kinds if kind in by_kind)
-    found = []
-    for kind in kinds:
-        last = conn.execute(
-            select(func.max(table.c.number)).where(
-                table.c.cell_id == cell_id, table.c.year == year, table.c.kind == kind
-            )
-        ).scalar()
-        number = int(last or 0) + 1
-        values = {"cell_id": cell_id, "year": year, "kind": kind, "number": number}
-        conn.execute(insert(table).values(**values, session_id=session_id))
-        found.append((kind, number))
-    return tuple(found)
+    query = select(func.max(table.c.number)).where(
+        table.c.cell_id == cell_id, table.c.year.between(years[0], years[-1]), table.c.kind == kind
+    )
+    number = int(conn.execute(query).scalar() or 0) + 1
+    values = {"cell_id": cell_id, "year": years[0], "kind": kind, "number": number}
+    conn.execute(insert(table).values(**values, session_id=session_id))
+    return number

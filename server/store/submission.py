@@ -62,7 +62,7 @@ def put_peer(conn: Connection, values: Values) -> bool:
     if old is None:
         conn.execute(insert(peer).values(**values))
         return True
-    if old["confirmed_at"] is not None:
+    if old["confirmed_at"] or old["removed_at"]:  # its reports are checked with the key it has
         return bool(old["key_id"] == values["key_id"] and old["url"] == values["url"])
     conn.execute(update(peer).where(peer.c.id == values["id"]).values(**values))
     return True
@@ -85,9 +85,13 @@ def confirm_peer(conn: Connection, peer_id: str, now: datetime) -> RowMapping | 
     conn.execute(
         update(peer)
         .where(peer.c.id == peer_id, peer.c.confirmed_at.is_(None))
-        .values(confirmed_at=now)
+        .values(confirmed_at=now, removed_at=None)
     )
     return peer_by_id(conn, peer_id)
+
+
+def remove_peer(conn: Connection, peer_id: str, now: datetime) -> None:
+    conn.execute(update(peer).where(peer.c.id == peer_id).values(confirmed_at=None, removed_at=now))
 
 
 def put_code(conn: Connection, code_hash: str, expires_at: datetime) -> None:
@@ -225,6 +229,8 @@ def all_followed(conn: Connection, since: datetime, seen: Sight) -> Sequence[Row
                 (followed.c.starts_at >= since - A_YEAR) & within(seen, followed),
             )
         )
+        # Nothing more is waited for from an installation that was removed.
+        .where(or_(peer.c.removed_at.is_(None), inbox.c.state.is_not(None)))
         .order_by(followed.c.starts_at, followed.c.session_id)
     )
     return conn.execute(query).mappings().all()

@@ -19,6 +19,7 @@ from sqlalchemy import (
 )
 
 from server.store import film_tables as film_tables
+from server.store import issuing_tables as issuing_tables
 from server.store import need_tables
 from server.store import vault_tables as vault_tables
 from server.store.columns import Id, Word, at, ref, text

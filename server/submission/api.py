@@ -4,7 +4,6 @@ import contextlib
 import secrets
 from collections.abc import Mapping
 
-from starlette.requests import Request
 from starlette.responses import Response
 
 from server.http.authorise import leads
@@ -39,6 +38,7 @@ from server.submission.models import (
     ReportReceipt,
     ReportStatus,
 )
+from server.submission.parcels import body_of
 from server.written import one_line
 from voting.signing import from_base64url
 
@@ -93,6 +93,12 @@ async def change_address(call: Call) -> Peer:
     return await _peer(call, peer_id)
 
 
+async def remove_peer(call: Call) -> Peer:
+    peer_id, reason = call.path["peer_id"], one_line(call.body.reason)
+    await call.services.database.write(enrolment.remove, call.actor, peer_id, reason)
+    return await _peer(call, peer_id)
+
+
 async def name_contact(call: Call) -> Peer:
     """Whom officers phone when a report of that installation is late."""
     name, phone = one_line(call.body.name), call.body.phone.strip()
@@ -132,6 +138,7 @@ def _shown(row: RowMapping, proposed: Mapping[str, RowMapping]) -> Peer:
         fingerprint=fingerprint(from_base64url(row["spki"])),
         confirmed=row["confirmed_at"] is not None,
         enrolled_at=row["enrolled_at"],
+        removed_at=row["removed_at"],
         proposed=_proposed(proposed.get(row["id"])),
         contact=row["contact"],
         phone=row["phone"],
@@ -178,8 +185,7 @@ async def take_running(call: Call) -> Countersignature:
 
 
 async def take_report(call: Call) -> ReportReceipt:
-    assert isinstance(call.request, Request)
-    data = await call.request.body()
+    data = await body_of(call)
     return await inbox.take_report(call.services, _sender(call), data, call.now)
 
 

@@ -14,22 +14,24 @@ import structlog
 
 from server.core import CoreServices
 from server.http.model import Done
-from server.minutes.numbers import kinds_of, year_of
+from server.minutes.numbers import kinds_of, register_years
 from server.reports.bundle import FORMS, KINDS, Package, packed, seal, unpacked
 from server.session.log.chain import Entry
 from server.session.log.events import DocumentsNumbered, ReportReceived, ReportSealed
 from server.session.log.fold import fold
 from server.session.log.state import State
-from server.session.log.times import to_text
+from server.session.log.times import VIETNAM, to_text
 from server.store import events as event_store
 from server.store import register
 from server.store import reports as report_store
 from server.store import submission as store
 from server.store.database import Connection, RowMapping
+from server.store.rulings import rules_on
 from server.submission import statements
 from server.submission.app_client import AppClient
 from server.submission.client import PeerAway, PeerClient, PeerRefused, To
 from server.submission.models import ReportReceipt
+from server.submission.pieces import send
 from server.texts import say
 from voting.signing import PublicKey
 
@@ -113,11 +115,13 @@ class Deliverer:
         state = await asyncio.to_thread(_folded, session_id, entries)
         if state is None or state.numbers or state.report_sealed or state.ended_at is None:
             return
-        year, cell_id = year_of(state.ended_at), state.convened.cell_id
+        day = state.ended_at.astimezone(VIETNAM).date()
+        rules = await self.services.database.read(rules_on, day)
+        years, cell_id = register_years(rules, state.ended_at), state.convened.cell_id
         numbers = await self.services.database.write(
-            register.assign, session_id, cell_id, year, kinds_of(state)
+            register.assign, session_id, cell_id, years, kinds_of(state)
         )
-        await self.app.note(session_id, DocumentsNumbered(year, numbers))
+        await self.app.note(session_id, DocumentsNumbered(years[0], numbers))
 
     async def _render(self, session_id: str, version: int) -> None:
         """Files first, then their rows: rows without files never exist."""
@@ -218,8 +222,8 @@ class Deliverer:
         to = To(row["peer_id"], row["url"])
         if row["kind"] == "report":
             data = await self.services.blobs.get(row["blob"])
-            receipt = await self.client.post(
-                to, "/api/peer/reports", data, "application/zip", ReportReceipt
+            receipt = await send(
+                self.client, to, "/api/peer/reports", data, ReportReceipt, again=row["attempts"] > 0
             )
             check_receipt(receipt, dict(row))
             return receipt
@@ -263,6 +267,10 @@ def check_receipt(receipt: ReportReceipt, row: Mapping[str, Any]) -> None:
 def reason_vi(error: Exception) -> str:
     """Why a delivery waits, as the chair reads it."""
     match error:
+        case PeerAway(code="disk_full"):
+            return say("submission.error.full")
+        case PeerRefused(code="peer_removed"):
+            return say("refused.peer_removed")
         case PeerAway():
             return say("submission.error.away")
         case PeerRefused(code="report_differs"):

@@ -20,6 +20,7 @@ from server.http.errors import BadInput, Conflict, Forbidden, NotFound, Unavaila
 from server.identity import ways
 from server.keys import Keyring
 from server.services import Services
+from server.store import accounts
 from server.store import submission as store
 from server.store.database import Connection
 from server.submission import rotation, statements
@@ -182,6 +183,28 @@ def move(conn: Connection, actor: Actor, peer_id: str, url: str) -> None:
     store.move_peer(conn, peer_id, url, actor.now)
     ways.tell_administrators(conn, ways.PEER_ADDRESS, actor, peer=known["name"], url=url)
     actor.audit(conn, "peer.move", f"{known['name']}: {known['url']} → {url}")
+
+
+def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
+    """Nothing is taken from that cell's installation until it is confirmed anew. What it has sent
+    stays, and its keys to check that with. Raises NotFound, Conflict, BadInput."""
+    known = store.peer_by_id(conn, peer_id)
+    if known is None:
+        raise NotFound
+    if known["kind"] != "cell":
+        raise Conflict("peer_not_removable")
+    if not reason:
+        raise BadInput("removal_reason")
+    if known["removed_at"] is None:
+        store.remove_peer(conn, peer_id, actor.now)
+        said = {
+            "by": accounts.name_of(conn, actor.account_id),
+            "peer": known["name"],
+            "reason": reason,
+        }
+        others = set(accounts.administrator_ids(conn)) - {actor.account_id or ""}
+        ways.tell(conn, "others_peer_removed", others, said, actor.now)
+        actor.audit(conn, "peer.remove", f"{known['name']}: {reason}")
 
 
 async def welcome(services: Services, hello: PeerHello, now: datetime) -> PeerCard:

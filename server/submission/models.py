@@ -32,6 +32,10 @@ class AddressBody(Model):
     url: str = Field(max_length=500)
 
 
+class RemovalBody(Model):
+    reason: str = Field(max_length=500)
+
+
 class ContactBody(Model):
     """Whom to phone about an installation; both empty for nobody."""
 
@@ -101,6 +105,7 @@ class Peer(Model):
     fingerprint: str
     confirmed: bool
     enrolled_at: datetime
+    removed_at: datetime | None = None
     proposed: ProposedKey | None = None
     contact: str = ""
     phone: str = ""
@@ -192,6 +197,24 @@ class ReportReceipt(Model):
     committee: str
     key_id: str
     signature: str
+
+
+class PiecesHeld(Model):
+    places: list[int]  # from 0
+
+
+class Holdings(Model):
+    """All that the committee has of who asks, by SHA-256; reports with their state."""
+
+    reports: dict[str, str]
+    documents: list[str]
+
+
+class OwnWords(Model):
+    """What the committee signed about a report, handed back to it."""
+
+    receipt: ReportReceipt
+    review: ReportStatus | None
 
 
 class RecordingsWanted(Model):

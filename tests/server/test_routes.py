@@ -48,6 +48,7 @@ MAY: dict[Who, set[str]] = {
     Who.CELL_LEADER: LEADERS,
     Who.CELL_KEEPER: LEADERS | ADMINISTRATORS,
     Who.PARTICIPANT: ON_ROSTER,
+    Who.PARTICIPANT_STEPPED_UP: ON_ROSTER,
     Who.SESSION_LEADER: LEADERS,
     Who.SESSION_LEADER_STEPPED_UP: LEADERS,
     Who.SESSION_LEADER_WATCHING: LEADERS,
@@ -458,6 +459,7 @@ async def test_what_gives_power_or_trust_asks_for_a_fresh_second_factor() -> Non
         ("POST", "/api/admin/resets/{reset_id}/approve"),
         ("POST", "/api/admin/peers/{peer_id}/confirm"),
         ("POST", "/api/admin/peers/{peer_id}/address"),
+        ("POST", "/api/admin/peers/{peer_id}/removal"),
         ("POST", "/api/admin/peers/{peer_id}/key"),
         ("POST", "/api/admin/peers/{peer_id}/key/refuse"),
     ):

@@ -93,7 +93,7 @@ class ReportReceived:
 
 @dataclass(frozen=True, slots=True)
 class DocumentsNumbered:
-    """Numbers from the cell's register of that year, before the documents are written."""
+    """Numbers from the cell's register begun in that year, before the documents are written."""
 
     TYPE: ClassVar[str] = "documents-numbered"
     year: int

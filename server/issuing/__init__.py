@@ -1,0 +1,1 @@
+"""The documents that a cell issues: drafted from the log, numbered, signed, sent up."""

@@ -1,0 +1,162 @@
+"""Handlers of a session's documents at the cell.
+
+Leaders, chair and session secretary write and read all of them; the other members read what was
+signed for them. Who signs is named in each version.
+"""
+
+from starlette.datastructures import UploadFile
+from starlette.exceptions import HTTPException
+from starlette.formparsers import MultiPartException
+from starlette.requests import Request
+from starlette.responses import Response
+
+from server.aside import aside
+from server.http.authorise import leads
+from server.http.call import Call
+from server.http.errors import BadInput, Conflict, Forbidden, NotFound
+from server.identity import passwords
+from server.identity import throttling as slow
+from server.issuing import files, listing, signing, writing
+from server.issuing.drafting import drafted
+from server.issuing.folder import Folder, Version, folder_of
+from server.issuing.kinds import FOR_MEMBERS, kind_of
+from server.issuing.models import IssuedDocuments, SignBody, Way
+from server.issuing.reminders import remind
+from server.recordings import accesses
+from server.reports.html import html
+from server.signatures import personal
+from server.signatures.terms import Key, Signer, Token
+from server.store import accounts
+from server.store.rulings import rules_on
+
+
+async def list_issued(call: Call) -> IssuedDocuments:
+    return await _listed(call, await _folder(call))
+
+
+async def write_draft(call: Call) -> IssuedDocuments:
+    await writing.write(call.services, await _to_write(call), call.path["name"], call.body)
+    return await list_issued(call)
+
+
+async def show_draft(call: Call) -> Response:
+    """The page that the draft would make now."""
+    folder = await _to_write(call)
+    issue = writing.next_issue(folder, call.path["name"], call.now)
+    return files.response(issue.name, "html", html(await aside(drafted, folder.course, issue)))
+
+
+async def fix_version(call: Call) -> IssuedDocuments:
+    folder = await _to_write(call)
+    await writing.fix(call.services, call.actor, folder, call.path["name"], call.body)
+    return await _moved_on(call)
+
+
+async def read_issued(call: Call) -> Response:
+    folder, form = await _folder(call), call.path["form"]
+    version = folder.version(call.path["name"], call.path["version"])
+    if not _for_members(version) and not _writes(call, folder):
+        raise NotFound
+    data = await files.file_of(call.services, folder.course, version, form)
+    if not _for_members(version):
+        await accesses.record_sitting(call, "read", about=f"{kind_of(version.record.name)}.{form}")
+    return files.response(files.named(version.record), form, data)
+
+
+async def sign_here(call: Call) -> IssuedDocuments:
+    """With the personal key on the server, or a token that is plugged in there."""
+    body: SignBody = call.body
+    services, (folder, version, signer) = call.services, await _turn(call)
+    if body.sha256 != version.record.sha256:
+        raise Conflict("issue_changed")
+    if body.way not in await _ways(call):
+        raise BadInput("sign_way")
+    tries = [slow.key(services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
+    await services.database.write(slow.attempt, tries, call.now)
+    key: Key | Token = Token(services.config.signing.module, body.secret)
+    if body.way == "server":
+        account = await services.database.read(accounts.by_id, call.principal.account_id or "")
+        if account is None or not await passwords.matches(account["password_hash"], body.secret):
+            raise Forbidden("sign_password")
+        key = await personal.key_of(services, call.actor, signer.name, body.secret)
+    await signing.sign(services, call.actor, folder, version, key)
+    await services.database.write(slow.succeeded, tries, call.now)
+    return await _moved_on(call)
+
+
+async def take_signed(call: Call) -> IssuedDocuments:
+    """The file as the signer's own program has signed it."""
+    assert isinstance(call.request, Request)
+    try:
+        async with call.request.form(max_files=1, max_fields=0) as form:
+            file = form.get("file")
+            data = await file.read() if isinstance(file, UploadFile) else b""
+    except (MultiPartException, HTTPException):
+        data = b""
+    folder, version, _ = await _turn(call)
+    if not data.startswith(b"%PDF"):
+        raise BadInput("sign_file")
+    await signing.sign(call.services, call.actor, folder, version, data)
+    return await _moved_on(call)
+
+
+async def _folder(call: Call) -> Folder:
+    return await folder_of(call.services, call.path["session_id"])
+
+
+def _writes(call: Call, folder: Folder) -> bool:
+    state, person = folder.course.state, folder.person(call.principal.account_id)
+    in_office = bool(person) and person in (state.chair, state.secretary)
+    return in_office or leads(call.principal, state.convened.cell_id)
+
+
+def _for_members(version: Version) -> bool:
+    return version.record.name in FOR_MEMBERS and version.record.next_signer is None
+
+
+async def _to_write(call: Call) -> Folder:
+    folder = await _folder(call)
+    if not _writes(call, folder):
+        raise Forbidden("issue_not_yours")
+    if not folder.may_be_written(call.path["name"]):
+        raise NotFound("report_not_ready" if folder.sealing else "not_found")
+    return folder
+
+
+async def _turn(call: Call) -> tuple[Folder, Version, Signer]:
+    folder = await _folder(call)
+    version = folder.version(call.path["name"], call.path["version"])
+    person = folder.person(call.principal.account_id)
+    return folder, version, signing.require_turn(folder, version, person)
+
+
+async def _ways(call: Call) -> list[Way]:
+    rules = await call.services.database.read(rules_on, call.actor.today)
+    offered: dict[Way, bool] = {
+        "server": rules.flag("signature.server_key"),
+        "token": bool(call.services.config.signing.module),
+        "outside": True,
+    }
+    return [way for way, there in offered.items() if there]
+
+
+async def _moved_on(call: Call) -> IssuedDocuments:
+    folder = await _folder(call)
+    await remind(call.services, folder)
+    return await _listed(call, folder)
+
+
+async def _listed(call: Call, folder: Folder) -> IssuedDocuments:
+    writes, reader = _writes(call, folder), folder.person(call.principal.account_id)
+    base, documents = f"/api/sessions/{call.path['session_id']}", []
+    for name, versions in folder.versions.items():
+        seen = [one for one in versions if writes or _for_members(one)]
+        one = listing.document(folder.course, name, seen, base, reader)
+        if writes and folder.may_be_written(name):
+            revision = folder.drafts[name]["revision"] if name in folder.drafts else 0
+            draft = {"places": writing.written(folder, name), "revision": revision}
+            documents.append(one.model_copy(update=draft))
+        elif seen:
+            documents.append(one)
+    more = {"sealing": folder.sealing, "ways": await _ways(call)}
+    return listing.whole(folder.course, documents, call.now).model_copy(update=more)

@@ -1,0 +1,239 @@
+"""Each kind of document from the log. What was decided stands fixed; between it are the places
+where the secretary writes. Pure."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from server.issuing import passages
+from server.issuing.kinds import ANNEXES, Course, decisions, kind_of, title_of
+from server.issuing.passages import text
+from server.minutes.course import on_behalf, review_table, score_blocks
+from server.minutes.document import (
+    Block,
+    Document,
+    Heading,
+    Signature,
+    date_vi,
+    paragraph,
+    place_date,
+    sentence,
+    superior_of,
+    time_vi,
+)
+from server.minutes.minutes import grouped, manner_of, quoted, vote_told
+from server.minutes.numbers import shown
+from server.minutes.paper import paper_table
+from server.reports.report import session_told, votes_told
+from server.signatures.terms import Signer
+from server.texts import say
+from voting.decision import DecisionKind
+
+# The upper committee decides on these; the cell's vote asks it to.
+_ONLY_PROPOSED = (
+    DecisionKind.ADMIT_MEMBER,
+    DecisionKind.RECOGNISE_OFFICIAL,
+    DecisionKind.STRIKE_PROBATIONARY,
+    DecisionKind.EXPULSION,
+)
+ROMAN = ("I", "II", "III", "IV", "V", "VI", "VII", "VIII")
+
+
+@dataclass(frozen=True, slots=True)
+class Free:
+    """A place for the secretary's words, and what is proposed for it."""
+
+    key: str
+    proposed: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    """A heading that is numbered, and left out when nothing stands under it."""
+
+    key: str
+    parts: Sequence[Block | Free]
+
+
+Part = Block | Free | Section
+
+
+@dataclass(frozen=True, slots=True)
+class Issue:
+    """All that a version is made of beside the log."""
+
+    name: str
+    version: int
+    number: int | None
+    at: datetime
+    signers: tuple[Signer, ...]
+    texts: Mapping[str, str]
+    reason: str = ""  # why the version before it was corrected
+
+
+def places(course: Course, name: str) -> list[Free]:
+    """Where the secretary writes, in the order of the page."""
+    kind, convened = kind_of(name), course.state.convened
+    found = [Free("subject", _subject(course, name))]
+    for part in _KINDS[kind](course, name):
+        within = part.parts if isinstance(part, Section) else [part]
+        found += [one for one in within if isinstance(one, Free)]
+    if kind not in ANNEXES:
+        found.append(Free("recipients", text("recipients", committee=convened.committee)))
+    return found
+
+
+def drafted(course: Course, issue: Issue) -> Document:
+    kind, state, convened = kind_of(issue.name), course.state, course.state.convened
+    texts = {one.key: issue.texts.get(one.key, one.proposed) for one in places(course, issue.name)}
+    blocks = list(_filled(list(_KINDS[kind](course, issue.name)), texts))
+    if issue.version > 1:
+        told = {"version": issue.version, "former": issue.version - 1}
+        blocks.append(paragraph(text("corrected", **told, reason=sentence(issue.reason))))
+    *scribes, last = issue.signers
+    annex, behalf = kind in ANNEXES, on_behalf(convened.kind)
+    seq, head = line_of(course)
+    return Document(
+        kind=kind,
+        superior=superior_of(convened.committee),
+        issuer=convened.cell_name.upper(),
+        number="" if annex else shown(kind, [(kind, issue.number)] if issue.number else []),
+        place_date="" if annex else place_date(convened.committee, issue.at),
+        title=title_of(kind).upper(),
+        subject=" ".join(texts["subject"].split()) or _subject(course, issue.name),
+        addressee=text("summons.to", cell=convened.cell_name) if kind == "summons" else "",
+        blocks=tuple(blocks),
+        left=next((Signature((one.line,), one.name) for one in scribes), None),
+        recipients=() if annex else _recipients(texts["recipients"]),
+        right=Signature(
+            (last.line,) if annex or last.line == behalf else (behalf, last.line), last.name
+        ),
+        footer=say(
+            "reports.footer",
+            cell=convened.cell_name,
+            session=state.session,
+            seq=seq,
+            head=grouped(head[:12]),
+        ),
+    )
+
+
+def line_of(course: Course) -> tuple[int, str]:
+    """The line of the log from which documents are drafted: the end, once there is one."""
+    facts, state = course.facts, course.state
+    return (facts.head_seq, facts.head) if facts else (state.seq, state.head)
+
+
+def _subject(course: Course, name: str) -> str:
+    about = course.state.convened.title
+    if kind_of(name) == "decision":
+        vote = decisions(course.ended)[name]
+        about = next(item.title for item in course.ended.items if vote in item.votes)
+    return text(f"{kind_of(name)}.subject", title=quoted(about[:1].lower() + about[1:]))
+
+
+def _recipients(written: str) -> tuple[str, ...]:
+    named = filter(None, (line.strip(" -;.,") for line in written.splitlines()))
+    first, last = say("reports.report.recipients"), say("reports.report.recipient_keep")
+    return (first, *(f"- {one};" for one in named), last)
+
+
+def _filled(parts: Sequence[Part], texts: Mapping[str, str]) -> Iterator[Block]:
+    numerals = iter(ROMAN)
+    for part in parts:
+        if isinstance(part, Free):
+            yield from (paragraph(line) for line in texts[part.key].splitlines() if line)
+        elif not isinstance(part, Section):
+            yield part
+        elif under := list(_filled(part.parts, texts)):
+            yield Heading(f"{next(numerals)}. {text(f'section.{part.key}')}")
+            yield from under
+
+
+# Each ends with a short paragraph of the log's, which stays on one page with the signatures.
+
+
+def _resolution(course: Course, _name: str) -> Iterator[Part]:
+    facts = course.ended
+    yield from session_told(facts)
+    yield Section("review", [Free("review"), *review_table(facts)])
+    yield Section("resolved", [*passages.passed(facts, DecisionKind.RESOLUTION), Free("plan")])
+    yield Section("tasks", [*passages.tasks(facts), Free("carrying_out")])
+    yield Section("score", list(score_blocks(facts)))
+    yield passages.according_to_minutes(facts, "resolution.end")
+
+
+def _conclusion(course: Course, _name: str) -> Iterator[Part]:
+    facts = course.ended
+    yield from session_told(facts)
+    yield Section("concluded", [*passages.conclusions(facts), Free("more")])
+    yield Section("tasks", [*passages.tasks(facts), Free("carrying_out")])
+    yield passages.according_to_minutes(facts, "conclusion.end")
+
+
+def _decision(course: Course, name: str) -> Iterator[Part]:
+    facts, vote = course.ended, decisions(course.ended)[name]
+    yield Free("grounds", text("decision.grounds"))
+    yield passages.according_to_minutes(facts, "decision.voted", result=passages.share(vote))
+    proposes = vote.matter.proposes if vote.matter else vote.decision in _ONLY_PROPOSED
+    yield Heading(
+        text("decision.proposes" if proposes else "decision.decides", cell=facts.cell_name.upper())
+    )
+    yield paragraph(sentence(vote.text), text("decision.article", n=1))
+    if vote.paper and vote.paper.form != "question":
+        yield paper_table(vote.paper)
+    if proposes:
+        yield paragraph(say("ballots.effect.proposed"))
+    yield Free("more")
+    yield paragraph(text("decision.end"), text("decision.article", n=2))
+
+
+def _notice(course: Course, _name: str) -> Iterator[Part]:
+    facts = course.ended
+    yield from session_told(facts)
+    general = (DecisionKind.RESOLUTION, DecisionKind.ORDINARY)  # nothing that is about a person
+    yield Section("passed", list(passages.passed(facts, *general)))
+    yield Section("tasks", list(passages.tasks(facts)))
+    yield Section("other", [Free("more")])
+    yield paragraph(text("notice.end"))
+
+
+def _summons(course: Course, _name: str) -> Iterator[Part]:
+    state, convened = course.state, course.state.convened
+    yield paragraph(text("summons.begin", cell=convened.cell_name, title=quoted(convened.title)))
+    yield paragraph(f"{time_vi(state.starts_at)}, {date_vi(state.starts_at)}.", text("summons.at"))
+    manner = manner_of(convened.mode, state.place)
+    yield paragraph(sentence(manner), text("summons.where"))
+    if state.items:
+        yield Heading(text("summons.agenda"))
+    for item in state.items.values():
+        yield paragraph(f"{item.line.number}. {sentence(item.line.title)}")
+    yield Free("prepare")
+    yield paragraph(text("summons.end"))
+
+
+def _attendance(course: Course, _name: str) -> Iterator[Part]:
+    yield from session_told(course.ended)
+    yield passages.roll(course.state)
+    yield Free("more")
+    yield passages.according_to_minutes(course.ended, "annex")
+
+
+def _tally(course: Course, _name: str) -> Iterator[Part]:
+    facts = course.ended
+    yield from session_told(facts)
+    yield Section("sum", list(votes_told(facts)))
+    yield Section("each", [block for vote in facts.votes for block in vote_told(vote)])
+    yield Free("more")
+    yield passages.according_to_minutes(facts, "annex")
+
+
+_KINDS: dict[str, Callable[[Course, str], Iterator[Part]]] = {
+    "resolution": _resolution,
+    "conclusion": _conclusion,
+    "decision": _decision,
+    "notice": _notice,
+    "summons": _summons,
+    "attendance": _attendance,
+    "tally": _tally,
+}

@@ -1,0 +1,121 @@
+"""A session's documents at the cell as they stand: its log, drafts, versions and people."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from server.aside import aside
+from server.core import CoreServices
+from server.http.errors import NotFound
+from server.issuing.drafting import line_of
+from server.issuing.kinds import SEALED, Course, course_of, names_of, signers_of, title_of
+from server.issuing.record import Record
+from server.store import accounts, events, reports
+from server.store import issuing as store
+from server.store.database import Connection, RowMapping
+
+KEPT = 8
+_courses: dict[tuple[int, str], Course] = {}  # by head: each press would fold the whole log again
+
+
+@dataclass(frozen=True, slots=True)
+class Version:
+    record: Record
+    row: RowMapping | None  # None: it lies in the sealed report, and nobody has signed it
+    blobs: Mapping[str, str]  # by form
+
+    @classmethod
+    def kept(cls, row: RowMapping) -> "Version":
+        record = Record.of(row)
+        return cls(record, row, {form: record.blob(form) for form in ("pdf", "html", "docx")})
+
+
+@dataclass(frozen=True, slots=True)
+class Folder:
+    course: Course
+    drafts: Mapping[str, RowMapping]
+    versions: Mapping[str, list[Version]]  # of all that is or can be issued, the oldest first
+    accounts: Mapping[str, str]  # by pseudonym
+    leaders: frozenset[str]  # pseudonyms of those who lead the cell today
+
+    @property
+    def sealing(self) -> bool:
+        return any(self.versions.get(name) == [] for name in SEALED)
+
+    def may_be_written(self, name: str) -> bool:
+        return name not in SEALED and not self.sealing and name in names_of(self.course)
+
+    def person(self, account_id: str | None) -> str:
+        return next((person for person, one in self.accounts.items() if one == account_id), "")
+
+    def version(self, name: str, number: str) -> Version:
+        """Raises NotFound."""
+        for one in self.versions.get(name, ()):
+            if str(one.record.version) == number:
+                return one
+        raise NotFound
+
+
+def due_at(course: Course) -> datetime | None:
+    days = timedelta(days=course.state.rules.number("report.deadline_days"))
+    return course.facts.ended_at + days if course.facts else None
+
+
+async def folder_of(services: CoreServices, session_id: str) -> Folder:
+    """Raises NotFound for a session that was never convened."""
+    read = services.database.read
+    head = await read(events.head, session_id)
+    if head is None or head[0] == 0:
+        raise NotFound
+    if (course := _courses.get(head)) is None:
+        course = await aside(course_of, await read(events.entries_after, session_id, 0))
+        _courses[course.state.seq, course.state.head] = course
+        for old in list(_courses)[:-KEPT]:
+            del _courses[old]
+    return await read(_folder, course)
+
+
+def _folder(conn: Connection, course: Course) -> Folder:
+    session_id = course.state.session
+    versions: dict[str, list[Version]] = {name: [] for name in names_of(course)}
+    for row in store.versions(conn, store.OURS, session_id):
+        versions.setdefault(row["name"], []).append(Version.kept(row))
+    for name in versions.keys() & SEALED:
+        signed = {one.record.version for one in versions[name]}
+        if (sealed := _sealed(conn, course, name)) and sealed.record.version not in signed:
+            versions[name].append(sealed)
+    people = store.accounts_of(conn, session_id)
+    leading = accounts.leaders_of(conn, course.state.convened.cell_id)
+    leaders = frozenset(person for person, account in people.items() if account in leading)
+    return Folder(course, store.drafts(conn, session_id), versions, people, leaders)
+
+
+def _sealed(conn: Connection, course: Course, name: str) -> Version | None:
+    """None until the worker has made it."""
+    state = course.state
+    pdf, page = (reports.file_row(conn, state.session, name, form) for form in ("pdf", "html"))
+    if pdf is None or page is None or not (state.report_sealed or state.corrections):
+        return None
+    version, at, (seq, head) = 1, course.ended.ended_at, line_of(course)
+    if name == "addendum":
+        last = state.corrections[-1]
+        if state.report_sealed in ("", None, last.corrects):
+            return None
+        version, at, seq, head = last.version, last.at, last.seq, last.head
+    record = Record(
+        session=state.session,
+        name=name,
+        version=version,
+        title=title_of(name),
+        number=dict(state.numbers).get(name),
+        issued_at=at,
+        seq=seq,
+        head=head,
+        texts={},
+        reason="",
+        signers=signers_of(course, name, ()),
+        unsigned_size=pdf["size"],
+        unsigned_sha256=pdf["sha256"],
+        sha256=pdf["sha256"],
+    )
+    return Version(record, None, {"pdf": pdf["blob"], "html": page["blob"]})

@@ -1,0 +1,113 @@
+"""Which documents a session gives rise to, and who signs each. Pure."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+
+from server.minutes.course import on_behalf
+from server.minutes.facts import Facts, NotEnded, told_by
+from server.minutes.vote_facts import VoteFacts
+from server.session.log.chain import Entry
+from server.session.log.fold import fold
+from server.session.log.stages import ENDED
+from server.session.log.state import State
+from server.signatures.terms import Signer
+from server.texts import say
+from voting.decision import DecisionKind
+
+SEALED = ("minutes", "report", "addendum")  # signed as they stand in the sealed report
+OWED = (*SEALED, "resolution")  # the others are issued if the cell has use for them
+ANNEXES = ("attendance", "tally")  # of the minutes: without a number, signed like them
+FOR_MEMBERS = ("resolution", "conclusion", "notice", "summons")  # read by all, once signed
+OFFICES = ("Bí thư", "Phó Bí thư")  # who may sign for the cell, as rosters name them
+_NO_DECISION = (DecisionKind.RESOLUTION, DecisionKind.ELECT_PRESIDIUM, DecisionKind.ELECT_COMMITTEE)
+
+
+@dataclass(frozen=True, slots=True)
+class Course:
+    """A session as far as its log goes; `facts` once it was held and has ended."""
+
+    state: State
+    facts: Facts | None = None
+    read: Facts | None = None  # when the minutes were read
+    summoned_seq: int = 1  # the line that last set hour and place
+
+    @property
+    def ended(self) -> Facts:
+        if self.facts is None:
+            raise NotEnded
+        return self.facts
+
+
+def course_of(entries: Sequence[Entry]) -> Course:
+    session, log = entries[0].session, [entry.logged() for entry in entries]
+    summoned = max((one.seq for one in entries if one.type == "rescheduled"), default=1)
+    try:
+        told = told_by(session, log)
+    except NotEnded:
+        state = fold(session, log)
+        assert state is not None
+        return Course(state, summoned_seq=summoned)
+    return Course(told.whole, told.ended, told.read, summoned)
+
+
+def kind_of(name: str) -> str:
+    """A session has one document of a kind, but a decision for each motion: `decision-m2`."""
+    return name.partition("-")[0]
+
+
+def decisions(facts: Facts) -> dict[str, VoteFacts]:
+    passed = (vote for vote in facts.votes if vote.passed and vote.decision not in _NO_DECISION)
+    return {f"decision-{vote.motion}": vote for vote in passed}
+
+
+def names_of(course: Course) -> list[str]:
+    """What can be issued now, what is owed first."""
+    facts, state = course.facts, course.state
+    if facts is None:
+        return ["summons"] if state.opened_at is None and state.stage not in ENDED else []
+    possible = {
+        "minutes": True,
+        "resolution": facts.resolved,
+        "report": True,
+        "addendum": bool(state.corrections),
+        **dict.fromkeys(decisions(facts), True),
+        "conclusion": bool(facts.conclusion) or any(item.conclusion for item in facts.items),
+        "notice": True,
+        "attendance": facts.roll_called,
+        "tally": bool(facts.votes),
+    }
+    return [name for name, can in possible.items() if can]
+
+
+def by_office(course: Course, name: str) -> bool:
+    """Whether it takes the cell's secretary or deputy. A congress or a group has its chair."""
+    own_chair = course.state.convened.kind in ("congress", "group")
+    return name not in (*SEALED, *ANNEXES) and not own_chair
+
+
+def signers_of(course: Course, name: str, leaders: Collection[str]) -> tuple[Signer, ...]:
+    """In their order. For the cell signs one of `leaders` whom the roster has in office too: who
+    presided, else the secretary, else the deputy. None if there is no such person."""
+    state = course.state
+
+    def signer(person: str, line: str, left: bool = False) -> Signer:
+        return Signer(person, state.name(person), line, left)
+
+    presiding = signer(state.chair, say("reports.minutes.presiding"))
+    if name == "addendum":
+        return signer(state.corrections[-1].person, say("reports.addendum.writer"), True), presiding
+    if name == "minutes" or name in ANNEXES:
+        if not state.secretary:
+            return (presiding,)
+        return signer(state.secretary, say("reports.minutes.scribe"), True), presiding
+    titles = {person: member.line.title for person, member in state.members.items()}
+    if not by_office(course, name):
+        line = titles[state.chair].upper() or on_behalf(state.convened.kind)
+        return (signer(state.chair, line),)
+    entitled = [person for person in titles if person in leaders and titles[person] in OFFICES]
+    entitled.sort(key=lambda person: (person != state.chair, OFFICES.index(titles[person])))
+    return tuple(signer(person, titles[person].upper()) for person in entitled[:1])
+
+
+def title_of(name: str) -> str:
+    return say(f"issuing.{kind_of(name)}.name")

@@ -1,0 +1,53 @@
+"""Versions as a screen lists them, at the cell and at the committee. Pure."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from server.issuing.folder import Version, due_at
+from server.issuing.kinds import OWED, Course, decisions, kind_of, title_of
+from server.issuing.models import IssuedDocument, IssuedDocuments, IssuedVersion
+from server.minutes.numbers import SYMBOLS, shown
+
+
+def document(
+    course: Course, name: str, versions: Sequence[Version], base: str, reader: str = ""
+) -> IssuedDocument:
+    kind, last = kind_of(name), versions[-1].record if versions else None
+    number = last.number if last else dict(course.state.numbers).get(name)
+    vote = decisions(course.facts).get(name) if course.facts else None
+    return IssuedDocument(
+        name=name,
+        title=title_of(name),
+        about=vote.text if vote else "",
+        number=shown(kind, [(kind, number)]) if number and kind in SYMBOLS else "",
+        owed=name in OWED,
+        outdated=last is not None and last.seq < course.summoned_seq,
+        versions=[
+            _version(one, base, reader if one.record is last else "") for one in reversed(versions)
+        ],
+    )
+
+
+def _version(version: Version, base: str, reader: str) -> IssuedVersion:
+    record, row, signer = version.record, version.row, version.record.next_signer
+    return IssuedVersion(
+        version=record.version,
+        issued_at=record.issued_at,
+        reason=record.reason,
+        sha256=record.sha256,
+        url=f"{base}/issued/{record.name}/{record.version}",
+        waits_for=signer.name if signer else "",
+        mine=signer is not None and signer.person == reader,
+        findings=row["findings"] if row else [],
+        received_at=row["received_at"] if row else None,
+        error=row["error"] if row else "",
+    )
+
+
+def whole(course: Course, documents: list[IssuedDocument], now: datetime) -> IssuedDocuments:
+    """The deadline is told as long as something is owed."""
+    owed = [one for one in documents if one.owed and all(v.waits_for for v in one.versions)]
+    due, title = due_at(course) if owed else None, course.state.convened.title
+    return IssuedDocuments(
+        title=title, due_at=due, overdue=bool(due and due < now), documents=documents
+    )

@@ -1,0 +1,46 @@
+"""Checks a signed document with its record, without an installation or a network."""
+
+from datetime import datetime
+from pathlib import Path
+
+from server.issuing.record import Record, told
+from server.signatures import apart
+from server.signatures.terms import UNDECIDED, Unsound
+from server.texts import say
+from server.verify.findings import Finding
+from voting.errors import VotingError
+
+
+def signatures(record: Record, pdf: bytes, now: datetime, trust_dir: Path | None) -> list[Finding]:
+    """Waits about a second for the checking process."""
+    if not record.is_of(pdf):
+        return [Finding("broken", say("issuing.found.other_file"))]
+    try:
+        valid = (
+            apart.check(pdf, record.expected(now, trust_dir)).signatures if record.signed else ()
+        )
+    except Unsound as fault:
+        return [Finding("unchecked" if fault.code in UNDECIDED else "broken", fault.sentence)]
+    missing = [
+        Finding(
+            "broken" if turn < record.signed else "note", say("issuing.found.waits", name=one.name)
+        )
+        for turn, one in enumerate(record.signers)
+        if turn >= len(valid)
+    ]
+    return told(valid) + missing
+
+
+def findings(
+    sealed: bytes, pdf: bytes, now: datetime, trust_dir: Path | None = None
+) -> list[Finding]:
+    """Each sentence names the document. The record's seal is the caller's to check."""
+    try:
+        record = Record.of({"sealed": sealed})
+        found = signatures(record, pdf, now, trust_dir)
+    except (ValueError, VotingError):
+        return [Finding("broken", Unsound("unreadable").sentence)]
+    of = {"title": record.title, "version": record.version}
+    return [
+        Finding(one.level, say("issuing.found.of", **of, sentence=one.sentence)) for one in found
+    ]

@@ -1,0 +1,95 @@
+"""What the log gives to the documents, as paragraphs and tables that nobody rewrites. Pure."""
+
+from collections.abc import Iterator
+
+from server.minutes.course import task_table
+from server.minutes.document import (
+    Block,
+    Paragraph,
+    Table,
+    date_vi,
+    paragraph,
+    percent_vi,
+    sentence,
+    time_vi,
+)
+from server.minutes.facts import Facts
+from server.minutes.minutes import spoken
+from server.minutes.numbers import shown
+from server.minutes.vote_facts import VoteFacts
+from server.session.log.attendance import counts
+from server.session.log.state import Attendance, Member, State
+from server.texts import say
+
+
+def text(key: str, **params: object) -> str:
+    return say(f"issuing.{key}", **params)
+
+
+def according_to_minutes(facts: Facts, key: str, **params: object) -> Paragraph:
+    number = shown("minutes", facts.numbers).removeprefix("Số ")
+    return paragraph(text(key, minutes=number, date=date_vi(facts.opened_at), **params))
+
+
+def share(vote: VoteFacts) -> str:
+    if vote.approve is None or vote.base is None:
+        return vote.sentence.rstrip(".")
+    percent = percent_vi(vote.approve, vote.base)
+    return text("share", approve=vote.approve, base=vote.base, percent=percent)
+
+
+def passed(facts: Facts, *kinds: str) -> Iterator[Block]:
+    for vote in facts.votes:
+        if vote.passed and vote.decision in kinds and vote.matter is None:
+            yield from (paragraph(line) for line in sentence(vote.text).splitlines() if line)
+            yield paragraph(text("passed", share=share(vote)))
+
+
+def conclusions(facts: Facts) -> Iterator[Block]:
+    for item in facts.items:
+        said = [one.text for one in item.said if one.kind == "conclusion"]
+        if words := " ".join(map(sentence, filter(None, (*said, item.conclusion)))):
+            yield paragraph(words, sentence(item.title))
+    said = [one.text for one in facts.said if one.kind == "conclusion"]
+    yield from (paragraph(sentence(words)) for words in (*said, facts.conclusion) if words)
+
+
+def tasks(facts: Facts) -> Iterator[Block]:
+    yield from task_table(facts)
+    every = (*(one for item in facts.items for one in item.said), *facts.said)
+    yield from (paragraph(spoken(one)) for one in every if one.kind == "task")
+
+
+def roll(state: State) -> Table:
+    """Everybody on the roster, each as the minutes count them."""
+    sums = counts(state)
+    away = {
+        person: key
+        for key in ("absent", "absent_with_reason", "uncalled", "turned_away")
+        for person in getattr(sums, key)
+    }
+    rows = []
+    for number, (person, member) in enumerate(state.members.items(), 1):
+        line, place = member.line, member.place.value if member.place else "remote"
+        how = text(f"roll.{place if member.attended else away.get(person, 'not_counted')}")
+        standing = text("roll.official" if line.official else "roll.probationary")
+        rows.append((str(number), line.name, standing, how, "; ".join(_remarks(state, member))))
+    head = tuple(text(f"roll.{key}") for key in ("n", "name", "standing", "presence", "remarks"))
+    return Table((2, 9, 5, 7, 9), head, tuple(rows))
+
+
+def _remarks(state: State, member: Member) -> Iterator[str]:
+    line = member.line
+    gone = member.attendance in (Attendance.LEFT, Attendance.REMOVED)
+    if line.title:
+        yield line.title
+    if line.exempt:
+        yield text("roll.exempt")
+    if line.temporary != "none":
+        yield text(f"roll.{line.temporary}")
+    if member.attended and state.came_late(member):
+        yield text("roll.came", time=time_vi(member.intervals[0].start))
+    if member.attended and gone and member.since:
+        yield text("roll.left", time=time_vi(member.since))
+    if member.reason and (gone or not member.attended):
+        yield member.reason

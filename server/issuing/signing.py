@@ -1,0 +1,121 @@
+"""The signer's part: whose turn it is, and a version that grows by a signature or a time stamp."""
+
+from contextlib import suppress
+from dataclasses import asdict
+from datetime import datetime, timedelta
+from typing import Any
+
+from server.caller import Actor
+from server.core import CoreServices
+from server.http.errors import BadInput, Conflict, Forbidden, Refused, Unavailable
+from server.issuing.files import file_of, stored
+from server.issuing.folder import Folder, Version
+from server.issuing.kinds import by_office
+from server.issuing.record import Record, sha256_of, told
+from server.signatures import apart
+from server.signatures.authority import Authority
+from server.signatures.terms import Checked, Expected, Key, Signer, Stamping, Token, Unsound
+from server.store import issuing as store
+from server.store.database import Connection, RowMapping
+from server.texts import catalogue
+from voting.signing import to_base64url
+
+RENEW_BEFORE, A_WEEK = timedelta(days=180), timedelta(days=7)
+
+
+def refusal(fault: Unsound) -> Refused:
+    kinds = {"no_authority": Forbidden, "order": Conflict, "stamp_away": Unavailable}
+    code = f"sign_{fault.code}"
+    refused = kinds.get(fault.code, BadInput)(code, fault=fault.sentence)
+    return refused if f"refused.{code}" in catalogue() else refused.worded("sign_otherwise")
+
+
+def require_turn(folder: Folder, version: Version, person: str) -> Signer:
+    """Raises Refused unless that person signs this version next."""
+    record, name = version.record, folder.course.state.name(person)
+    people = [one.person for one in record.signers]
+    out_of_office = by_office(folder.course, record.name) and person not in folder.leaders
+    if person not in people or out_of_office:
+        raise refusal(Unsound("no_authority", name=name))
+    if version is not folder.versions[record.name][-1]:
+        raise Conflict("issue_changed")
+    wanted = record.next_signer
+    if wanted is None or person not in people[record.signed :]:
+        raise Conflict("sign_done")
+    if wanted.person != person:
+        raise refusal(Unsound("order", name=name, wanted=wanted.name))
+    return wanted
+
+
+async def sign(
+    services: CoreServices, actor: Actor, folder: Folder, version: Version, by: Key | Token | bytes
+) -> None:
+    """With a key, or by taking the file as it was signed elsewhere. Raises Refused."""
+    record, pdf = version.record, await stored(services, version.blobs["pdf"])
+    if not record.is_of(pdf):
+        raise Unavailable("issued_missing")
+    record, expected, stamping = _prepared(services, record, actor.now)
+    try:
+        if not isinstance(by, bytes):
+            done = await apart.in_turn(apart.sign, pdf, expected, stamping, record.signed, by)
+        elif by.startswith(pdf):
+            done = await apart.in_turn(apart.preserve, by, expected, stamping, record.signed)
+        else:
+            raise Unsound("other_file")
+    except Unsound as fault:
+        raise refusal(fault) from None
+    for form in () if version.row else ("html", "docx"):
+        with suppress(Conflict):  # sealed in words that can no longer be made
+            data = await file_of(services, folder.course, version, form)
+            await services.blobs.put(record.blob(form), data)
+    values = await _grown(services, record, done, actor.now)
+
+    def keep(conn: Connection) -> None:
+        if not store.put(conn, version.row, values):
+            raise Conflict("issue_changed")
+        actor.audit(conn, "issued.sign", f"{record.title}: {folder.course.state.convened.title}")
+
+    await services.database.write(keep)
+
+
+async def renew(services: CoreServices, row: RowMapping) -> bool:
+    """A new time stamp over a file whose last one is about to end. False when none can be had
+    that lasts longer."""
+    now = services.clock()
+    record, expected, stamping = _prepared(services, Record.of(row), now)
+    if not stamping.url:
+        return False  # our own stamp prolongs no independent one
+    pdf = await stored(services, record.blob())
+    try:
+        done = await apart.in_turn(apart.preserve, pdf, expected, stamping, None)
+    except Unsound:
+        return False
+    if done.good_until - RENEW_BEFORE <= now:
+        return False
+    await services.database.write(store.put, row, await _grown(services, record, done, now))
+    return True
+
+
+def _prepared(
+    services: CoreServices, record: Record, now: datetime
+) -> tuple[Record, Expected, Stamping]:
+    authority, settings = Authority(services.keys), services.config.signing
+    own = tuple(dict.fromkeys((*record.authorities, to_base64url(authority.certificate))))
+    record = record.model_copy(update={"authorities": own})
+    expected = record.expected(now, settings.trust_dir)
+    return record, expected, authority.stamping(settings.stamp_url, now)
+
+
+async def _grown(
+    services: CoreServices, record: Record, done: Checked, now: datetime
+) -> dict[str, Any]:
+    """Stores the file; the columns that then tell of it."""
+    record = record.model_copy(
+        update={"sha256": sha256_of(done.pdf), "signed": len(done.signatures)}
+    )
+    await services.blobs.put(record.blob(), done.pdf)
+    return record.columns(store.OURS, record.sealed(services.keys.seal)) | {
+        "findings": [asdict(one) for one in told(done.signatures)],
+        "look_at": max(done.good_until - RENEW_BEFORE, now + A_WEEK),
+        "send_at": None if record.next_signer else now,
+    }

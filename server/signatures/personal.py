@@ -1,0 +1,50 @@
+"""A person's key on the server, which only their password opens."""
+
+import secrets
+from contextlib import suppress
+from datetime import datetime
+
+from argon2.low_level import Type, hash_secret_raw
+from cryptography import x509
+from cryptography.exceptions import InvalidTag
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+
+from server.caller import Actor
+from server.core import CoreServices
+from server.identity.passwords import one_form
+from server.keys import KeysUnusable
+from server.signatures.apart import in_turn
+from server.signatures.authority import SLACK, Authority
+from server.signatures.terms import Key
+from server.store import issuing as store
+
+SALT = 16  # bytes; it makes each wrapping key a new one, which is used once
+NONCE = bytes(12)
+
+
+async def key_of(services: CoreServices, actor: Actor, name: str, password: str) -> Key:
+    """`password` was found to be theirs. A key that it does not open, because it was changed or
+    reset, gives way to a new one, as does one that ends or bears another name."""
+    account_id, keys = actor.account_id or "", services.keys
+    row, context = await services.database.read(store.key_of, account_id), f"signing/{account_id}"
+    if row is not None and _serves(row["certificate"], name, actor.now):
+        with suppress(KeysUnusable, InvalidTag):
+            locked = keys.decrypt(row["locked"], context)
+            cipher = await in_turn(_cipher, password, locked[:SALT])
+            return Key(row["certificate"], cipher.decrypt(NONCE, locked[SALT:], None))
+    key, salt = Authority(keys).personal(name, actor.now), secrets.token_bytes(SALT)
+    cipher = await in_turn(_cipher, password, salt)
+    locked = keys.encrypt(salt + cipher.encrypt(NONCE, key.private, None), context)
+    await services.database.write(store.put_key, account_id, key.certificate, locked)
+    return key
+
+
+def _serves(certificate: bytes, name: str, now: datetime) -> bool:
+    found = x509.load_der_x509_certificate(certificate)
+    lives = found.not_valid_before_utc <= now < found.not_valid_after_utc - SLACK
+    return lives and [part.value for part in found.subject] == [name]
+
+
+def _cipher(password: str, salt: bytes) -> AESGCM:
+    """argon2id as for the password's hash (RFC 9106, second recommended option)."""
+    return AESGCM(hash_secret_raw(one_form(password).encode(), salt, 3, 65536, 4, 32, Type.ID))

@@ -1,0 +1,75 @@
+"""A committee that was restored from an old backup gets back what it has lost.
+
+The cell asks what it holds, and sends the rest again. With each report goes what the committee
+once signed about it, so that the hour of its receipt and the officer's decision stand as they did.
+"""
+
+from datetime import timedelta
+
+import structlog
+
+from server.blobs import BlobMissing
+from server.core import CoreServices
+from server.http.model import Done
+from server.store import holdings as store
+from server.store import issuing, parcels, submission
+from server.store.database import RowMapping
+from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.models import Holdings, OwnWords, ReportReceipt, ReportStatus
+from server.submission.pieces import send
+
+EVERY, SOON = timedelta(minutes=15), timedelta(seconds=30)
+KEPT = timedelta(days=7)  # pieces that were sent to us
+log = structlog.get_logger()
+
+
+class Comparing:
+    """The cell's side; one per worker."""
+
+    def __init__(self, services: CoreServices, client: PeerClient) -> None:
+        self.services, self.client = services, client
+        self._due = services.clock() + SOON
+
+    async def when_due(self) -> None:
+        now = self.services.clock()
+        if now < self._due:
+            return
+        self._due = now + EVERY
+        await self.services.database.write(parcels.drop_older, now - KEPT)
+        try:
+            await self.compare()
+        except PeerAway:
+            self._due = now + SOON
+        except PeerRefused:
+            return  # an earlier version, or we are not let in
+
+    async def compare(self) -> None:
+        """Raises PeerAway, PeerRefused."""
+        database = self.services.database
+        if (committee := await database.read(submission.committee)) is None:
+            return
+        to = To(committee["id"], committee["url"])
+        # Ours first: what is acknowledged while we ask is not lost.
+        reports = await database.read(store.acknowledged, to.installation)
+        documents = await database.read(issuing.delivered, issuing.OURS)
+        held = await self.client.get(to, "/api/peer/holdings", Holdings)
+        for row in reports:
+            try:
+                await self._make_good(to, row, held.reports.get(row["sha256"]))
+            except (PeerRefused, BlobMissing) as error:
+                log.error("report_not_restored", session=row["session_id"], reason=str(error))
+        there, again = set(held.documents), {"send_at": self.services.clock(), "received_at": None}
+        for row in documents:
+            if row["sha256"] not in there:
+                await database.write(issuing.put, row, again)
+
+    async def _make_good(self, to: To, row: RowMapping, state: str | None) -> None:
+        review = ReportStatus.model_validate_json(row["body"]) if row["body"] else None
+        if state is None:
+            log.warning("report_sent_again", session=row["session_id"])
+            data = await self.services.blobs.get(row["blob"])
+            await send(self.client, to, "/api/peer/reports", data, ReportReceipt, again=True)
+        elif review is None or review.state in ("received", state) or state == "accepted":
+            return
+        words = OwnWords(receipt=ReportReceipt.model_validate_json(row["receipt"]), review=review)
+        await self.client.post_model(to, "/api/peer/holdings", words, Done)

@@ -1,0 +1,55 @@
+"""Handlers by which a committee tells what it holds, and is handed back what it once signed."""
+
+from typing import Any
+
+from server.http.call import Call
+from server.http.errors import BadInput, NotFound
+from server.http.model import Done
+from server.store import holdings as store
+from server.store import issuing, submission
+from server.store.database import Connection
+from server.submission import statements
+from server.submission.models import Holdings, OwnWords
+
+
+async def show_holdings(call: Call) -> Holdings:
+    read, peer_id = call.services.database.read, call.principal.peer_id or ""
+    documents = [row["sha256"] for row in await read(issuing.delivered, peer_id)]
+    return Holdings(reports=await read(store.held, peer_id), documents=documents)
+
+
+async def take_own_words(call: Call) -> Done:
+    """Believed only under our own signature, and never over a later or final decision."""
+    body: OwnWords = call.body
+    receipt, review = body.receipt, body.review
+    of = receipt.session_id, receipt.sha256
+    at = review.reviewed_at if review else None
+
+    def require_ours(said: dict[str, Any], signature: str) -> None:
+        if not any(key.verify(said, signature) for key in call.services.keys.seals):
+            raise BadInput("not_our_words")
+
+    if any(
+        one and (one.tzinfo is None or not 2000 < one.year < 3000)
+        for one in (receipt.received_at, at)
+    ):
+        raise BadInput("not_our_words")
+    said = statements.receipt(*of, receipt.number, receipt.committee, receipt.received_at)
+    require_ours(said, receipt.signature)
+    if review and at:
+        require_ours(statements.review(*of, review.state, review.note, at), review.signature)
+
+    def write(conn: Connection) -> None:
+        row = submission.inbox_row(conn, call.principal.peer_id or "", receipt.session_id, True)
+        if row is None or row["sha256"] != receipt.sha256:
+            raise NotFound
+        if receipt.received_at < row["received_at"]:
+            first = {"received_at": receipt.received_at, "receipt": receipt.model_dump_json()}
+            store.restore(conn, row, first)
+        known = row["reviewed_at"]
+        if review and at and row["state"] != "accepted" and (known is None or known < at):
+            decided = {"state": review.state, "review_note": review.note, "reviewed_at": at}
+            store.restore(conn, row, decided | {"reviewed_by": None})
+
+    await call.services.database.write(write)
+    return Done()

@@ -1,0 +1,49 @@
+"""Handlers that take a file in pieces. These lie in the database: any instance takes the next."""
+
+import hashlib
+import re
+
+from starlette.requests import Request
+
+from server.http.call import Call
+from server.http.errors import Conflict, NotFound
+from server.http.model import Done
+from server.store import parcels as store
+from server.submission.models import PiecesHeld
+
+MOST_PIECES = 512  # of a file, 32 MB; twice as many are kept for one sender, the newest
+
+
+def _parcel(call: Call, digest: str) -> tuple[str, str]:
+    if not re.fullmatch(r"[0-9a-f]{64}", digest):
+        raise NotFound
+    return call.principal.peer_id or "", digest
+
+
+async def list_pieces(call: Call) -> PiecesHeld:
+    parcel = _parcel(call, call.path["sha256"])
+    return PiecesHeld(places=await call.services.database.read(store.places, *parcel))
+
+
+async def take_piece(call: Call) -> Done:
+    assert isinstance(call.request, Request)
+    (peer_id, digest), place = _parcel(call, call.path["sha256"]), call.path["place"]
+    if not re.fullmatch(r"[0-9]{1,3}", place) or int(place) >= MOST_PIECES:
+        raise NotFound
+    write, data = call.services.database.write, await call.request.body()
+    await write(store.put, peer_id, digest, int(place), data, call.now, 2 * MOST_PIECES)
+    return Done()
+
+
+async def body_of(call: Call) -> bytes:
+    """What the request carries, or the pieces that its `?parcel=` names. They stay, for the file
+    may be refused for now. Raises Conflict, and then they are to be sent anew."""
+    assert isinstance(call.request, Request)
+    digest, database = call.request.query_params.get("parcel"), call.services.database
+    if digest is None:
+        return await call.request.body()
+    data = await database.read(store.joined, *_parcel(call, digest))
+    if hashlib.sha256(data).hexdigest() != digest or len(data) > call.route.max_body:
+        await database.write(store.drop, *_parcel(call, digest))
+        raise Conflict("parcel_broken")
+    return data

@@ -1,0 +1,40 @@
+"""Sends a file to another installation: whole, which is fastest, and after a failure in pieces,
+of which none that has arrived goes twice."""
+
+import hashlib
+
+from server.submission.client import M, PeerAway, PeerClient, PeerRefused, To
+from server.submission.models import PiecesHeld
+
+PIECE = 64 << 10  # bytes; eight seconds of the slowest line that a member may have
+KIND = "application/octet-stream"
+
+
+async def send(
+    client: PeerClient, to: To, path: str, data: bytes, answer: type[M], again: bool
+) -> M:
+    """Raises PeerAway or PeerRefused."""
+    digest = hashlib.sha256(data).hexdigest()
+    parcel = f"/api/peer/parcels/{digest}"
+    held = await _held(client, to, parcel) if again and len(data) > PIECE else None
+    if held is None:
+        return await client.post(to, path, data, KIND, answer)
+    for place, begin in enumerate(range(0, len(data), PIECE)):
+        if place not in held:
+            await client.push(to, f"{parcel}/{place}", data[begin : begin + PIECE])
+    try:
+        return await client.post(to, f"{path}?parcel={digest}", b"", KIND, answer)
+    except PeerRefused as refusal:
+        if refusal.code == "parcel_broken":
+            raise PeerAway(refusal.code) from None
+        raise
+
+
+async def _held(client: PeerClient, to: To, parcel: str) -> set[int] | None:
+    """None: the other side runs a version that takes whole files only."""
+    try:
+        return set((await client.get(to, parcel, PiecesHeld)).places)
+    except PeerRefused as refusal:
+        if refusal.status == 404:
+            return None
+        raise

@@ -1,0 +1,41 @@
+"""`make pdfa`: every kind, unsigned and signed, before veraPDF. The files stay to be looked at."""
+
+import asyncio
+import subprocess
+import sys
+from datetime import UTC, datetime
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from server.keys import Keyring
+from server.reports.docx import docx
+from server.reports.pdf import pdf
+from server.signatures.authority import Authority
+from server.signatures.signing import sign
+from server.signatures.terms import Expected
+from tests.server.issuing.samples import documents, large
+
+FOLDER = Path("artifacts/documents")
+VERAPDF = ("java", "-cp", "build/verapdf/*", "org.verapdf.apps.GreenfieldCliWrapper")
+
+
+async def write(authority: Authority, now: datetime) -> None:
+    for document, signers in documents(large()):
+        made = pdf(document, now)
+        (FOLDER / f"{document.kind}.pdf").write_bytes(made)
+        (FOLDER / f"{document.kind}.docx").write_bytes(docx(document, now))
+        expected = Expected(len(made), signers, now, None, (authority.certificate,))
+        for turn, signer in enumerate(signers):
+            key = authority.personal(signer.name, now)
+            made = (await sign(made, expected, authority.stamping("", now), turn, key)).pdf
+        (FOLDER / f"{document.kind}-signed.pdf").write_bytes(made)
+
+
+FOLDER.mkdir(parents=True, exist_ok=True)
+with TemporaryDirectory() as keys:
+    asyncio.run(write(Authority(Keyring.open(Path(keys))), datetime.now(UTC)))
+files = sorted(FOLDER.glob("*.pdf"))
+command = [*VERAPDF, "--flavour", "2b", "--format", "text", "--verbose", *files]
+said = subprocess.run(command, stdout=subprocess.PIPE, text=True).stdout
+print(said)
+sys.exit(sum(line.startswith("PASS") for line in said.splitlines()) != len(files))

@@ -1,0 +1,72 @@
+"""Sessions that strain a page, and every document that they give."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from server.issuing.drafting import Issue, drafted, places
+from server.issuing.kinds import SEALED, Course, course_of, names_of, signers_of
+from server.minutes.document import Document
+from server.minutes.minutes import minutes
+from server.reports.report import report
+from server.session.log import events as e
+from server.signatures.terms import Signer
+from tests.server.session.meeting import START, Meeting, convened, meeting
+
+LONG = "Công Tằng Tôn Nữ Nguyễn Thị Hoàng Phương Thảo"
+WRITTEN = 'Làm 300 m mương, #panic("x") <b>&amp; *không* $1$ 🙂.\n- Dòng thứ hai.'
+
+
+def large() -> Meeting:
+    """Sixty members with long names and forty votes, of which the first two pass."""
+    items = tuple(
+        e.AgendaLine(
+            id=f"i{n}",
+            number=n,
+            kind="vote",
+            title=f"Tu sửa tuyến đường số {n}",
+            minutes=2,
+            motion=f"Tu sửa tuyến đường số {n} trước mùa mưa",
+            decision="resolution" if n == 1 else "ordinary",
+        )
+        for n in range(1, 41)
+    )
+    first = convened(official=7, probationary=53, items=items)
+    roster = tuple(replace(line, name=f"{LONG} {line.id[1:]}") for line in first.roster)
+    cell = "Chi bộ Trường Phổ thông dân tộc bán trú Tiểu học và Trung học cơ sở số 2"
+    m = (
+        Meeting(replace(first, roster=roster, cell_name=cell))
+        .gather()
+        .open()
+        .roll_call()
+        .to_items()
+    )
+    for n in range(1, 41):
+        m.item(f"i{n}").open_vote(f"m{n}")
+        for voter in range(1, 6 if n < 3 else 1):
+            m.cast(f"p{voter:02}", "approve", f"m{n}")
+        m.give("p01", "close-vote", motion=f"m{n}", despite_disconnected=True)
+        m.give("p01", "announce", motion=f"m{n}")
+        if n == 1:
+            m.give("p03", "give-task", person="p04", text="Lập dự toán", due="2026-12-20")
+        m.give("p01", "finish-item", item=f"i{n}", conclusion="Làm ngay." if n == 1 else "")
+    m.give("p01", "conclude", text="Tập trung thực hiện.").give("p01", "read-minutes")
+    return m.give("p01", "agree-minutes", minutes_hash=m.state.minutes_hash).give("p01", "close")
+
+
+def empty() -> Meeting:
+    """No agenda, and broken off before the roll call."""
+    return meeting(items=()).gather().open().give("p01", "abandon", reason="Mất điện")
+
+
+def documents(m: Meeting) -> Iterator[tuple[Document, tuple[Signer, ...]]]:
+    for course in (course_of(m.entries[:1]), course_of(m.entries)):
+        for name in names_of(course):
+            signers = signers_of(course, name, ("p01", "p02"))
+            yield _document(course, name, signers), signers
+
+
+def _document(course: Course, name: str, signers: tuple[Signer, ...]) -> Document:
+    if name in SEALED:
+        return minutes(course.ended, course.read) if name == "minutes" else report(course.ended)
+    texts = {one.key: one.proposed or WRITTEN for one in places(course, name)}
+    return drafted(course, Issue(name, 1, 5, START, signers, texts))

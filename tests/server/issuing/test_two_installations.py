@@ -1,0 +1,213 @@
+"""From the secretary's draft to the officer's findings, over HTTP between two installations."""
+
+import json
+import shutil
+from dataclasses import replace
+
+from server.issuing import offline
+from server.issuing.files import files_of
+from server.issuing.judging import content
+from server.issuing.record import Record
+from server.issuing.reminders import remind_due
+from server.outgoing.sending import address, link_to
+from server.reports.bundle import unpacked
+from server.store import messages
+from server.store import tables as t
+from server.submission.delivery import package_blob
+from tests.server.issuing.authorities import CHAIR, NOW, SCRIBE, in_years
+from tests.server.issuing.office import (
+    ISSUED,
+    RECEIVED,
+    by_name,
+    later,
+    people_of,
+    reported,
+    tended,
+)
+from tests.server.submission.installations import (
+    SESSION,
+    meeting_of,
+    ok,
+    review,
+    signed_post,
+    until,
+)
+from tests.server.submission.test_corrections import DOSSIER, corrected
+from voting.signing import PrivateKey
+
+
+def code(answer) -> str:
+    return answer.json()["code"]
+
+
+def levels(document) -> list[str]:
+    return [one["level"] for one in document["versions"][0]["findings"]]
+
+
+async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_a_restore(
+    pair, authorities, tmp_path
+):
+    cell, committee = pair
+    authorities.trusted(cell.config.signing.trust_dir)
+    officer, data = await committee.officer(), committee.config.data_dir
+    await committee.stop()
+    shutil.copytree(data, tmp_path / "backup")
+    await committee.start()
+    chair, _, scribe, member = await reported(cell)
+    assert list(by_name(await officer.get(RECEIVED))) == ["minutes", "resolution", "report"]
+    ok(await scribe.issue("resolution", plan="Làm 30 m mương."))
+
+    async def asked_after(worker, reports: int, accept: bool) -> None:
+        async def heard() -> bool:
+            await worker._reviews()
+            return len(await cell.events("report-reviewed")) == reports
+
+        ok(await review(officer, accept, "[Nghị quyết] Xem lại số mét"))
+        await until(heard)
+
+    async def second_is_there() -> bool:
+        return len(await cell.events("report-received")) == 2
+
+    async with cell.worker() as worker:
+        await asked_after(worker, 1, accept=False)
+        await corrected(cell)
+        await until(second_is_there)
+    ok(await scribe.issue("resolution", "Nhầm số mét", plan="Làm 300 m mương."))
+    assert [v["version"] for v in (await chair.documents())["addendum"]["versions"]] == [2]
+    unsigned = (await scribe("GET", f"{ISSUED}/minutes/1.pdf")).content
+    signed = await authorities.signs(unsigned, "scribe")
+    ok(await scribe("POST", f"{ISSUED}/minutes/1/signed", files={"file": signed}))
+    assert "biên bản, nghị quyết, báo cáo" in await chair.notices()
+    ok(await chair.sign("minutes"))
+    ok(await chair.sign("resolution"))
+    assert code(await chair.sign("minutes")) == "sign_done"
+    assert list(await member.documents()) == ["resolution"]
+    assert "300 m" in (await member("GET", f"{ISSUED}/resolution/2.html")).text
+    assert "30 m" in (await chair("GET", f"{ISSUED}/resolution/1.html")).text
+
+    await committee.stop()
+    await tended(cell.services)
+    assert "sẽ tự gửi lại" in (await chair.documents())["minutes"]["versions"][0]["error"]
+    await committee.start()
+    await tended(later(cell, seconds=5))
+    await tended(committee.services)
+    found = by_name(await officer.get(RECEIVED))
+    assert levels(found["resolution"]) == ["note", "ok"]
+    assert levels(found["minutes"]) == ["unchecked", "ok"]  # the cell's roots are not its own
+    authorities.trusted(committee.config.signing.trust_dir)
+    (minutes,) = by_name(await officer.post(f"{RECEIVED}/minutes/1/check"))["minutes"]["versions"]
+    first, second, _ = (one["sentence"] for one in minutes["findings"])
+    assert (SCRIBE in first, "do CA Thử cấp" in first) == (True, True)
+    assert (CHAIR in second, "chi bộ cấp, không độc lập" in second) == (True, True)
+    assert (await officer.get(f"{minutes['url']}.pdf")).content.startswith(signed)
+
+    async with cell.worker() as worker:
+        await asked_after(worker, 2, accept=True)
+        before, files = ok(await officer.get(DOSSIER)), await files_of(committee.services, SESSION)
+        await committee.stop()
+        shutil.rmtree(data)
+        shutil.copytree(tmp_path / "backup", data)
+        await committee.start()
+        assert (await officer.get(DOSSIER)).status_code == 404
+        await worker.comparing.compare()
+    await tended(cell.services)
+    after = ok(await officer.get(DOSSIER))
+    for same in ("sha256", "state", "received_at", "receipt_number", "review_note", "corrections"):
+        assert after[same] == before[same]
+    assert (after["state"], len(after["former"])) == ("accepted", 1)
+    assert await files_of(committee.services, SESSION) == files
+    kept = files["resolution-v2.json"], files["resolution-v2.pdf"]
+    assert [one.level for one in offline.findings(*kept, in_years(40))] == ["note"]
+    assert [one.level for one in offline.findings(kept[0], kept[1] + b" ", NOW)] == ["broken"]
+    await officer.aclose()
+
+
+async def test_who_may_not_write_or_sign_is_told_why_and_nothing_changes(pair):
+    cell, _ = pair
+    chair, deputy, scribe, member = await reported(cell)
+    ok(await scribe.issue("notice", more="Bản đầu"))
+    before, notice, write = (
+        await chair.documents(),
+        f"{ISSUED}/notice",
+        cell.services.database.write,
+    )
+    upload = f"{ISSUED}/minutes/1/signed"
+    for wanted, answer in (
+        ("sign_order", chair.sign("minutes")),
+        ("sign_no_authority", deputy.sign("minutes")),
+        ("sign_no_authority", scribe.sign("notice")),
+        ("sign_password", scribe.sign("minutes", secret="không phải")),
+        ("sign_way", scribe.sign("minutes", way="token")),
+        ("issue_changed", scribe.sign("minutes", sha256="0" * 64)),
+        ("sign_file", scribe("POST", upload, files={"file": b"PK"})),
+        ("sign_other_file", scribe("POST", upload, files={"file": b"%PDF-1.7"})),
+        ("issue_not_yours", member("GET", notice)),
+        ("not_found", member("GET", f"{notice}/1.pdf")),
+        ("not_found", member("GET", f"{ISSUED}/minutes/1.pdf")),
+        ("not_found", scribe("PUT", f"{ISSUED}/minutes", json={"revision": 0, "texts": {}})),
+        ("issue_changed", chair("PUT", notice, json={"revision": 0, "texts": {"more": "Khác"}})),
+        ("issue_place", chair("PUT", notice, json={"revision": 1, "texts": {"votes": "9/9"}})),
+        ("issue_long", chair("PUT", notice, json={"revision": 1, "texts": {"subject": "a" * 401}})),
+        ("issue_changed", scribe("POST", notice, json={"revision": 1, "version": 1})),
+        ("issue_reason", scribe.issue("notice")),
+    ):
+        assert code(await answer) == wanted
+    assert await chair.documents() == before
+    await write(lambda conn: conn.execute(t.role.update().filter_by(id="p01").values(ended_at=NOW)))
+    assert code(await chair.sign("notice")) == "sign_no_authority"
+    assert by_name(await deputy.issue("notice", "Đổi người ký"))["notice"]["versions"][0]["mine"]
+    await write(lambda conn: conn.execute(t.sign_in.update().values(stepped_up_at=in_years(-1))))
+    assert code(await scribe.sign("minutes")) == "step_up_needed"
+
+
+async def test_the_committee_believes_no_record_and_reminders_go_to_whose_turn_it_is(pair):
+    cell, committee = pair
+    chair, _, scribe, member = await reported(cell)
+    services = replace(later(cell, hours=13), config=replace(cell.config, demo=True))
+    for _ in range(2):
+        await remind_due(services)
+    assert (await scribe.notices()).count("ký biên bản, nghị quyết. Hạn") == 1
+    due = await services.database.read(messages.due, "sms", services.clock(), 9)
+    rows = [await services.database.read(messages.one, one) for one in due]
+    assert sorted(map(address, rows)) == ["0900000101", "0900000103"]
+    assert link_to("", rows[0]) == f"/phien/{SESSION}/van-ban"
+    await remind_due(later(cell, days=3))
+    assert ("đã quá hạn" in await chair.notices(), await member.notices()) == (True, "")
+
+    ok(await scribe.issue("resolution"))
+    files = await files_of(cell.services, SESSION)
+    record, pdf = Record.of({"sealed": files["resolution-v1.json"]}), files["resolution-v1.pdf"]
+    report = unpacked(await cell.services.blobs.get(package_blob(SESSION)))
+    for change, level in (
+        ({}, "ok"),
+        ({"signers": (replace(record.signers[0], person="p04"),)}, "broken"),
+        ({"name": "decision-m1"}, "broken"),
+        ({"name": "report"}, "broken"),
+        ({"number": 7}, "broken"),
+        ({"head": "0" * 64}, "broken"),
+        ({"texts": {"plan": "Khác"}}, "unchecked"),
+    ):
+        assert content(record.model_copy(update=change), report).level == level, change
+
+    def sent(key=cell.services.keys.seal, file=pdf, **change):
+        sealed = record.model_copy(update={"signed": 1} | change).sealed(key)
+        return signed_post(cell, committee, "/api/peer/issued", sealed.encode() + b"\n" + file)
+
+    for odd in (sent(PrivateKey.generate()), sent(file=b"x"), sent(name="other"), sent(signed=0)):
+        assert code(await odd) == "issued_unusable"
+    assert code(await sent(session="s2")) == "issued_before_report"
+    ok(await sent())  # said to be signed, and is not
+    await tended(committee.services)
+    async with await committee.officer() as officer:
+        assert levels(by_name(await officer.get(RECEIVED))["resolution"]) == ["broken"]
+
+
+async def test_a_summons_is_numbered_among_the_notices_before_anybody_meets(cell_side):
+    chair, *_ = await people_of(cell_side, meeting_of(cell_side))
+    assert list(await chair.documents()) == ["summons"]
+    ok(await chair.issue("summons", prepare="Mang theo <b>thẻ</b>"))
+    again = by_name(await chair.issue("summons", "Thêm nơi nhận"))["summons"]
+    assert (again["number"], len(again["versions"])) == ("Số 01-TB/CB", 2)
+    assert "&lt;b&gt;thẻ" in (await chair("GET", f"{ISSUED}/summons/2.html")).text
+    sealed = json.loads((await files_of(cell_side.services, SESSION))["summons-v2.json"])
+    assert cell_side.services.keys.seal.public.verify(sealed["record"], sealed["signature"])
