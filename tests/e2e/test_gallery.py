@@ -52,6 +52,7 @@ SCREENS = {
     "lich-cap-tren": ("/cap-tren/lich",),
     "thu-ky": ("/phien/thao-luan/thu-ky",),
     "sau-hop": ("/phien/da-be-mac/sau-hop",),
+    "ky": ("/phien/da-be-mac/van-ban/minutes", "Ký văn bản"),
     "ban-ghi": ("/phien/da-be-mac/ban-ghi",),
     "soan-thao": ("/phien/soan-thao/chuan-bi",),
     "trieu-tap": ("/phien/da-trieu-tap/chuan-bi",),

@@ -3,6 +3,7 @@ import type { SessionView } from '../src/lib/api/types.ts';
 import { alarms, audit, followers, grants, health, peers, readings, resets } from './admin.ts';
 import { cells, detail, eligibility, listed, members, permits } from './convene.ts';
 import { demo, installation, me, notices, signIns } from './me.ts';
+import { issued } from './issued.ts';
 import { films } from './archive.ts';
 import * as desk from './desk.ts';
 import { keeping, keepings } from './keeping.ts';
@@ -147,6 +148,7 @@ const bySession: Record<string, (id: string) => unknown> = {
   dispatches: desk.threads,
   keeping,
   space: () => ({ warning: '' }),
+  issued,
   purpose: () => ({ done: true }),
   access: () => ({ cell: dossier().access, committee: dossier().access, handover: null }),
 };

@@ -2580,6 +2580,161 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/sessions/{session_id}/issued": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list issued */
+        get: operations["get_sessions_session_id_issued"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/issued/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show draft */
+        get: operations["get_sessions_session_id_issued_name"];
+        /** write draft */
+        put: operations["put_sessions_session_id_issued_name"];
+        /** fix version */
+        post: operations["post_sessions_session_id_issued_name"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/issued/{name}/{version}.{form}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** read issued */
+        get: operations["get_sessions_session_id_issued_name_version_form"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/issued/{name}/{version}/signature": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** sign here */
+        post: operations["post_sessions_session_id_issued_name_version_signature"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/issued/{name}/{version}/signed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** take signed */
+        post: operations["post_sessions_session_id_issued_name_version_signed"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/issued": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** take issued */
+        post: operations["post_peer_issued"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/issued": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list received */
+        get: operations["get_officer_sessions_session_id_issued"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/issued/{name}/{version}.pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** read received */
+        get: operations["get_officer_sessions_session_id_issued_name_version_pdf"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/issued/{name}/{version}/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** check again */
+        post: operations["post_officer_sessions_session_id_issued_name_version_check"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/admin/peers": {
         parameters: {
             query?: never;
@@ -2643,6 +2798,23 @@ export interface paths {
         put?: never;
         /** change address */
         post: operations["post_admin_peers_peer_id_address"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/peers/{peer_id}/removal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** remove peer */
+        post: operations["post_admin_peers_peer_id_removal"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2762,6 +2934,58 @@ export interface paths {
         put?: never;
         /** take running */
         post: operations["post_peer_running"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/parcels/{sha256}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list pieces */
+        get: operations["get_peer_parcels_sha256"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/parcels/{sha256}/{place}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** take piece */
+        post: operations["post_peer_parcels_sha256_place"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/holdings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show holdings */
+        get: operations["get_peer_holdings"];
+        put?: never;
+        /** take own words */
+        post: operations["post_peer_holdings"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5520,6 +5744,18 @@ export interface components {
             sessions: components["schemas"]["SessionSummary"][];
         };
         /**
+         * Holdings
+         * @description All that the committee has of who asks, by SHA-256; reports with their state.
+         */
+        Holdings: {
+            /** Reports */
+            reports: {
+                [key: string]: string;
+            };
+            /** Documents */
+            documents: string[];
+        };
+        /**
          * Installation
          * @description Who runs this server; shown before anybody signs in.
          */
@@ -5562,6 +5798,102 @@ export interface components {
              * Format: date-time
              */
             expires_at: string;
+        };
+        /** IssueBody */
+        IssueBody: {
+            /** Revision */
+            revision: number;
+            /** Version */
+            version: number;
+            /**
+             * Reason
+             * @default
+             */
+            reason: string;
+        };
+        /** IssuedDocument */
+        IssuedDocument: {
+            /** Name */
+            name: string;
+            /** Title */
+            title: string;
+            /**
+             * About
+             * @default
+             */
+            about: string;
+            /** Number */
+            number: string;
+            /** Owed */
+            owed: boolean;
+            /**
+             * Outdated
+             * @default false
+             */
+            outdated: boolean;
+            /** Places */
+            places?: components["schemas"]["WritingPlace"][];
+            /**
+             * Revision
+             * @default 0
+             */
+            revision: number;
+            /** Versions */
+            versions: components["schemas"]["IssuedVersion"][];
+        };
+        /** IssuedDocuments */
+        IssuedDocuments: {
+            /** Title */
+            title: string;
+            /** Due At */
+            due_at: string | null;
+            /** Overdue */
+            overdue: boolean;
+            /**
+             * Sealing
+             * @default false
+             */
+            sealing: boolean;
+            /** Ways */
+            ways?: ("server" | "token" | "outside")[];
+            /** Documents */
+            documents: components["schemas"]["IssuedDocument"][];
+        };
+        /** IssuedFinding */
+        IssuedFinding: {
+            /**
+             * Level
+             * @enum {string}
+             */
+            level: "ok" | "note" | "unchecked" | "erased" | "broken";
+            /** Sentence */
+            sentence: string;
+        };
+        /** IssuedVersion */
+        IssuedVersion: {
+            /** Version */
+            version: number;
+            /**
+             * Issued At
+             * Format: date-time
+             */
+            issued_at: string;
+            /** Reason */
+            reason: string;
+            /** Sha256 */
+            sha256: string;
+            /** Url */
+            url: string;
+            /** Waits For */
+            waits_for: string;
+            /** Mine */
+            mine: boolean;
+            /** Findings */
+            findings: components["schemas"]["IssuedFinding"][];
+            /** Received At */
+            received_at: string | null;
+            /** Error */
+            error: string;
         };
         /** ItemCommand */
         ItemCommand: {
@@ -6170,6 +6502,14 @@ export interface components {
              */
             why_unheard: string | null;
         };
+        /**
+         * OwnWords
+         * @description What the committee signed about a report, handed back to it.
+         */
+        OwnWords: {
+            receipt: components["schemas"]["ReportReceipt"];
+            review: components["schemas"]["ReportStatus"] | null;
+        };
         /** PairBody */
         PairBody: {
             /** Code */
@@ -6293,6 +6633,11 @@ export interface components {
              * Format: date-time
              */
             enrolled_at: string;
+            /**
+             * Removed At
+             * @default null
+             */
+            removed_at: string | null;
             /** @default null */
             proposed: components["schemas"]["ProposedKey"] | null;
             /**
@@ -6461,6 +6806,11 @@ export interface components {
             motion: string;
             /** Jpeg */
             jpeg: string;
+        };
+        /** PiecesHeld */
+        PiecesHeld: {
+            /** Places */
+            places: number[];
         };
         /** PostponeItem */
         PostponeItem: {
@@ -6833,6 +7183,11 @@ export interface components {
         ReminderBody: {
             /** Person */
             person: string;
+        };
+        /** RemovalBody */
+        RemovalBody: {
+            /** Reason */
+            reason: string;
         };
         /** RemovePerson */
         RemovePerson: {
@@ -7825,6 +8180,18 @@ export interface components {
             /** Sessions */
             sessions: components["schemas"]["SessionListed"][];
         };
+        /** SignBody */
+        SignBody: {
+            /** Sha256 */
+            sha256: string;
+            /**
+             * Way
+             * @enum {string}
+             */
+            way: "server" | "token";
+            /** Secret */
+            secret: string;
+        };
         /** SignInListed */
         SignInListed: {
             /** Id */
@@ -8242,6 +8609,26 @@ export interface components {
             data: {
                 [key: string]: unknown;
             };
+        };
+        /** WritingBody */
+        WritingBody: {
+            /** Revision */
+            revision: number;
+            /** Texts */
+            texts: {
+                [key: string]: string;
+            };
+        };
+        /** WritingPlace */
+        WritingPlace: {
+            /** Key */
+            key: string;
+            /** Label */
+            label: string;
+            /** Text */
+            text: string;
+            /** Most */
+            most: number;
         };
     };
     responses: never;
@@ -13551,6 +13938,365 @@ export interface operations {
             };
         };
     };
+    get_sessions_session_id_issued: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssuedDocuments"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_issued_name: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_sessions_session_id_issued_name: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WritingBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssuedDocuments"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_issued_name: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["IssueBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssuedDocuments"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_issued_name_version_form: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                name: string;
+                version: string;
+                form: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_issued_name_version_signature: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                name: string;
+                version: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssuedDocuments"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_issued_name_version_signed: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                name: string;
+                version: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssuedDocuments"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_issued: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_sessions_session_id_issued: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssuedDocuments"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_sessions_session_id_issued_name_version_pdf: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                name: string;
+                version: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_sessions_session_id_issued_name_version_check: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                name: string;
+                version: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["IssuedDocuments"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_admin_peers: {
         parameters: {
             query?: never;
@@ -13689,6 +14435,41 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["AddressBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Peer"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_peers_peer_id_removal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                peer_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemovalBody"];
             };
         };
         responses: {
@@ -13932,6 +14713,131 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Countersignature"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_peer_parcels_sha256: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                sha256: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PiecesHeld"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_parcels_sha256_place: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                sha256: string;
+                place: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_peer_holdings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Holdings"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_holdings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OwnWords"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
                 };
             };
             /** @description Refused */

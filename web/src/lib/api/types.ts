@@ -6,6 +6,10 @@ type S = components['schemas'];
 export type Problem = S['Problem'];
 export type Done = S['Done'];
 
+export type IssuedDocuments = S['IssuedDocuments'];
+export type IssuedDocument = S['IssuedDocument'];
+export type IssuedVersion = S['IssuedVersion'];
+
 export type Installation = S['Installation'];
 export type SigningKey = S['SigningKey'];
 export type KeyAcceptance = S['KeyAcceptance'];

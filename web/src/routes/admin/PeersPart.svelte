@@ -30,6 +30,8 @@
   let confirming = $state.raw<Peer | null>(null);
   let judging = $state.raw<Peer | null>(null);
   let moving = $state.raw<Peer | null>(null);
+  let removing = $state.raw<Peer | null>(null);
+  let reason = $state('');
   let naming = $state.raw<Peer | null>(null);
   let contact = $state({ name: '', phone: '' });
   let moved = $state(''); // the new address, as it is typed
@@ -72,6 +74,17 @@
   async function move() {
     await post<Peer>(`/api/admin/peers/${moving?.id}/address`, { url: moved.trim() });
     moving = null;
+    peers.load();
+  }
+
+  function askWhy(peer: Peer) {
+    reason = acting.trouble = '';
+    removing = peer;
+  }
+
+  async function remove() {
+    await post<Peer>(`/api/admin/peers/${removing?.id}/removal`, { reason });
+    removing = null;
     peers.load();
   }
 
@@ -139,6 +152,12 @@
               <Button small onclick={() => relocate(peer)}>
                 {t('peers.move')}<span class="sr"> {peer.name}</span>
               </Button>
+              {#if peer.kind === 'cell'}<Button small kind="quiet" onclick={() => askWhy(peer)}
+                  >{t('peers.remove')}<span class="sr"> {peer.name}</span></Button
+                >{/if}
+            {:else if peer.removed_at}
+              <span class="meta">{t('peers.removed', { day: day(peer.removed_at) })}</span>
+              <Button small onclick={() => ask(peer)}>{t('peers.readmit')}</Button>
             {:else}
               <span class="warn"><TriangleAlert size={18} />{t('peers.unconfirmed')}</span>
               <Button small onclick={() => ask(peer)}>{t('peers.confirm')}</Button>
@@ -186,7 +205,9 @@
     </form>
   </Card>
 </div>
-{#if !confirming && !judging && !moving && !naming}<Trouble text={acting.trouble} />{/if}
+{#if !confirming && !judging && !moving && !naming && !removing}<Trouble
+    text={acting.trouble}
+  />{/if}
 {#if confirming && !acting.unproven}
   <FormDialog
     title={t('peers.confirm.title', { name: confirming.name })}
@@ -216,6 +237,19 @@
       bind:value={moved}
     />
     <p>{t('peers.move.help')}</p>
+  </FormDialog>
+{/if}
+{#if removing && !acting.unproven}
+  <FormDialog
+    title={t('peers.remove.title', { name: removing.name })}
+    act={t('peers.remove')}
+    cancel={t('cancel')}
+    {acting}
+    onact={remove}
+    onclose={() => (removing = null)}
+  >
+    <p>{t('peers.remove.help')}</p>
+    <Field label={t('peers.remove.reason')} bind:value={reason} maxlength={500} />
   </FormDialog>
 {/if}
 {#if naming}

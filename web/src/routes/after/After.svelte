@@ -63,6 +63,10 @@
   ><title>{view ? `${view.cell_name}, ${view.title}` : t('after.loading')}</title></svelte:head
 >
 
+{#snippet step()}
+  <Button kind="primary" href="/phien/{id}/van-ban">{t('after.sign')}</Button>
+{/snippet}
+
 {#if live.refused}
   <main class="page"><Banner urgent title={live.refused} /></main>
 {:else if !view || !delivery}
@@ -245,6 +249,7 @@
         label={t('after.step')}
         title={t('after.step.done')}
         detail={t('after.step.done.line')}
+        {step}
       />
     {:else if trouble}
       <NextStepBar
@@ -252,12 +257,14 @@
         title={t('after.step.retry')}
         detail={t('after.receipt.none')}
         refused
+        {step}
       />
     {:else}
       <NextStepBar
         label={t('after.step')}
         title={t('after.step.wait')}
         detail={t('after.step.wait.line')}
+        {step}
       />
     {/if}
   </div>

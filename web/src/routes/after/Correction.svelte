@@ -10,12 +10,21 @@
   import Field from '$lib/ui/Field.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { correction } from '$texts/vi/correction';
+  import { t as issuing } from '../issuing/issued';
+  import { joined, parted } from '../issuing/sections';
 
   let { live, delivery }: { live: Live; delivery: SessionView['delivery'] } = $props();
   const t = texts(correction);
   const version = $derived(delivery.corrections.length + 2);
   const review = $derived(delivery.review);
   let text = $state('');
+  const asked = $derived(parted(review?.note ?? ''));
+  let answers = $state<string[]>([]);
+  const answered = $derived(
+    asked.sections.map(({ name }, i) => ({ name, text: answers[i] ?? '' })),
+  );
+  const whole = $derived(joined(text, answered));
+  const open = $derived(answered.find((one) => !one.text.trim()));
   let trouble = $state('');
   let busy = $state(false);
 
@@ -23,7 +32,8 @@
     busy = true;
     trouble = '';
     try {
-      await live.give('correct-report', { text: text.trim() });
+      await live.give('correct-report', { text: whole });
+      answers = [];
       text = '';
     } catch (error) {
       trouble = sentence(error);
@@ -38,13 +48,25 @@
     <Banner urgent title={t('returned')}>{t('reason', { note: review.note })}</Banner>
     {#if live.may('correct-report')}
       <p class="second">{t('explain', { version })}</p>
-      <Unsaved when={() => !!text.trim() && !busy} />
+      <Unsaved when={() => !!whole && !busy} />
+      {#each asked.sections as { name, text: reason }, i (i)}
+        <Field
+          label={issuing('section.answer', { section: name })}
+          hint={reason}
+          bind:value={() => answers[i] ?? '', (answer) => (answers[i] = answer)}
+          rows={3}
+        />
+      {/each}
       <Field label={t('label')} bind:value={text} rows={5} error={trouble} />
       <Button
         kind="primary"
         wide
         {busy}
-        blocked={text.trim() ? '' : t('missing')}
+        blocked={open
+          ? issuing('section.unanswered', { section: open.name })
+          : whole
+            ? ''
+            : t('missing')}
         onclick={() => void send()}>{t('send', { version })}</Button
       >
     {:else}

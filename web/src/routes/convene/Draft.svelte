@@ -133,6 +133,7 @@
             </ol>
           </Card>
           <SummonsList summons={session.summons} left_out={session.not_summoned} />
+          <Button kind="quiet" href="/phien/{session.id}/van-ban">{t('issued')}</Button>
         {/if}
       </div>
       <div class="aside">

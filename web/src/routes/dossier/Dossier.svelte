@@ -24,6 +24,9 @@
   import { access } from '$texts/vi/access';
   import { desk } from '$texts/vi/desk';
   import Keeping from '../keeping/Keeping.svelte';
+  import { joined, type Section } from '../issuing/sections';
+  import Sections from '../issuing/Sections.svelte';
+  import Signed from '../issuing/Signed.svelte';
   import Asking from '../officer/Asking.svelte';
   import Findings from '../officer/Findings.svelte';
   import type { Player } from './player.svelte';
@@ -51,6 +54,8 @@
   let listing = $state(false);
   let reviewing = $state<'accept' | 'return' | null>(null);
   let note = $state('');
+  let sections = $state<Section[]>([]);
+  let lacking = $state('');
   let missing = $state('');
 
   function load() {
@@ -118,16 +123,18 @@
 
   async function review() {
     const accept = reviewing === 'accept';
-    missing = !accept && note.trim().length < 3 ? t('dossier.note.missing') : '';
+    const written = joined(note, accept ? [] : sections);
+    missing = !accept && written.length < 3 ? t('dossier.note.missing') : '';
     if (missing) return;
     const sha256 = dossier?.sha256;
-    dossier = await post<Dossier>(`${base}/review`, { sha256, accept, note: note.trim() });
+    dossier = await post<Dossier>(`${base}/review`, { sha256, accept, note: written });
+    sections = [];
     reviewing = null;
     note = '';
   }
 </script>
 
-<Unsaved when={() => !!note.trim()} />
+<Unsaved when={() => !!joined(note, sections)} />
 
 {#snippet giveBack(kind?: 'primary')}
   <Button {kind} onclick={() => (reviewing = 'return')}>
@@ -209,6 +216,7 @@
       {/snippet}
     </Viewer>
     <Findings {base} {player} />
+    <Signed {base} bind:lacking />
     <Copy {base} recording={player?.recording ?? null} />
     {#key dossier.state}<Keeping {base} />{/key}
     {#if dossier.access}<Access title={t('access.title')} record={dossier.access} />{/if}
@@ -312,6 +320,9 @@
           {t('dossier.note.at', { time })}
         </Button>
       {/if}
+      {#if reviewing === 'return'}<Sections bind:sections />{:else if lacking}<Banner
+          title={lacking}
+        />{/if}
     </FormDialog>
   {/if}
 {/if}

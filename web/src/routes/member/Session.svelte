@@ -192,6 +192,7 @@
         {#if session.end_reason}{t('why', { reason: session.end_reason })}{/if}
       </Banner>
       {#if outcome}<Outcome view={outcome} />{/if}
+      <Button wide href="/phien/{id}/van-ban">{t('issued')}</Button>
       <Button kind="quiet" wide href="/phien/{id}/truy-cap">{t('readers')}</Button>
     {/if}
 

@@ -71,6 +71,13 @@ export const admin = {
   'peers.contact.name': 'Họ và tên',
   'peers.contact.phone': 'Số điện thoại',
   'peers.contact.yes': 'Lưu',
+  'peers.remove': 'Gỡ máy chủ',
+  'peers.remove.title': 'Gỡ máy chủ {name}?',
+  'peers.remove.help':
+    'Từ nay không nhận gì từ máy chủ này, kể cả buổi họp đang diễn ra. Hồ sơ đã nhận vẫn giữ nguyên.',
+  'peers.remove.reason': 'Lý do hoặc số văn bản',
+  'peers.removed': 'Đã gỡ ngày {day}',
+  'peers.readmit': 'Nhận lại',
   'peers.move': 'Đổi địa chỉ',
   'peers.move.title': 'Địa chỉ mới của {name}',
   'peers.move.help':
@@ -174,6 +181,9 @@ export const admin = {
   'audit.do.cell.create': 'Thêm chi bộ',
   'audit.do.cell.change': 'Sửa chi bộ',
   'audit.do.peer.confirm': 'Xác nhận mã đối chiếu của máy bên kia',
+  'audit.do.issued.fix': 'Chốt nội dung văn bản',
+  'audit.do.issued.sign': 'Ký văn bản',
+  'audit.do.peer.remove': 'Gỡ máy chủ của chi bộ',
   'audit.do.peer.move': 'Đổi địa chỉ của máy bên kia',
   'audit.do.peer.contact': 'Ghi người liên hệ của máy bên kia',
   'audit.do.recording.hold': 'Giữ lại bản ghi, không cho hủy',

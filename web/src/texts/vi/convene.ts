@@ -241,6 +241,7 @@ export const convene = {
     'Danh sách đã khác lúc triệu tập: {names}. Mời bí thư hoặc phó bí thư hủy buổi họp ấy, soạn lại rồi triệu tập theo danh sách mới.',
   'members.touched.open': 'Mở buổi họp ấy',
   'change.title': 'Thay đổi sau khi triệu tập',
+  issued: 'Thông báo họp bằng văn bản',
   'change.reason': 'Lý do',
   'change.reason.missing': 'Mời đồng chí ghi lý do, ít nhất 3 ký tự.',
   'change.move': 'Dời giờ họp',

@@ -1,0 +1,89 @@
+"""Secretary and chair write and sign on their phones; the officer returns a part, and reads."""
+
+import re
+
+import pytest
+from playwright.async_api import Page, expect
+
+from tests.e2e.eyes import barriers, flaws
+from tests.e2e.fictional import PHONE
+from tests.e2e.screens import ARTEFACTS, DESKTOP, chromium
+from tests.server.issuing.conftest import authorities, cell_side, committee, pair
+from tests.server.issuing.office import PASSWORD, reported, tended
+from tests.server.submission.installations import SESSION, until
+
+__all__ = ["authorities", "cell_side", "committee", "pair"]
+pytestmark = pytest.mark.browser
+
+
+async def press(page, name: str, role: str = "button") -> None:
+    await page.get_by_role(role, name=re.compile(f"^\\s*{name}")).last.click()
+
+
+async def sees(page: Page, words: str, picture: str = "") -> None:
+    await expect(page.get_by_text(words).first).to_be_visible(timeout=60_000)
+    if picture:
+        await page.screenshot(path=ARTEFACTS / f"van-ban-{picture}.png", full_page=True)
+        assert await flaws(page) + await barriers(page) == []
+
+
+async def test_written_signed_returned_by_part_and_answered(pair, authorities):
+    cell, above = pair
+    for site in pair:
+        authorities.trusted(site.config.signing.trust_dir)
+    await reported(cell)
+    async with chromium() as browser, await above.officer() as signed_in:
+
+        async def opened(site, cookie: str, path: str, size=PHONE) -> Page:
+            context = await browser.new_context(viewport=size, reduced_motion="reduce")
+            await context.add_cookies([{"name": "chibo", "value": cookie, "url": site.url}])
+            page = await context.new_page()
+            await page.goto(site.url + path)
+            return page
+
+        scribe = await opened(cell, "p03", f"/phien/{SESSION}")
+        await press(scribe, "Văn bản và chữ ký", "link")
+        await sees(scribe, "Hạn ký và gửi", "list")
+        await press(scribe, "Nghị quyết số 01-NQ/CB", "link")
+        await scribe.get_by_label("Nhiệm vụ, giải pháp cụ thể").fill("Làm 300 m mương.")
+        await press(scribe, "Lưu và xem trước")
+        await sees(scribe, "Làm 300 m mương.", "writing")
+        await press(scribe, "Chốt nội dung")
+        await press(scribe, "Chốt bản số 1")
+        await press(scribe, "Ký tiếp: Biên bản", "link")
+        await press(scribe, "Ký văn bản")
+        await scribe.get_by_label("Cách ký").select_option("outside")
+        async with scribe.expect_download() as download:
+            await press(scribe, "1. Tải tệp", "link")
+        signed = await authorities.signs(
+            (await (await download.value).path()).read_bytes(), "scribe"
+        )
+        file = {"name": "da-ky.pdf", "mimeType": "application/pdf", "buffer": signed}
+        await scribe.get_by_label("Chọn tệp đã ký").set_input_files(file)
+        await sees(scribe, "da-ky.pdf", "outside")
+        await press(scribe, "Gửi tệp đã ký")
+        await sees(scribe, "Chờ đồng chí Đảng viên 01 ký")
+
+        chair = await opened(cell, "p01", f"/phien/{SESSION}/van-ban/minutes")
+        await press(chair, "Ký văn bản")
+        await chair.get_by_label("Mật khẩu đăng nhập").fill(PASSWORD)
+        await press(chair.get_by_role("dialog"), "Ký")
+        await sees(chair, "Ký tiếp: Nghị quyết", "signed")
+        for site in pair:
+            await tended(site.services)
+
+        officer = await opened(above, signed_in.cookies["chibo"], f"/ho-so/{SESSION}", DESKTOP)
+        await sees(officer, "Nội dung đúng từng byte", "officer")
+        await press(officer, "Trả lại để bổ sung")
+        await officer.get_by_label("Nêu riêng từng phần").select_option("Điểm danh")
+        await officer.get_by_label("Điểm danh: lý do").fill("Ai đến muộn?")
+        await press(officer.get_by_role("dialog"), "Trả lại để bổ sung")
+        await sees(officer, "[Điểm danh] Ai đến muộn?")
+        async with cell.worker():
+            await until(lambda: cell.events("report-reviewed"))
+        await chair.goto(f"{cell.url}/phien/{SESSION}/sau-hop")
+        await sees(chair, "Mời đồng chí trả lời phần “Điểm danh”.", "returned")
+        await chair.get_by_label("Điểm danh: trả lời").fill("Không có ai.")
+        await press(chair, "Niêm phong và gửi bản số 2")
+        (answer,) = await until(lambda: cell.events("report-corrected"))
+        assert answer.event.text == "[Điểm danh] Không có ai."

@@ -1,0 +1,35 @@
+/** A session's documents: minutes that the scribe has signed, and a resolution to be written. */
+import type { IssuedDocuments } from '../src/lib/api/types.ts';
+
+const untouched = { about: '', owed: true, outdated: false, revision: 0, versions: [] };
+
+export const issued = (): IssuedDocuments => ({
+  title: 'Sinh hoạt thường kỳ tháng 12',
+  due_at: '2026-12-05T14:00:00Z',
+  overdue: false,
+  sealing: false,
+  ways: ['server', 'outside'],
+  documents: [
+    {
+      ...untouched,
+      name: 'minutes',
+      title: 'Biên bản',
+      number: 'Số 12-BB/CB',
+      versions: [
+        {
+          version: 1,
+          issued_at: '2026-12-03T14:00:00Z',
+          reason: '',
+          sha256: 'a'.repeat(64),
+          url: '/api/sessions/da-be-mac/reports/minutes',
+          waits_for: 'Lò Văn Chung',
+          mine: true,
+          findings: [{ level: 'ok', sentence: 'Chữ ký của người ghi biên bản hợp lệ.' }],
+          received_at: null,
+          error: '',
+        },
+      ],
+    },
+    { ...untouched, name: 'resolution', title: 'Nghị quyết', number: 'Số 12-NQ/CB' },
+  ],
+});

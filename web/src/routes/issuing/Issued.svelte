@@ -1,0 +1,119 @@
+<!-- A session's documents: the list of them, or with a name the one. -->
+<script lang="ts">
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
+  import type { IssuedDocument, IssuedDocuments } from '$lib/api/types';
+  import { self } from '$lib/me.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Card from '$lib/ui/Card.svelte';
+  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import { Loading } from '../admin/loading.svelte';
+  import Part from '../admin/Part.svelte';
+  import Due from './Due.svelte';
+  import { named, standing, t, watch } from './issued';
+  import One from './One.svelte';
+
+  let { id, name = '' }: { id: string; name?: string } = $props();
+  const all = $derived(new Loading<IssuedDocuments>(`/api/sessions/${id}/issued`));
+  const list = $derived(`/phien/${id}/van-ban`);
+  const chosen = $derived(all.value?.documents.find((one) => one.name === name));
+  const title = $derived(chosen ? named(chosen) : t('title'));
+  $effect(() => watch(all.load));
+</script>
+
+{#snippet group(label: string, documents: IssuedDocument[])}
+  {#if documents.length}
+    <h2>{label}</h2>
+    <Card rows>
+      {#each documents as one (one.name)}
+        {@const { kind, words } = standing(one)}
+        <a href="{list}/{one.name}">
+          <div>
+            <b>{named(one)}</b>
+            {#if one.about}<span class="meta">{one.about}</span>{/if}
+            <span class={kind}>{words}</span>
+          </div>
+          <ChevronRight size={22} />
+        </a>
+      {/each}
+    </Card>
+  {/if}
+{/snippet}
+
+<svelte:head><title>{title}</title></svelte:head>
+
+<DeskHeader
+  {title}
+  detail={all.value?.title ?? ''}
+  who={self.me?.name ?? ''}
+  back={name ? list : `/phien/${id}`}
+/>
+<main class={{ wide: chosen }}>
+  <Part of={all}>
+    {#snippet children(value)}
+      {#if value.sealing}<Banner kind="quiet" title={t('sealing')} />{/if}
+      {#if chosen}
+        <One
+          one={chosen}
+          all={value}
+          base={all.path}
+          {list}
+          onchange={(now) => (all.value = now)}
+        />
+      {:else}
+        {#if name && !value.sealing}<Banner title={t('unknown')} />{/if}
+        <Due of={value} />
+        {@render group(
+          t('owed'),
+          value.documents.filter((one) => one.owed),
+        )}
+        {@render group(
+          t('others'),
+          value.documents.filter((one) => !one.owed),
+        )}
+        {#if !value.documents.length}<p class="second">{t('none')}</p>{/if}
+      {/if}
+    {/snippet}
+  </Part>
+</main>
+
+<style>
+  main {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 16px;
+    width: 100%;
+    max-width: 720px;
+    margin: 0 auto;
+    padding: 16px;
+  }
+  .wide {
+    max-width: 1160px;
+  }
+  a {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    padding: 12px 16px;
+    color: inherit;
+    font-weight: inherit;
+    text-decoration: none;
+    outline-offset: -3px;
+  }
+  a + a {
+    border-top: 1px solid var(--line);
+  }
+  div {
+    display: grid;
+    overflow-wrap: anywhere;
+  }
+  .ok {
+    color: var(--ok);
+  }
+  .warn {
+    color: var(--warn);
+    font-weight: 600;
+  }
+  .quiet {
+    color: var(--ink-2);
+  }
+</style>

@@ -1,0 +1,121 @@
+<!-- Signs one version: by password, by a token at the server, or with the signer's own program. -->
+<script lang="ts">
+  import { Acting } from '$lib/acting.svelte';
+  import { post, upload } from '$lib/api/client';
+  import type { IssuedDocuments, IssuedVersion } from '$lib/api/types';
+  import { self } from '$lib/me.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import FormDialog from '$lib/ui/FormDialog.svelte';
+  import Select from '$lib/ui/Select.svelte';
+  import Proving from '../member/Proving.svelte';
+  import { t } from './issued';
+
+  type Way = NonNullable<IssuedDocuments['ways']>[number];
+  interface Props {
+    title: string;
+    version: IssuedVersion;
+    ways: Way[];
+    onchange: (now: IssuedDocuments) => void;
+    onclose: () => void;
+  }
+  let { title, version, ways, onchange, onclose }: Props = $props();
+  // svelte-ignore state_referenced_locally
+  let way = $state<Way>(ways[0] ?? 'outside');
+  let secret = $state('');
+  let file = $state.raw<File | undefined>();
+  const acting = new Acting();
+
+  /** A password must never be tried as a PIN. */
+  function choose(other: Way | '') {
+    way = other || way;
+    secret = acting.trouble = '';
+  }
+
+  async function sign() {
+    if (way === 'outside' && file) {
+      const form = new FormData();
+      form.set('file', file);
+      onchange(await upload(`${version.url}/signed`, form, () => {}));
+    } else if (way !== 'outside' && secret) {
+      onchange(await post(`${version.url}/signature`, { sha256: version.sha256, way, secret }));
+    } else {
+      acting.trouble = t(way === 'outside' ? 'outside.missing' : 'secret.missing');
+      return;
+    }
+    onclose();
+  }
+
+  async function fill() {
+    const { demoPerson } = await import('../sign-in/demo-fill');
+    secret = (await demoPerson(self.me?.name))?.password ?? '';
+  }
+</script>
+
+{#if !acting.unproven}
+  <FormDialog
+    title={t('sign.title', { title })}
+    act={t(way === 'outside' ? 'outside.yes' : 'sign.yes')}
+    cancel={t('cancel')}
+    {acting}
+    onact={sign}
+    {onclose}
+  >
+    {#if ways.length > 1}
+      <Select
+        label={t('sign.way')}
+        options={ways.map((value) => ({ value, label: t(`way.${value}`) }))}
+        bind:value={() => way, choose}
+      />
+    {/if}
+    {#if way === 'outside'}
+      <Button wide href="{version.url}.pdf" download="">{t('outside.get')}</Button>
+      <p>{t('outside.sign')}</p>
+      <label>
+        <input
+          type="file"
+          accept="application/pdf,.pdf"
+          onchange={(event) => (file = event.currentTarget.files?.[0])}
+        />
+        <b>{t('outside.choose')}</b>
+        {#if file}<span class="meta">{file.name}</span>{/if}
+      </label>
+    {:else}
+      <Field
+        label={t(`secret.${way}`)}
+        hint={t(`help.${way}`)}
+        type="password"
+        autocomplete={way === 'server' ? 'current-password' : 'one-time-code'}
+        bind:value={secret}
+      />
+      {#if self.installation?.demo && way === 'server'}
+        <Button kind="quiet" wide onclick={fill}>{t('sign.demo')}</Button>
+      {/if}
+    {/if}
+  </FormDialog>
+{/if}
+<Proving {acting} />
+
+<style>
+  label {
+    position: relative;
+    display: grid;
+    padding: 14px;
+    border: 1.5px dashed var(--line-strong);
+    border-radius: var(--r-control);
+    text-align: center;
+    overflow-wrap: anywhere;
+  }
+  label:focus-within {
+    outline: 3px solid var(--ink);
+  }
+  input {
+    position: absolute;
+    top: 0;
+    left: 0;
+    width: 100%;
+    height: 100%;
+    opacity: 0;
+    cursor: pointer;
+  }
+</style>

@@ -1,0 +1,30 @@
+/** How a document stands, in words; and which wait for somebody. */
+import type { IssuedDocument } from '$lib/api/types';
+import { texts } from '$lib/i18n';
+import { issuing } from '$texts/vi/issuing';
+
+export const t = texts(issuing);
+
+export const named = ({ title, number }: IssuedDocument) =>
+  `${title} ${number.replace(/^./, (first) => first.toLowerCase())}`.trim();
+
+export function standing(one: IssuedDocument): { kind: 'ok' | 'warn' | 'quiet'; words: string } {
+  const last = one.versions[0];
+  if (!last) return { kind: 'quiet', words: t(one.revision ? 'state.draft' : 'state.none') };
+  if (one.outdated) return { kind: 'warn', words: t('state.outdated') };
+  if (last.mine) return { kind: 'warn', words: t('state.mine') };
+  if (last.waits_for) return { kind: 'quiet', words: t('state.waits', { name: last.waits_for }) };
+  return { kind: 'ok', words: t(last.received_at ? 'state.received' : 'state.signed') };
+}
+
+/** At the committee: owed and not here, or here and not found sound. */
+export function lacks({ owed, versions: [last] }: IssuedDocument): boolean {
+  if (!last) return owed;
+  return !last.findings.length || last.findings.some(({ level }) => !/^(ok|note)$/.test(level));
+}
+
+/** Asks again while the page is looked at; returns what ends that. */
+export function watch(load: () => void, ms = 5000): () => void {
+  const timer = setInterval(() => document.hidden || load(), ms);
+  return () => clearInterval(timer);
+}
