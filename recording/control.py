@@ -102,6 +102,7 @@ def _spec(job: Mapping[str, Any]) -> JobSpec:
         job.get("started_at"),
         str(job.get("checkpoint_nonce") or ""),
         str(job.get("recipient") or ""),
+        bool(job.get("captions")),
     )
 
 

@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import logging
+from collections import Counter
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
@@ -30,6 +31,7 @@ SETTLE_NS = 500_000_000  # whoever was cut off with us comes back about when we 
 BACK_WITHIN_NS = 3_000_000_000  # a track still silent then has trouble of its own
 RECENT_NS = 20_000_000_000
 EXPELLED_RETRY = 2.0
+HURRIED = 3  # microphones at a time, for captions
 KINDS = {
     "camera": "video",
     "screen_share": "video",
@@ -52,6 +54,7 @@ class JobSpec:
     started_at: Any = None
     checkpoint_nonce: str = ""
     recipient: str = ""
+    captions: bool = False  # somebody reads them: speech is written at every look
 
 
 @dataclass(slots=True)
@@ -142,8 +145,8 @@ class RecordingJob:
         self._thread.shutdown()
         return facts
 
-    async def flush(self) -> None:
-        """Puts everything received so far on disk."""
+    async def flush(self, *, speech_only: bool = False) -> None:
+        """Puts everything received so far on disk, or only what captions wait for."""
         async with self._disk_turn:
             if self._stopped:
                 return
@@ -151,7 +154,8 @@ class RecordingJob:
                 if self._disk_problem:
                     await self._open_disk("disk")
                     self._start_over()
-                effects, self._effects = self._effects, []
+                waiting = self._effects
+                effects, self._effects = _speech_apart(waiting) if speech_only else (waiting, [])
                 until, told, said = await self._on_disk(
                     self._write, effects, tuple(self._new_gaps), tuple(self._speeches)
                 )
@@ -225,6 +229,8 @@ class RecordingJob:
             if self._end_gap_if_back(self._clock()):
                 await self.flush()
                 self._on_news()
+            elif self.spec.captions and not self._disk_problem:
+                await self.flush(speech_only=True)
 
     async def _on_disk(self, work: Callable[P, T], *args: P.args, **_: P.kwargs) -> T:
         return await asyncio.get_running_loop().run_in_executor(self._thread, work, *args)
@@ -395,3 +401,16 @@ class RecordingJob:
     def _rejoin(self) -> None:
         if self._task is not None and not self._task.done():
             self._client.restart()
+
+
+def _speech_apart(effects: Sequence[Effect]) -> tuple[list[Effect], list[Effect]]:
+    """Those of the microphones that sent most, as one that is spoken into does, and the rest."""
+    sent = Counter[str]()
+    for effect in effects:
+        if isinstance(effect, Append) and effect.head.source == "microphone":
+            sent[effect.head.track] += len(effect.data)
+    tracks, speech, rest = dict(sent.most_common(HURRIED)), list[Effect](), list[Effect]()
+    for effect in effects:
+        spoken = isinstance(effect, Begin | Append | Close) and effect.head.track in tracks
+        (speech if spoken else rest).append(effect)
+    return speech, rest

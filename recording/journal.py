@@ -71,14 +71,22 @@ def clock_bytes(ticks: int, utc_ns: int) -> bytes:
 
 def read(path: Path) -> Journal | None:
     """None if not even the head is whole."""
-    data = path.read_bytes()
+    return parse(path.read_bytes())
+
+
+def parse(data: bytes) -> Journal | None:
     end = data.find(b"\n", len(MAGIC))
     if not data.startswith(MAGIC) or end < 0:
         return None
     head = SegmentHead(**json.loads(data[len(MAGIC) : end]))
+    units, clock, at = records(data, end + 1)
+    return Journal(head, tuple(units), clock, at != len(data))
+
+
+def records(data: bytes, at: int) -> tuple[list[Unit], tuple[int, int] | None, int]:
+    """The whole ones from there on: units, the newest clock, and where they end."""
     units: list[Unit] = []
     clock: tuple[int, int] | None = None
-    at = end + 1
     while at + _RECORD.size <= len(data):
         length, checksum, kind = _RECORD.unpack_from(data, at)
         body = data[at + _RECORD.size : at + _RECORD.size + length]
@@ -90,4 +98,4 @@ def read(path: Path) -> Journal | None:
             units.append(Unit(ticks, arrival_ns, bool(key), body[_UNIT.size :]))
         elif kind == CLOCK:
             clock = _CLOCK.unpack(body)
-    return Journal(head, tuple(units), clock, at != len(data))
+    return units, clock, at

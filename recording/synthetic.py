@@ -39,7 +39,12 @@ def speech(path: Path, text: str = SPOKEN, seconds: int = 8) -> None:
         check=True,
         capture_output=True,
     ).stdout
-    write(path, _encode_audio(_resampled(spoken)[: seconds * AUDIO_CLOCK], seconds, 24_000))
+    voice(path, spoken, seconds)
+
+
+def voice(path: Path, wav: bytes, seconds: int = 8) -> None:
+    """A loop of a WAV file's sound."""
+    write(path, _encode_audio(_resampled(wav)[: seconds * AUDIO_CLOCK], seconds, 24_000))
 
 
 def hum(path: Path, seconds: int = 8, pitch: int = 160) -> None:

@@ -67,6 +67,7 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     add("app", app, "chỉ chạy ứng dụng (HTTP)")
     add("media", media, "chỉ chạy máy chủ hình và tiếng, tương thích LiveKit")
     add("recorder", recorder, "chỉ chạy bộ phận ghi âm, ghi hình")
+    add("scribe", scribe, "chỉ chạy bộ phận chép lời phát biểu thành chữ")
     add("worker", worker, "chỉ chạy việc nền: báo cáo, gửi cấp trên")
     migrate_command = add(
         "migrate", migrate, "nâng cơ sở dữ liệu lên phiên bản của chương trình này"
@@ -140,6 +141,18 @@ def recorder(_options: argparse.Namespace) -> int:
     configure("recorder")
     run(config)
     return 0
+
+
+def scribe(_options: argparse.Namespace) -> int:
+    from server.priority import stand_back
+
+    stand_back()  # before anything else is loaded: the others are starting too
+    from server.logs import configure
+    from server.scribe.service import run
+
+    config = settings(at_work=False)
+    configure("scribe")
+    run(config)
 
 
 def worker(_options: argparse.Namespace) -> int:

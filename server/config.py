@@ -14,6 +14,7 @@ from server.outgoing.gateway import BadGateway, Gateway
 from server.outgoing.settings import BadMailServer, MailServer
 from server.signatures.settings import SigningSettings
 from server.texts import say
+from server.words.settings import WordsSettings
 from signaling.client.inside import reachable
 
 MIN_SECRET = 32  # characters; an HS256 key shorter than its hash is weaker than the hash
@@ -87,6 +88,7 @@ class Config:
     sms: Gateway | None
     upkeep: UpkeepSettings
     signing: SigningSettings
+    words: WordsSettings
     seat: str  # of a process under a supervisor: never held by two living ones
     instance: str = field(default_factory=lambda: secrets.token_hex(8))
 
@@ -164,6 +166,7 @@ class Config:
             signing=SigningSettings.read(
                 env, data, read.secret("CHIBO_TSA_URL").value, read.problems
             ),
+            words=WordsSettings.read(env, lambda name: read.secret(name).value, read.problems),
             seat=env.get("CHIBO_SEAT", ""),
             name=env.get("CHIBO_NAME") or "Sinh hoạt chi bộ trực tuyến",
             operator=env.get("CHIBO_OPERATOR", ""),

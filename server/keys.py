@@ -79,6 +79,11 @@ class Keyring:
         """HMAC-SHA-256 in hex, under a key of its own for each purpose."""
         return hmac.new(self._derive(f"mac/{purpose}"), data, hashlib.sha256).hexdigest()
 
+    @property
+    def of_worker(self) -> str:
+        """The bearer key of worker and scribe, which share the installation's key files."""
+        return self.mac("service", b"worker")
+
     def token(self) -> str:
         """A new bearer token: 256 random bits, 43 characters. Store only its hash."""
         return secrets.token_urlsafe(32)

@@ -123,7 +123,13 @@ def programs(plan: Plan) -> list[Program]:
         ready = app_ready(local, ("recorder",))
         found.append(Program(f"{kind}/recorder", ("recorder",), internal, ready))
     found.append(Program(f"{kind}/worker", ("worker",), env, app_ready(local, ("worker",))))
+    if config.words.recognises:
+        found.append(Program(f"{kind}/scribe", ("scribe",), env, _not_waited_for))
     return found
+
+
+async def _not_waited_for() -> bool:
+    return True
 
 
 def readiness(url: str, timeout: float) -> dict[str, Any] | None:

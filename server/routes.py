@@ -56,6 +56,12 @@ from server.submission import models as f
 from server.submission.pieces import PIECE
 from server.vault import api as vault
 from server.vault import models as kept
+from server.words import api as words
+from server.words import captions, wire
+from server.words import jobs as scribe
+from server.words import models as w
+from server.words.search import search_speech
+from server.words.taking import MOST_WORDS, take_words
 
 
 def of_command(name: str, law: Law) -> Route:
@@ -159,6 +165,25 @@ ROUTES: list[Route] = [
     Route("POST", "/api/room-device", s.PairBody, s.RoomDevice, Who.ANYONE, session.join_as_room),
     Route("POST", "/api/room-device/screen", s.RoomKeyBody, s.RoomDevice, Who.ANYONE, session.show_room),
     *starmap(of_command, LAWS.items()),
+    # the session in words
+    Route("POST", "/api/scribe/jobs", None, wire.ScribeJobs, Who.WORKER, scribe.list_jobs),
+    Route("POST", "/api/scribe/{session_id}/sound", wire.SegmentAsked, None, Who.WORKER, scribe.give_sound),
+    Route("POST", "/api/scribe/{session_id}/text", wire.TrackText, Done, Who.WORKER, scribe.take_text, max_body=1024 * 1024),
+    Route("POST", "/api/scribe/{session_id}/captions", wire.HeardLines, Done, Who.WORKER, captions.take_lines),
+    Route("POST", "/api/scribe/{session_id}/finished", None, Done, Who.WORKER, scribe.finish),
+    Route("GET", "/api/sessions/{session_id}/recognition", None, w.WordsOffered, Who.PARTICIPANT, words.show_offer),
+    Route("WS", "/api/sessions/{session_id}/captions", None, None, Who.PARTICIPANT, captions.live_captions),
+    Route("GET", "/api/sessions/{session_id}/missed", None, w.MissedWords, Who.PARTICIPANT, captions.show_missed, rate=HEAVY),
+    Route("GET", "/api/sessions/{session_id}/heard", None, w.SessionWords, Who.PARTICIPANT, words.at_the_desk(words.show_words), rate=HEAVY),
+    Route("POST", "/api/sessions/{session_id}/heard/advice", w.AdviceBody, w.SessionWords, Who.PARTICIPANT, words.at_the_desk(words.ask_advice), rate=HEAVY),
+    Route("PUT", "/api/sessions/{session_id}/heard/lines/{line}", w.MendBody, w.SessionWords, Who.PARTICIPANT, words.at_the_desk(words.mend), rate=HEAVY),
+    Route("GET", "/api/sessions/{session_id}/heard/lines/{line}/sound", None, None, Who.PARTICIPANT, words.at_the_desk(words.play), rate=HEAVY),
+    Route("GET", "/api/sessions/{session_id}/words", None, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.show_words, rate=HEAVY),
+    Route("POST", "/api/sessions/{session_id}/words/advice", w.AdviceBody, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.ask_advice, rate=HEAVY),
+    Route("PUT", "/api/sessions/{session_id}/words/lines/{line}", w.MendBody, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.mend, rate=HEAVY),
+    Route("POST", "/api/search/speech", w.SpeechSearch, w.SpeechHits, Who.WATCHING, search_speech, rate=HEAVY),
+    Route("POST", "/api/peer/words/{session_id}", w.HandedTranscript, Done, Who.PEER, take_words, max_body=MOST_WORDS, rate=PEER),
+    Route("GET", "/api/officer/sessions/{session_id}/words", None, w.SessionWords, Who.READER_WATCHING, words.show_handed_words, rate=HEAVY),
     # recordings
     Route("GET", "/api/recorder/jobs", None, r.RecorderJobs, Who.RECORDER, recordings.list_jobs),
     Route("POST", "/api/recorder/checkpoints", r.Checkpoint, Done, Who.RECORDER, recordings.take_checkpoint, max_body=1024 * 1024),

@@ -43,6 +43,7 @@ from server.submission.witness import BadCountersignature, Witness
 from server.vault.destroying import Destroyer
 from server.vault.escort import Escort
 from server.vault.moving import Mover
+from server.words import handing
 
 LEASE, RENEW = 6, 2.0  # seconds; another worker takes over this soon after a kill
 LOOK = 0.5  # seconds between two looks at the database; the close of a session is seen this soon
@@ -115,6 +116,7 @@ class Worker:
             (self._back_up, REVIEWS),
             (self._hand_over, LOOK),
             (self._keep_recordings, RETRY),
+            (self._words, PEOPLE),
         )
         woken = ((self._prepare, self._something_taken), (self._send, self._something_queued))
         self._tasks = [asyncio.create_task(self._lead())]
@@ -189,6 +191,9 @@ class Worker:
 
     async def _film(self) -> None:
         await make_next(self.services)
+
+    async def _words(self) -> None:
+        await handing.hand_over(self.services, self.client)
 
     async def _email(self) -> None:
         await send_due(self.services, "email")

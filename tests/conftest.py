@@ -36,6 +36,7 @@ settings.register_profile("wandering", settings.get_profile("steady"), derandomi
 settings.load_profile("steady")
 
 os.environ["CHIBO_SETTINGS"] = ""  # an installation of this machine is none of ours
+os.environ["CHIBO_SCRIBE"] = "off"  # where it is not the subject, it only takes the processor
 
 
 def pytest_collection_finish() -> None:

@@ -12,7 +12,7 @@ from voting.rules_ballots import BALLOTS_UNSAID
 from voting.rules_course import COURSE
 from voting.rules_data import ENTRIES, LABEL
 from voting.rules_open import BEFORE
-from voting.rules_product import ONCE_FIXED, OUTSIDE_SESSIONS
+from voting.rules_product import NO_WORDS, ONCE_FIXED, OUTSIDE_SESSIONS
 from voting.ruleset import Confidence, Rule, RuleSet, RuleValue
 
 __all__ = [
@@ -29,7 +29,7 @@ __all__ = [
 
 
 # What a log means that lacks these entries.
-UNSAID = (*ONCE_FIXED, *OUTSIDE_SESSIONS, *COURSE, *BEFORE, *BALLOTS_UNSAID)
+UNSAID = (NO_WORDS, *ONCE_FIXED, *OUTSIDE_SESSIONS, *COURSE, *BEFORE, *BALLOTS_UNSAID)
 
 
 @cache

@@ -109,9 +109,17 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
     ),
 )
 
+_WORDS = (
+    "Máy chủ có chép lời phát biểu thành chữ, để làm phụ đề, tìm kiếm và giúp thư ký không? "
+    "Bản máy chép không phải là bằng chứng."
+)
+# Who was summoned before this entry was not told of it.
+NO_WORDS = _choice("words.recognised", False, _WORDS)
+
 PRODUCT: tuple[Rule, ...] = (
     *ONCE_FIXED,
     *OUTSIDE_SESSIONS,
+    _choice("words.recognised", True, _WORDS),
     _choice(
         "opening.early_minutes",
         15,

@@ -36,6 +36,10 @@ PASSED_ON = (
     "CHIBO_MEDIA_TCP_PORT",
     "CHIBO_MEDIA_WORKERS",
     "CHIBO_WEB_DIST",
+    "CHIBO_SCRIBE",
+    "CHIBO_SCRIBE_DIR",
+    "CHIBO_SCRIBE_MODEL",
+    "CHIBO_SCRIBE_URL",
     # Another media server in the place of our own engine.
     "LIVEKIT_URL",
     "LIVEKIT_INTERNAL_URL",

@@ -41,7 +41,7 @@ def cookie(request: HTTPConnection, name: str) -> str:
 
 def worker_key(keys: Keyring) -> str:
     """The bearer key of the worker, which shares the installation's key files."""
-    return keys.mac("service", b"worker")
+    return keys.of_worker
 
 
 async def principal_of(services: CoreServices, request: HTTPConnection, now: datetime) -> Principal:
@@ -336,6 +336,7 @@ CHECKS: dict[Who, Check] = {
     Who.ANYONE: anyone,
     Who.PASSWORD_GIVEN: password_given,
     Who.SIGNED_IN: signed_in,
+    Who.WATCHING: _and_proven(signed_in, watching_lasts),
     Who.CELL_MEMBER: cell_member,
     Who.CELL_LEADER: cell_leader,
     Who.CELL_KEEPER: cell_keeper,

@@ -15,6 +15,7 @@ class Who(Enum):
     ANYONE = "anyone"
     PASSWORD_GIVEN = "password_given"  # password checked, second factor still missing
     SIGNED_IN = "signed_in"  # password and second factor
+    WATCHING = "watching"  # and proved it as lately as playing a recording takes
     CELL_MEMBER = "cell_member"  # of {cell_id}, not a former one
     CELL_LEADER = "cell_leader"  # secretary or deputy of {cell_id}
     CELL_KEEPER = "cell_keeper"  # leader of {cell_id}, or an administrator

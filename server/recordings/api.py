@@ -18,8 +18,9 @@ from server.recordings.verdict import session_verdict
 from server.session.log import events as e
 from server.session.running.media import recorder_token
 from server.store import recordings as store
-from server.store import sessions, vault
+from server.store import sessions, transcripts, vault
 from server.vault.keys import recipient_for
+from server.words import jobs as words
 
 
 async def list_jobs(call: Call) -> m.RecorderJobs:
@@ -40,6 +41,8 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
             raise BadInput("recorder_name")
         mine = await sharing.share(services.database, running, recorder)
     services.senses.hear(recorder, asked.get("problem", "")[:200], call.now)
+    may_caption = mine and services.config.words.captions
+    captioned = await services.database.read(transcripts.captioned, call.now) if may_caption else ()
     for session_id in sorted(mine):
         state = await services.session.state(session_id)
         jobs.append(
@@ -51,6 +54,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
                 confirm_seconds=state.rules.number("recording.confirm_seconds"),
                 started_at=state.waiting_at or state.time,
                 checkpoint_nonce=state.recorder.nonce,
+                captions=session_id in captioned,
                 recipient=await recipient_for(services, session_id),
             )
         )
@@ -73,6 +77,7 @@ async def take_checkpoint(call: Call) -> Done:
         said.session_id, said, posted.key_id, now, posted.body, posted.signature
     )
     await services.database.write(store.begin, said.session_id, now)
+    await words.begin(services, said.session_id, now)
     return Done()
 
 

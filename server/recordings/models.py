@@ -15,6 +15,7 @@ class RecorderJob(Model):
     started_at: datetime
     checkpoint_nonce: str
     recipient: str  # age public key to which finished segments are sealed; empty for none
+    captions: bool = False  # somebody reads them: speech is to reach the disk at once
 
 
 class RecorderJobs(Model):

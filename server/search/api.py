@@ -19,7 +19,7 @@ async def search(call: Call) -> SearchHits:
         raise BadInput("search_empty")
 
     def read(conn: Connection) -> list[SearchHit]:
-        reach = _reach(conn, call)
+        reach = reach_of(conn, call)
         return [
             SearchHit(
                 **{key: row[key] for key in SearchHit.model_fields if key in row},
@@ -35,7 +35,7 @@ async def search(call: Call) -> SearchHits:
     return SearchHits(hits=hits[:PAGE], more=len(hits) > PAGE)
 
 
-def _reach(conn: Connection, call: Call) -> passages.Reach:
+def reach_of(conn: Connection, call: Call) -> passages.Reach:
     me, roles = call.principal.account_id or "", call.principal.roles
     officer = any(role == "officer" for role, _ in roles)
     summoned = passages.summoned_to(conn, me)

@@ -22,6 +22,7 @@ from server.store import film_tables as film_tables
 from server.store import issuing_tables as issuing_tables
 from server.store import need_tables
 from server.store import vault_tables as vault_tables
+from server.store import words_tables as words_tables
 from server.store.columns import Id, Word, at, ref, text
 
 metadata = need_tables.metadata  # those are part of it, and `peer_tables`

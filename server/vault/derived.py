@@ -17,13 +17,13 @@ from typing import BinaryIO
 from server.blobs import BlobMissing, bounds
 from server.core import CoreServices, Piece
 from server.http.errors import Conflict
-from server.store import films
+from server.store import films, transcripts
 from server.store.database import Connection
 from server.vault.keys import require_kept, session_key
 
 PART = 4 * 1024 * 1024  # bytes
 # Rows that tell what was said. Each is called with the session in the transaction that destroys.
-FORGET: tuple[Callable[[Connection, str], object], ...] = (films.forget,)
+FORGET: tuple[Callable[[Connection, str], object], ...] = (films.forget, transcripts.forget)
 
 
 async def put(services: CoreServices, session_id: str, name: str, data: bytes) -> None:

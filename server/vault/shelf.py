@@ -5,6 +5,7 @@ import hashlib
 from collections.abc import Sequence
 from contextlib import suppress
 from functools import lru_cache
+from pathlib import Path
 
 from recording.manifest import NAME as MANIFEST
 from recording.manifest import Record
@@ -34,9 +35,20 @@ async def as_recorded(services: CoreServices, session_id: str, name: str) -> byt
     if name != MANIFEST:
         await require_kept(services, session_id)
     path = await asyncio.to_thread(file_in, directory_of(services, session_id), name)
+    return await _wherever(services, session_id, path)
+
+
+async def by_file(services: CoreServices, session_id: str, file: str) -> bytes:
+    """The same for who has the manifest's line, and spares us reading all of a growing one."""
+    await require_kept(services, session_id)
+    path = directory_of(services, session_id) / "segments" / Path(file).name
+    return await _wherever(services, session_id, path)
+
+
+async def _wherever(services: CoreServices, session_id: str, path: Path) -> bytes:
     with suppress(OSError):
         return await asyncio.to_thread(path.read_bytes)
-    store, there = store_of(services), f"{session_id}/segments/{name}"
+    store, there = store_of(services), f"{session_id}/segments/{path.name}"
     if store is not None and NAME.fullmatch(there):
         with suppress(BlobMissing):
             return await store.get(there)

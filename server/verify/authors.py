@@ -71,6 +71,7 @@ AUTHORS: Mapping[str, tuple[str, ...]] = {
     "checkpointed": (RECORDER,),
     "head-witnessed": (UPPER,),
     "recording-finished": (RECORDER, SYSTEM),
+    "transcript-made": (SYSTEM,),
     "report-sealed": (SYSTEM,),
     "report-received": (UPPER,),
     "documents-numbered": (SYSTEM,),

@@ -35,6 +35,7 @@ _STAGES: Mapping[str, tuple[str, ...]] = {
     "score-claimed": ("concluding", "minutes"),
     "score-agreed": ("concluding", "minutes"),
     "minutes-agreed": ("minutes",),
+    "transcript-made": ("ended",),
     "documents-numbered": ("ended",),
 }
 _PLACES = {"device": "remote", "vouch": "remote", "code": "in_room", "secretary": "in_room"}

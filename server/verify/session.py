@@ -26,12 +26,13 @@ UNCOUNTED = work.LINES | frozenset(
     agenda-approved item-started item-finished item-postponed floor-asked floor-withdrawn
     floor-given floor-ended muted note-added vote-extended objection-raised chat-allowed
     message-said recess-begun resumed concluded chair-asked chair-answered chair-taken chair-handed
-    recording-gap checkpointed recording-finished""".split()  # noqa: SIM905
+    recording-gap checkpointed recording-finished transcript-made""".split()  # noqa: SIM905
 )
 ENDS = ("closed", "adjourned", "abandoned")
 AFTER_END = (
     "head-witnessed",
     "recording-finished",
+    "transcript-made",
     "documents-numbered",
     "report-sealed",
     "report-received",

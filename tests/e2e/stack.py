@@ -51,6 +51,7 @@ class Stack:
         self.env = {
             **os.environ,
             "CHIBO_DATA": str(data),
+            "CHIBO_SCRIBE": "off",
             "CHIBO_PORT": str(self.port),
             "CHIBO_COMMITTEE_PORT": str(self.committee_port),
             "CHIBO_MEDIA_PORT": str(media),

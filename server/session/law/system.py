@@ -54,6 +54,8 @@ def system_note(state: State, event: Event, now: datetime) -> Events:
             return report.numbered(state, event)
         case e.ReportReviewed():
             return report.reviewed(state, event)
+        case e.TranscriptMade() if state.report_sealed:
+            return [] if state.transcript else [event]
         case e.RecordingFinished():
             return [] if state.recording_finished else [event]
         case _:

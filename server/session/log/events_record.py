@@ -70,6 +70,16 @@ class RecordingFinished:
 
 
 @dataclass(frozen=True, slots=True)
+class TranscriptMade:
+    """A machine has turned the recording into text. That text is evidence of nothing."""
+
+    TYPE: ClassVar[str] = "transcript-made"
+    sha256: str
+    utterances: int
+    recogniser: str
+
+
+@dataclass(frozen=True, slots=True)
 class ReportSealed:
     """Each file of the report by name, and the installation's signature over the report's hash."""
 
@@ -129,6 +139,7 @@ RecordEvent = (
     | Checkpointed
     | HeadWitnessed
     | RecordingFinished
+    | TranscriptMade
     | ReportSealed
     | ReportReceived
     | DocumentsNumbered

@@ -247,6 +247,8 @@ def _record(state: State, logged: Logged) -> State | None:
         case e.RecordingFinished():
             recorder = replace(state.recorder, stage=RecorderStage.OFF, since=logged.time)
             return replace(state, recorder=recorder, recording_finished=True)
+        case e.TranscriptMade(sha256=digest):
+            return replace(state, transcript=digest)
         case e.ReportSealed(sha256=digest):
             return replace(state, report_sealed=digest)
         case e.ReportReceived() as event:

@@ -389,6 +389,7 @@ class State:
     witnessed_at: datetime | None = None
     unwitnessed: bool = True  # something other than a countersignature stands at the end
     recording_finished: bool = False
+    transcript: str = ""  # SHA-256
     report_sealed: str = ""  # SHA-256
     report_received: ReportReceived | None = None
     review: ReportReviewed | None = None  # the last one

@@ -86,6 +86,7 @@ def reported() -> Meeting:
     m.append([e.RecordingFinished("0" * 64, 1, 1, 1)], e.RECORDER)
     m.append([e.DocumentsNumbered(2026, (("minutes", 1),))], e.SYSTEM)
     m.append([e.ReportSealed(seal, (), "key", "signature")], e.SYSTEM)
+    m.append([e.TranscriptMade("b" * 64, 1, "viet-asr")], e.SYSTEM)
     m.append(upper, e.UPPER)
     return m.give("p01", "correct-report", text="Đã bổ sung")
 

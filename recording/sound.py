@@ -1,0 +1,58 @@
+"""Recorded sound as recognisers take it: one channel, 16 kHz, 16 bits."""
+
+import io
+import wave
+from collections.abc import Iterable
+
+import av
+
+from recording.errors import BadSegment
+
+RATE = 16_000
+
+
+def decoded(file: bytes) -> bytes:
+    """The samples of a segment, or of any other file of sound. Raises BadSegment."""
+    resampler = av.AudioResampler("s16", "mono", RATE)
+    try:
+        with av.open(io.BytesIO(file), "r") as container:
+            return _samples(resampler, [*container.decode(audio=0), None])
+    except (av.FFmpegError, IndexError, ValueError) as error:
+        raise BadSegment(f"no sound: {error}") from error
+
+
+def excerpt(segments: Iterable[tuple[int, bytes]], from_ms: int, to_ms: int) -> bytes:
+    """A WAV file of that time, out of segments and when each begins. Raises BadSegment."""
+    each = 2 * RATE // 1000  # bytes of a millisecond
+    parts = (
+        decoded(file)[max(0, from_ms - at) * each : (to_ms - at) * each] for at, file in segments
+    )
+    return wav(b"".join(parts))
+
+
+def wav(samples: bytes) -> bytes:
+    file = io.BytesIO()
+    with wave.open(file, "wb") as out:
+        out.setparams((1, 2, RATE, len(samples) // 2, "NONE", ""))
+        out.writeframes(samples)
+    return file.getvalue()
+
+
+class Decoder:
+    """Of one track's Opus packets, as they come."""
+
+    def __init__(self) -> None:
+        self._codec = av.CodecContext.create("libopus", "r")
+        self._resampler = av.AudioResampler("s16", "mono", RATE)
+
+    def decode(self, packet: bytes) -> bytes:
+        """Nothing for a packet that is no sound."""
+        try:
+            return _samples(self._resampler, self._codec.decode(av.Packet(packet)))
+        except av.FFmpegError:
+            return b""
+
+
+def _samples(resampler: av.AudioResampler, frames: Iterable[av.AudioFrame | None]) -> bytes:
+    made = (part for frame in frames for part in resampler.resample(frame))
+    return b"".join(bytes(part.planes[0])[: 2 * part.samples] for part in made)

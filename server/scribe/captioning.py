@@ -1,0 +1,121 @@
+"""Captions from the recorder's open journals: what is not recorded is never heard here."""
+
+import secrets
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+import numpy as np
+
+from recording.journal import Unit
+from recording.overhearing import Overhearing
+from recording.sound import RATE, Decoder
+from server.scribe.embedded import EDGE, Embedded, Stream
+from server.scribe.recogniser import Samples, level, levelled, samples_of
+from server.scribe.stretches import FRAME, SILENT
+from server.words.wire import MOST_TEXT, HeardLine
+
+AT_ONCE = 3  # speakers of a session
+LINES = 6  # that are kept for readers
+TOO_LATE_NS = 3_000_000_000  # older sound is left to the transcript
+STOPPED_NS = 600_000_000  # without a packet
+ABOVE_NOISE = 2.5
+NOISE_RISES = 1.005  # a frame; it falls at once
+PAUSE, BREATH = 30, 6  # blank frames of 40 ms that end a line, and a long one
+LONG, LONGEST = 15.0, 60.0  # seconds
+
+
+@dataclass(slots=True)
+class _Line:
+    stream: Stream
+    id: str
+    text: str = ""
+
+
+class _Microphone:
+    def __init__(self, participant: str) -> None:
+        self.participant, self.heard_ns = participant, 0
+        self.line: _Line | None = None
+        self._decoder, self._ticks = Decoder(), 0
+        self._before: Samples = np.zeros(EDGE, np.float32)
+        self._noise, self._speech = SILENT, 0.0
+
+    def sound(self, units: Sequence[Unit]) -> Samples:
+        """With the pauses in which a browser sends nothing."""
+        data = bytearray()
+        for unit in units:
+            pause, self._ticks = (unit.ticks - self._ticks) * RATE // 48_000, unit.ticks
+            data += bytes(2 * min(pause - FRAME, EDGE)) if pause > 3 * FRAME else b""
+            data += self._decoder.decode(unit.data)
+        return samples_of(bytes(data))
+
+    def is_loud(self, sound: Samples) -> bool:
+        loud = False
+        for at in range(0, len(sound) - FRAME + 1, FRAME):
+            now = level(sound[at : at + FRAME])
+            self._noise = max(SILENT, min(now, self._noise * NOISE_RISES))
+            if now > ABOVE_NOISE * self._noise:
+                self._speech, loud = max(now / 2, self._speech * 0.995), True
+        return loud
+
+    def remember(self, sound: Samples) -> None:
+        """A word begins before it is loud."""
+        self._before = np.concatenate([self._before, sound])[-EDGE:]
+
+    def hear(self, sound: Samples, model: Callable[[], Embedded]) -> tuple[_Line, list[str]]:
+        if self.line is None:
+            self.line = _Line(Stream(model()), secrets.token_hex(4))
+            sound, self._before = np.concatenate([self._before, sound]), np.zeros(EDGE, np.float32)
+        return self.line, self.line.stream.more(levelled(sound, self._speech))
+
+
+class Captioning:
+    """Of one session. `lines` are the newest; their text only grows."""
+
+    def __init__(self, directory: Path, model: Callable[[], Embedded]) -> None:
+        self._journals, self._model = Overhearing(directory), model
+        self._microphones: dict[str, _Microphone] = {}
+        self.lines: dict[str, HeardLine] = {}
+
+    def go_on(self, now_ns: int) -> bool:
+        """Whether there is something new to show. Raises Unusable or OSError."""
+        before = dict(self.lines)
+        for head, units in self._journals.news():
+            if fresh := [one for one in units if now_ns - one.arrival_ns < TOO_LATE_NS]:
+                if head.track not in self._microphones:
+                    self._microphones[head.track] = _Microphone(head.participant)
+                self._microphones[head.track].heard_ns = now_ns
+                self._hear(self._microphones[head.track], fresh)
+        for microphone in self._microphones.values():
+            if now_ns - microphone.heard_ns > STOPPED_NS:
+                self._end(microphone)
+        return self.lines != before
+
+    def close(self) -> None:
+        self._journals.close()
+
+    def _hear(self, microphone: _Microphone, units: Sequence[Unit]) -> None:
+        sound = microphone.sound(units)
+        loud = microphone.is_loud(sound)
+        speaking = sum(one.line is not None for one in self._microphones.values())
+        if microphone.line is None and (not loud or speaking >= AT_ONCE):
+            microphone.remember(sound)
+            return
+        line, syllables = microphone.hear(sound, self._model)
+        self._add(microphone, line, syllables)
+        seconds, blanks = line.stream.seconds, line.stream.blanks
+        paused = not loud and blanks >= (BREATH if seconds > LONG else PAUSE)
+        if paused or blanks >= 3 * PAUSE or seconds > LONGEST:  # noise makes way for a speaker
+            self._end(microphone)
+
+    def _end(self, microphone: _Microphone) -> None:
+        line, microphone.line = microphone.line, None
+        if line is not None:
+            self._add(microphone, line, line.stream.rest())
+
+    def _add(self, microphone: _Microphone, line: _Line, syllables: Sequence[str]) -> None:
+        if syllables:
+            line.text = " ".join([line.text, *syllables]).strip()[:MOST_TEXT]
+            self.lines.pop(line.id, None)
+            heard = HeardLine(id=line.id, participant=microphone.participant, text=line.text)
+            self.lines = dict([*self.lines.items(), (line.id, heard)][-LINES:])

@@ -1,0 +1,61 @@
+"""The scribe's one line: to the application."""
+
+from collections.abc import Sequence
+
+import httpx
+
+from recording.errors import BadSegment
+from recording.manifest import Record
+from server.http.model import Done, Model
+from server.words.wire import HeardLine, HeardLines, ScribeJob, ScribeJobs, SegmentAsked, TrackText
+from signaling.client.inside import tls
+
+LOST = ("recording_damaged", "recording_altered")  # no waiting brings such a segment back
+
+
+class AppAway(Exception):
+    """The application did not answer, or refused; with its code if it gave one."""
+
+
+class Application:
+    """All raise AppAway."""
+
+    def __init__(self, url: str, key: str) -> None:
+        self._http = httpx.Client(
+            base_url=f"{url}/api/scribe",
+            headers={"authorization": f"Bearer {key}"},
+            timeout=20,
+            trust_env=False,
+            verify=tls(url) if url.startswith("https:") else False,
+        )
+
+    def jobs(self) -> list[ScribeJob]:
+        return ScribeJobs.model_validate_json(self._post("jobs", Done()), extra="ignore").jobs
+
+    def sound(self, session_id: str, segment: Record) -> bytes:
+        """Raises BadSegment for one that is gone, or not as it was recorded."""
+        asked = SegmentAsked(file=segment["file"], sha256=segment["sha256"])
+        try:
+            return self._post(f"{session_id}/sound", asked)
+        except AppAway as error:
+            if str(error) in LOST:
+                raise BadSegment(asked.file) from error
+            raise
+
+    def keep(self, session_id: str, text: TrackText) -> None:
+        self._post(f"{session_id}/text", text)
+
+    def show(self, session_id: str, lines: Sequence[HeardLine]) -> None:
+        self._post(f"{session_id}/captions", HeardLines(lines=list(lines)))
+
+    def finish(self, session_id: str) -> None:
+        self._post(f"{session_id}/finished", Done())
+
+    def _post(self, path: str, body: Model) -> bytes:
+        try:
+            answer = self._http.post(path, json=body.model_dump(mode="json"))
+            if answer.is_success:
+                return answer.content
+            raise AppAway(answer.json()["code"])
+        except (httpx.HTTPError, ValueError, KeyError, TypeError) as error:
+            raise AppAway(type(error).__name__) from error

@@ -1,0 +1,40 @@
+"""The models: loaded when somebody first speaks, given back when no session needs them."""
+
+import threading
+from typing import TYPE_CHECKING
+
+from server.words.settings import WordsSettings
+
+if TYPE_CHECKING:
+    from server.scribe.embedded import Embedded
+    from server.scribe.recogniser import Recogniser
+
+
+class Ears:
+    """Both raise Unusable."""
+
+    def __init__(self, settings: WordsSettings) -> None:
+        self._settings, self._loading = settings, threading.RLock()
+        self._embedded: Embedded | None = None
+        self._chosen: Recogniser | None = None
+
+    def embedded(self) -> "Embedded":
+        from server.scribe.embedded import Embedded
+
+        with self._loading:
+            self._embedded = self._embedded or Embedded()
+            return self._embedded
+
+    def chosen(self) -> "Recogniser":
+        from server.scribe.others import Remote, Sherpa
+
+        if self._settings.recogniser:
+            return Remote(self._settings.recogniser)
+        with self._loading:
+            folder = self._settings.folder
+            self._chosen = self._chosen or (Sherpa(folder) if folder else self.embedded())
+            return self._chosen
+
+    def rest(self) -> None:
+        with self._loading:
+            self._embedded = self._chosen = None

@@ -1,0 +1,70 @@
+"""The recognisers that settings name: a folder for sherpa-onnx, or the body's own server."""
+
+import asyncio
+import math
+import os
+from collections.abc import Sequence
+from pathlib import Path
+
+import numpy as np
+
+from recording.sound import RATE, wav
+from server.scribe.recogniser import Samples, Syllable, joined, level, levelled
+from server.words import own_network
+from server.words.settings import Server, Unusable, transducer_in
+from server.written import one_line
+
+MOST_PROMPT = 600  # characters; Whisper keeps 224 tokens of it
+PATIENCE = 120.0  # seconds
+
+
+class Sherpa:
+    """A transducer: encoder, decoder, joiner and tokens.txt. With bpe.vocab it favours phrases."""
+
+    def __init__(self, folder: Path) -> None:
+        os.environ["ORT_DISABLE_TELEMETRY"] = "1"  # it brings an ONNX Runtime of its own
+        import sherpa_onnx
+
+        files, vocabulary = transducer_in(folder), folder / "bpe.vocab"
+        self.name = f"sherpa-onnx {folder.name}"
+        self._favours = vocabulary.is_file()
+        tokens = Path(files["tokens"]).read_text("utf-8")
+        self._capitals = sum(map(str.isupper, tokens)) > sum(map(str.islower, tokens))
+        spelling = {"modeling_unit": "bpe", "bpe_vocab": str(vocabulary)} if self._favours else {}
+        try:
+            self._model = sherpa_onnx.OfflineRecognizer.from_transducer(
+                **files, **spelling, num_threads=1, decoding_method="modified_beam_search"
+            )
+        except RuntimeError as error:
+            raise Unusable(f"sherpa-onnx does not take {folder}: {error}") from error
+
+    def hear(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
+        plain = ("".join(c if c.isalpha() else " " for c in phrase) for phrase in phrases)
+        favoured = "/".join(one.upper() if self._capitals else one.lower() for one in plain)
+        stream = self._model.create_stream(favoured if self._favours and favoured else None)
+        stream.accept_waveform(RATE, levelled(sound, level(sound)) / 32768)
+        self._model.decode_stream(stream)
+        found = stream.result
+        sure = (min(1.0, math.exp(score)) for score in found.ys_log_probs)
+        return joined(zip(found.tokens, sure, strict=True))
+
+
+class Remote:
+    """Whatever speaks `/v1/audio/transcriptions`. It says nothing of how sure it is."""
+
+    def __init__(self, server: Server) -> None:
+        self._server, self.name = server, server.model
+
+    def hear(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
+        file = wav(levelled(sound, level(sound)).astype(np.int16).tobytes())
+        asked = own_network.post(
+            self._server,
+            "audio/transcriptions",
+            PATIENCE,
+            data={"model": self.name, "language": "vi", "prompt": ", ".join(phrases)[:MOST_PROMPT]},
+            files={"file": ("speech.wav", file, "audio/wav")},
+        )
+        match asyncio.run(asked):
+            case {"text": str(text)}:
+                return [Syllable(one, None) for one in one_line(text).split()]
+        raise Unusable("the answer has no text")

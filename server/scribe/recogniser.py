@@ -1,0 +1,50 @@
+"""What every recogniser is given and gives."""
+
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple, Protocol
+
+import numpy as np
+from numpy.typing import NDArray
+
+Samples = NDArray[np.float32]  # at 16 kHz, with the values of 16 bits
+SPEECH_LEVEL = 3277.0  # -20 dBFS, where models make the fewest errors
+MOST_GAIN = 30.0
+BEGINS = ("▁", " ")  # a piece that begins a syllable
+
+
+class Syllable(NamedTuple):
+    text: str
+    sure: int | None  # per cent; None where the recogniser does not say
+
+
+class Recogniser(Protocol):
+    name: str
+
+    def hear(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
+        """One utterance; in doubt `phrases` are favoured. Raises Unusable."""
+        ...
+
+
+def samples_of(data: bytes) -> Samples:
+    return np.frombuffer(data, np.int16).astype(np.float32)
+
+
+def level(sound: Samples) -> float:
+    return float(np.sqrt(np.mean(np.square(sound)))) if len(sound) else 0.0
+
+
+def levelled(sound: Samples, usual: float) -> Samples:
+    """Of a speaker whose level is `usual`, as loud as speech should be."""
+    gain = min(MOST_GAIN, SPEECH_LEVEL / max(usual, 1.0))
+    return np.asarray(np.clip(sound * gain, -32767, 32767), np.float32)
+
+
+def joined(pieces: Iterable[tuple[str, float]]) -> list[Syllable]:
+    """Pieces with their probabilities: a syllable is as sure as its weakest."""
+    found: list[tuple[str, float]] = []
+    for piece, sure in pieces:
+        if piece.startswith(BEGINS) or not found:
+            found.append((piece.lstrip("".join(BEGINS)), sure))
+        else:
+            found[-1] = (found[-1][0] + piece, min(found[-1][1], sure))
+    return [Syllable(text.lower(), round(100 * sure)) for text, sure in found if text]

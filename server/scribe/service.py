@@ -1,0 +1,140 @@
+"""The scribe's process: one thread asks for jobs, one writes transcripts, one captions.
+
+It keeps nothing, so that it may be ended at any moment. Without a session it loads no model, and
+not even what computes with one.
+"""
+
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import TYPE_CHECKING, NoReturn
+
+import structlog
+
+from server.config import Config, ConfigError
+from server.keys import FILES, Keyring
+from server.scribe.control import AppAway, Application
+from server.scribe.ears import Ears
+from server.scribe.yielding import Load
+from server.texts import say
+from server.words.settings import Unusable
+from server.words.wire import ScribeJob
+
+if TYPE_CHECKING:
+    from server.scribe.captioning import Captioning
+    from server.scribe.following import Following
+
+IDLE, POLL, LISTEN = 4.0, 1.0, 0.05  # seconds between looks: without a session, with, for captions
+RETRY = 5.0
+log = structlog.get_logger()
+
+
+def run(config: Config) -> NoReturn:
+    """Raises ConfigError."""
+    if not config.words.recognises:
+        raise ConfigError([say("words.off")])
+    if not any((config.keys_dir / name).exists() for name in FILES):
+        raise ConfigError([say("words.no_keys", folder=config.keys_dir)])
+    application = Application(config.app_url, Keyring.open(config.keys_dir).of_worker)
+    Scribe(config.recording_dir, application, Ears(config.words), Load().busy).serve()
+
+
+class Scribe:
+    """`ask`, `write` and `caption` each do a little, and give the seconds until their next turn."""
+
+    def __init__(
+        self, recordings: Path, application: Application, ears: Ears, busy: Callable[[], bool]
+    ) -> None:
+        self._recordings, self._application = recordings, application
+        self._ears, self._busy = ears, busy
+        self.jobs: list[ScribeJob] = []
+        self._following: dict[str, Following] = {}
+        self._captioning: dict[str, Captioning] = {}
+        self._troubles: dict[tuple[str, str], tuple[str, float]] = {}  # what it was, and when
+
+    def serve(self) -> NoReturn:
+        for work in (self.write, self.caption):
+            threading.Thread(target=_forever, args=(work,), daemon=True).start()
+        _forever(self.ask)
+
+    def ask(self) -> float:
+        jobs = []  # without the application's word nothing is listened to
+        with self._trying("jobs", ""):
+            jobs = self._application.jobs()
+        self.jobs = jobs
+        return POLL if jobs else IDLE
+
+    def write(self) -> float:
+        jobs = {job.session_id: job for job in self.jobs}
+        self._following = {key: one for key, one in self._following.items() if key in jobs}
+        if not jobs:
+            self._ears.rest()
+        if any(not job.finished for job in jobs.values()) and self._busy():
+            return POLL
+        more = False
+        for job in jobs.values():
+            if self._due("text", job.session_id):
+                with self._trying("text", job.session_id):
+                    more |= self._write(job)
+        return 0.0 if more else POLL
+
+    def _write(self, job: ScribeJob) -> bool:
+        from server.scribe.following import Following
+
+        key = job.session_id
+        if key not in self._following:
+            self._following[key] = Following(self._recordings / key, self._application, self._ears)
+        if job.spans and self._following[key].go_on(job):
+            return True
+        if job.finished:
+            self._application.finish(key)
+            self.ask()
+        return False
+
+    def caption(self) -> float:
+        wanted = [job.session_id for job in self.jobs if job.captions]
+        for key in self._captioning.keys() - wanted:
+            self._captioning.pop(key).close()
+        for key in wanted:
+            if self._due("captions", key):
+                with self._trying("captions", key):
+                    self._caption(key)
+        return LISTEN if wanted else POLL
+
+    def _caption(self, key: str) -> None:
+        from server.scribe.captioning import Captioning
+
+        if key not in self._captioning:
+            self._ears.embedded()  # now, and not when the first word waits for it
+            self._captioning[key] = Captioning(self._recordings / key, self._ears.embedded)
+        captioning = self._captioning[key]
+        if captioning.go_on(time.time_ns()):
+            self._application.show(key, list(captioning.lines.values()))
+
+    def _due(self, work: str, session: str) -> bool:
+        trouble = self._troubles.get((work, session))
+        return trouble is None or time.monotonic() - trouble[1] > RETRY
+
+    @contextmanager
+    def _trying(self, work: str, session: str) -> Iterator[None]:
+        """One session's trouble holds up no other, and is logged once."""
+        try:
+            yield
+        except Exception as error:
+            foreseen = isinstance(error, AppAway | Unusable | OSError)
+            reason = str(error) if foreseen else type(error).__name__
+            if self._troubles.get((work, session), ("",))[0] != reason:
+                tell = log.info if reason == "ConnectError" else log.warning  # started together
+                tell(
+                    "scribe_waits", job=work, session=session, reason=reason, exc_info=not foreseen
+                )
+            self._troubles[work, session] = reason, time.monotonic()
+        else:
+            self._troubles.pop((work, session), None)
+
+
+def _forever(work: Callable[[], float]) -> NoReturn:
+    while True:
+        time.sleep(work())

@@ -1,0 +1,32 @@
+"""Media and votes come first: when the scribe waits."""
+
+import os
+import time
+from pathlib import Path
+
+SPARE = 0.3  # of a core, left over by all others
+MEASURED = 2.0  # seconds
+
+
+class Load:
+    """Whether other processes leave too little of this machine."""
+
+    def __init__(self) -> None:
+        self._since, self._spare, self._busy = time.monotonic(), _spare_seconds(), False
+
+    def busy(self) -> bool:
+        now = time.monotonic()
+        if now - self._since >= MEASURED:
+            spare = _spare_seconds()
+            self._busy = spare - self._spare < SPARE * (now - self._since)
+            self._since, self._spare = now, spare
+        return self._busy
+
+
+def _spare_seconds() -> float:
+    """Idle, waiting for a disk, or ours. Where the system does not say, a core is taken as free."""
+    try:
+        idle, waiting = Path("/proc/stat").read_text().split(maxsplit=6)[4:6]
+    except OSError:
+        return time.monotonic()
+    return (int(idle) + int(waiting)) / os.sysconf("SC_CLK_TCK") + time.process_time()

@@ -1,0 +1,29 @@
+"""The tables of what was said. Every letter of it lies sealed under the session's key."""
+
+from sqlalchemy import JSON, Column, Integer, LargeBinary, Table
+
+from server.store.columns import Word, at
+from server.store.peer_tables import metadata as metadata
+
+transcript = Table(
+    "transcript",
+    metadata,
+    Column("session_id", Word(40), primary_key=True),
+    Column("peer_id", Word(40), nullable=False),  # at a committee, who handed it over; else empty
+    Column("cell_id", Word(40), nullable=False),
+    at("held_at"),
+    Column("stage", Word(10), nullable=False, index=True),  # open, made, logged; received
+    Column("version", Integer, nullable=False, server_default="0"),
+    Column("places", JSON, nullable=False),  # by track: up to where it is recognised
+    at("hand_at", nullable=True),  # when the committee is to be given it; null: nothing is owed
+    Column("sealed", LargeBinary),  # null until something is said
+)
+
+caption = Table(  # the last few lines, from the scribe to every instance of the application
+    "caption",
+    metadata,
+    Column("session_id", Word(40), primary_key=True),
+    at("wanted_until", nullable=True),
+    at("heard_at", nullable=True),
+    Column("sealed", LargeBinary),
+)

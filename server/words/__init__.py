@@ -1,0 +1,1 @@
+"""The session in words: transcript, captions, search and the secretary's draft. No evidence."""

@@ -1,0 +1,152 @@
+"""Asks the body's language model, when somebody presses for it. `guards` judges the answer."""
+
+import asyncio
+import json
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from datetime import datetime, timedelta
+from functools import partial
+
+import structlog
+
+from server.core import CoreServices
+from server.http.errors import Conflict, Refused, TooMany
+from server.session.log.times import VIETNAM
+from server.store import transcripts as store
+from server.store.people import Line
+from server.texts import say
+from server.words import guards, keeping, own_network
+from server.words.models import Advice, AdviceBody, SpokenLine, Suggestion, Transcript
+from server.words.settings import Server, Unusable
+from server.words.transcript import lines
+
+PATIENCE = timedelta(minutes=10)  # for all parts of one question
+PART = 2500  # characters asked about at once: what overflows a context loses its instructions
+MOST_TOKENS, MOST_ANSWERS = 1200, 60  # of one part
+AT_ONCE = 2  # questions of this process
+MONTHS = 12  # sessions that are compared
+Question = tuple[str, Callable[[object], Suggestion | None]]  # the material, and its guard
+log = structlog.get_logger()
+_asking: set[asyncio.Task[None]] = set()
+
+
+async def ask(services: CoreServices, session_id: str, body: AdviceBody, now: datetime) -> None:
+    """Returns at once. Raises Conflict when there is nobody to ask, or nothing to ask about."""
+    server = services.config.words.language_model
+    if server is None:
+        raise Conflict("no_language_model")
+    questions = await _questions(services, session_id, body)
+    if not questions:
+        raise Conflict(f"nothing_for_{body.about}")
+    if len(_asking) >= AT_ONCE:
+        raise TooMany("language_model_busy", retry_after=30)
+    item = body.item if body.about == "summary" else None
+    asked = Advice(
+        about=body.about, item=item, asked_at=now, state="waiting", suggestions=[], dropped=0
+    )
+    await _keep(services, session_id, asked)
+
+    async def wait() -> None:
+        try:
+            await _keep(services, session_id, await answered(server, asked, questions))
+        except Refused as refusal:
+            log.warning("advice_not_kept", session=session_id, reason=refusal.code)
+
+    task = asyncio.create_task(wait())
+    _asking.add(task)
+    task.add_done_callback(_asking.discard)
+
+
+def as_of(advice: Advice, now: datetime) -> Advice:
+    """A question whose process died does not wait for ever."""
+    lost = advice.state == "waiting" and now - advice.asked_at > PATIENCE
+    return advice.model_copy(update={"state": "failed"}) if lost else advice
+
+
+async def answered(server: Server, asked: Advice, questions: Sequence[Question]) -> Advice:
+    judged: list[Suggestion | None] = []
+    try:
+        async with asyncio.timeout(PATIENCE.total_seconds()):
+            for material, guard in questions:
+                reply = await _reply(server, say(f"words.ask.{asked.about}"), material)
+                judged += await asyncio.to_thread(list, map(guard, _answers(reply)))
+    except (Unusable, TimeoutError) as error:
+        log.warning("language_model", reason=str(error) or "too slow")
+        return asked.model_copy(update={"state": "failed"})
+    kept = {(one.text, *one.cites): one for one in judged if one}.values()
+    found = {"suggestions": sorted(kept, key=lambda one: one.topic), "dropped": judged.count(None)}
+    return asked.model_copy(update={"state": "done", **found})
+
+
+def about_lines(said: Sequence[SpokenLine], petitions: bool) -> Iterator[Question]:
+    """The model is told nobody's name: who spoke is ours to say."""
+    parts: list[dict[int, SpokenLine]] = []
+    for line in said:
+        if not parts or sum(len(one.text) for one in (*parts[-1].values(), line)) > PART:
+            parts.append({})
+        parts[-1][line.id] = line
+    for part in parts:
+        material = "\n".join(f"[{one.id}] {one.text}" for one in part.values())
+        yield material, partial(guards.topic if petitions else guards.sentence, said=part)
+
+
+async def _questions(services: CoreServices, session_id: str, body: AdviceBody) -> list[Question]:
+    row, text = await keeping.read(services, session_id)
+    if body.about == "months":
+        months = await _months(services, row)
+        material = "\n".join(f"[{n}] {json.dumps(one[1])}" for n, one in enumerate(months))
+        return [(material, partial(guards.comparison, months=months))] if len(months) > 1 else []
+    said = await asyncio.to_thread(lines, text, (one for one in text.utterances if one.said))
+    if body.about == "petitions":
+        return list(about_lines([one for one in said if one.likely == "petition"], True))
+    return list(about_lines([one for one in said if one.item == body.item], False))
+
+
+async def _months(services: CoreServices, last: Line) -> list[guards.Counted]:
+    rows, found = await services.database.read(store.with_text, last["cell_id"]), []
+    for row in reversed([one for one in rows if one["held_at"] <= last["held_at"]][:MONTHS]):
+        if text := await keeping.readable(services, row["session_id"]):
+            day = f"{row['held_at'].astimezone(VIETNAM):%d/%m/%Y}"
+            found.append((day, await asyncio.to_thread(_counted, text)))
+    return list(found)
+
+
+def _counted(text: Transcript) -> dict[str, int]:
+    said = lines(text, (one for one in text.utterances if one.said))
+    counts = Counter[str](one.likely for one in said if one.likely)
+    counts["speakers"] = len({one.person for one in said})
+    counts["minutes"] = round(sum(one.to_ms - one.from_ms for one in said) / 60_000)
+    return {measure: counts[measure] for measure in guards.MEASURES}
+
+
+async def _reply(server: Server, task: str, material: str) -> str:
+    messages = [{"role": "system", "content": task}, {"role": "user", "content": material}]
+    body = {"model": server.model, "temperature": 0, "max_tokens": MOST_TOKENS}
+    seconds = PATIENCE.total_seconds()
+    asked = own_network.post(
+        server, "chat/completions", seconds, json=body | {"messages": messages}
+    )
+    match await asked:
+        case {"choices": [{"message": {"content": str(reply)}}, *_]}:
+            return reply
+    raise Unusable("the answer has no text")
+
+
+def _answers(reply: str) -> list[object]:
+    """Each flat JSON object in it, whatever chatter stands around; None for what is none."""
+    found: list[object] = []
+    for piece in reply.split("}")[:-1][:MOST_ANSWERS]:
+        if "{" in piece:
+            try:
+                found.append(json.loads(piece[piece.rindex("{") :] + "}"))
+            except (ValueError, RecursionError):
+                found.append(None)
+    return found or [None]
+
+
+async def _keep(services: CoreServices, session_id: str, new: Advice) -> None:
+    def put(_row: Line, text: Transcript) -> tuple[Transcript, Line]:
+        others = [one for one in text.advice if (one.about, one.item) != (new.about, new.item)]
+        return text.model_copy(update={"advice": [*others, new]}), {}
+
+    await keeping.change(services, session_id, put)

@@ -1,0 +1,133 @@
+"""Handlers for who reads or corrects a transcript.
+
+It is the recording in letters: leaders and officers read it as they play that, and each look is
+written down. While the session sits, its chair and its secretary read it too, as their draft.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from functools import wraps
+from typing import TypeVar
+
+from starlette.responses import Response
+
+from recording.errors import BadSegment
+from recording.sound import excerpt
+from server.http.call import Call
+from server.http.errors import Conflict, Forbidden, NotFound
+from server.portal import dossiers, follows
+from server.recordings import accesses
+from server.recordings.in_memory import InMemory
+from server.session.log.stages import ENDED
+from server.store import transcripts as store
+from server.store.accesses import name_of
+from server.store.people import Line
+from server.texts import say
+from server.vault.reading import open_recording
+from server.words import advice, consent, keeping
+from server.words import models as m
+from server.words.names import corrected
+from server.words.transcript import lines
+
+T = TypeVar("T")
+Handler = Callable[[Call], Awaitable[T]]
+
+
+def at_the_desk(handler: Handler[T]) -> Handler[T]:
+    """For whoever presides or writes the minutes now, which only the log knows."""
+
+    @wraps(handler)
+    async def checked(call: Call) -> T:
+        state = await call.services.session.state(call.path["session_id"])
+        person = await call.services.session.person(state.session, call.principal)
+        if state.stage in ENDED or person not in (state.chair, state.secretary):
+            raise Forbidden("draft_of_others")
+        return await handler(call)
+
+    checked.__name__ += "_at_the_desk"
+    return checked
+
+
+async def show_offer(call: Call) -> m.WordsOffered:
+    """Whether speech is turned into text in this session, as its summons says."""
+    services = call.services
+    state = await services.session.state(call.path["session_id"])
+    on = await consent.recognised(services, state, call.now)
+    return m.WordsOffered(recognised=on, captions=on and services.config.words.captions)
+
+
+async def show_words(call: Call) -> m.SessionWords | Response:
+    """A machine's text, never evidence. `?known=` a version: 204 while that is the newest."""
+    row = await call.services.database.read(store.of_session, call.path["session_id"])
+    if row is None:
+        return m.SessionWords(stage="none", version=0, items={}, lines=[], unread=0, advice=None)
+    if call.request.query_params.get("known") == str(row["version"]):
+        return Response(status_code=204, headers={"Cache-Control": "no-store"})
+    text = await keeping.opened(call.services, row)
+    if text.utterances:
+        why = {"purpose": await follows.purpose_of(call)} if row["peer_id"] else {}
+        await accesses.record_sitting(call, "read", about=say("words.transcript"), **why)
+    advised = call.services.config.words.language_model is not None and not row["peer_id"]
+    return m.SessionWords(
+        stage="open" if row["stage"] == "open" else "made",
+        version=row["version"],
+        items=text.items,
+        lines=await asyncio.to_thread(lines, text, text.utterances),
+        unread=text.unread,
+        advice=[advice.as_of(one, call.now) for one in text.advice] if advised else None,
+    )
+
+
+async def show_handed_words(call: Call) -> m.SessionWords | Response:
+    """A machine's text, never evidence, as the cell handed it over."""
+    await dossiers.received(call)
+    return await show_words(call)
+
+
+async def mend(call: Call) -> m.SessionWords | Response:
+    """Corrects one utterance. What the machine heard stays beside it, and who changed it."""
+    body: m.MendBody = call.body
+    by = await call.services.database.read(name_of, call.principal.account_id or "")
+
+    def correct(_row: Line, text: m.Transcript) -> tuple[m.Transcript, Line]:
+        one = _utterance(call, text)
+        if one.mended_by and one.said not in (body.before, body.text):
+            raise Conflict("words_changed")
+        mended = one.model_copy(update={"mended": body.text, "mended_by": by})
+        return corrected(text, mended), {"hand_at": call.now}
+
+    await keeping.change(call.services, call.path["session_id"], correct)
+    return await show_words(call)
+
+
+async def ask_advice(call: Call) -> m.SessionWords | Response:
+    """Asks the body's language model; its answer comes with a later version of the text."""
+    await advice.ask(call.services, call.path["session_id"], call.body, call.now)
+    return await show_words(call)
+
+
+async def play(call: Call) -> Response:
+    """The sound behind one utterance, and no more, as a WAV file."""
+    session_id = call.path["session_id"]
+    one = _utterance(call, (await keeping.read(call.services, session_id))[1])
+    await accesses.record_sitting(call, "played")
+    reader = await open_recording(call.services, session_id)
+    files = [
+        (part.start_ms, await reader.clear(track.track, part.index))
+        for track in reader.timeline.tracks
+        if track.track == one.track
+        for part in track.segments
+        if part.start_ms < one.to_ms and one.from_ms < part.start_ms + part.duration_ms
+    ]
+    try:
+        sound = await asyncio.to_thread(excerpt, files, one.from_ms, one.to_ms)
+    except BadSegment:
+        raise NotFound("recording_damaged") from None
+    return InMemory(sound, headers={"Cache-Control": "private, no-store"}, media_type="audio/wav")
+
+
+def _utterance(call: Call, text: m.Transcript) -> m.Utterance:
+    for one in text.utterances:
+        if str(one.id) == call.path["line"]:
+            return one
+    raise NotFound

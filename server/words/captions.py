@@ -1,0 +1,118 @@
+"""For members in the room: what is being said, and what was said while their line was down."""
+
+import asyncio
+import time
+from contextlib import suppress
+from datetime import timedelta
+from itertools import pairwise
+from weakref import WeakValueDictionary
+
+from starlette.websockets import WebSocket, WebSocketDisconnect
+
+from server.http.call import Call
+from server.http.errors import Conflict, Forbidden, Refused
+from server.http.model import Done
+from server.http.sockets import barred, close
+from server.session.log.stages import ENDED
+from server.session.log.state import State
+from server.store import transcripts as store
+from server.vault.keys import session_key
+from server.words import consent, keeping
+from server.words.feed import LOOK, Feed
+from server.words.models import CaptionLine, CaptionLines, MissedWords
+from server.words.transcript import lines, speaker
+from server.words.wire import HeardLines
+
+BEAT = 5.0  # seconds between two messages at most, so that a page can tell silence from a dead line
+LATELY = timedelta(minutes=15)  # this is no way to the whole transcript
+UNNOTICED = timedelta(seconds=30)  # a line may be dead so long before the log says it
+NOT_ASKED = 1003  # close code (RFC 6455 §7.4.1): nothing is said to this socket
+_feeds = WeakValueDictionary[tuple[str, str], Feed]()  # each lives as long as a socket holds it
+
+
+async def take_lines(call: Call) -> Done:
+    """The scribe's last few lines, in the place of those before."""
+    services = call.services
+    state = await services.session.state(call.path["session_id"])
+    told: HeardLines = call.body
+    named = [
+        CaptionLine(id=one.id, name=speaker(state, one.participant)[1], text=one.text)
+        for one in told.lines
+    ]
+    key = await session_key(services, state.session)
+    sealed = key.seal(CaptionLines(lines=named).model_dump_json().encode())
+    values = {"sealed": sealed, "heard_at": call.now}
+    await services.database.write(store.set_captions, state.session, values)
+    return Done()
+
+
+async def live_captions(call: Call, socket: WebSocket) -> None:
+    """Sends `{"lines": [{id, name, text}]}`: those that are new or have grown."""
+    await socket.accept()
+    parts = (_send(call, socket), _listen(socket), barred(call, socket))
+    tasks = [asyncio.create_task(part) for part in parts]
+    try:
+        done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+    finally:
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+    with suppress(WebSocketDisconnect, RuntimeError):
+        await close(socket, done.pop().result())
+
+
+async def _listen(socket: WebSocket) -> int:
+    await socket.receive()
+    return NOT_ASKED
+
+
+async def _send(call: Call, socket: WebSocket) -> int:
+    services, sent, sent_at = call.services, list[CaptionLine](), -BEAT
+    try:
+        state = await services.session.state(call.path["session_id"])
+        _in_the_room(call, state)
+        if not await consent.recognised(services, state, call.now):
+            raise Conflict("no_words")
+        own = Feed(services, await session_key(services, state.session))
+        feed = _feeds.setdefault((services.config.instance, state.session), own)
+        with services.session.subscribe(state.session):  # which keeps the fold up to date
+            while True:
+                newest = await feed.lines()
+                _in_the_room(call, services.session.log.cached(state.session) or state)
+                news = [one for one in newest if one not in sent]
+                if news or time.monotonic() - sent_at > BEAT:
+                    await socket.send_text(CaptionLines(lines=news).model_dump_json())
+                    sent, sent_at = newest, time.monotonic()
+                await asyncio.sleep(LOOK)
+    except Refused as refusal:
+        return 4000 + refusal.status
+
+
+async def show_missed(call: Call) -> MissedWords:
+    """What was said lately while the member's line was down, as the log tells."""
+    state = await call.services.session.state(call.path["session_id"])
+    member, earliest = state.members[_in_the_room(call, state)], call.now - LATELY
+    returns = {one.end for one in member.returns}  # who left may have been asked to
+    gone = [
+        (consent.ms(max(earliest, left.end - UNNOTICED)), consent.ms(back.start))
+        for left, back in pairwise(member.intervals)
+        if left.end and back.start > earliest and back.start not in returns
+    ]
+    text = await keeping.readable(call.services, state.session) if gone else None
+    if text is None:
+        return MissedWords(dropped=bool(gone), lines=[])
+    missed = (
+        one
+        for one in text.utterances
+        if one.said and any(one.to_ms > since and one.from_ms < until for since, until in gone)
+    )
+    return MissedWords(dropped=True, lines=lines(text, missed))
+
+
+def _in_the_room(call: Call, state: State) -> str:
+    """The caller's pseudonym. Nobody reads along whom the others do not see. Raises Forbidden."""
+    person = state.person_of(call.principal.member_id or "") or ""
+    member = state.member(person)
+    if member is None or member.shut_out or not member.connected or state.stage in ENDED:
+        raise Forbidden("words_outside")
+    return person

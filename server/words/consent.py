@@ -1,0 +1,35 @@
+"""Whose words may be turned into text, and when."""
+
+from datetime import datetime
+
+from server.core import CoreServices
+from server.session.log.state import State
+from server.session.log.times import VIETNAM
+from server.store.rulings import rules_on
+from server.words.wire import Span
+
+RULE = "words.recognised"
+
+
+async def recognised(services: CoreServices, state: State, now: datetime) -> bool:
+    """By the rules that members were summoned under, and by today's: a ruling ends it at once,
+    and none begins it for a session whose summons did not say so."""
+    if not services.config.words.recognises or not state.rules.flag(RULE):
+        return False
+    today = await services.database.read(rules_on, now.astimezone(VIETNAM).date())
+    return today.flag(RULE) and not state.convened.one_room
+
+
+def spans(state: State, now: datetime) -> list[Span]:
+    """From the opening to the end, without recesses: small talk is not written down."""
+    if state.opened_at is None:
+        return []
+    found, start, end = [], state.opened_at, state.ended_at or now
+    for recess in state.recesses:
+        found.append((start, recess.start))
+        start = recess.end or end
+    return [(ms(first), ms(last)) for first, last in (*found, (start, end)) if first < last]
+
+
+def ms(time: datetime) -> int:
+    return round(time.timestamp() * 1000)

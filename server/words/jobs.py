@@ -1,0 +1,135 @@
+"""What the scribe asks of the application: what to listen to, the sound, and to keep the text."""
+
+import asyncio
+from datetime import datetime
+
+from starlette.responses import Response
+
+from server.http.call import Call
+from server.http.errors import Conflict
+from server.http.model import Done
+from server.services import Services
+from server.session.log import events as e
+from server.session.log.stages import ENDED
+from server.session.log.state import State
+from server.store import transcripts as store
+from server.store.people import Line
+from server.texts import say
+from server.vault import keys, shelf
+from server.vault.reading import in_the_clear
+from server.words import consent, keeping
+from server.words.models import Transcript
+from server.words.transcript import digest, extended
+from server.words.wire import START, ScribeJob, ScribeJobs, SegmentAsked, TrackText
+
+
+async def begin(services: Services, session_id: str, now: datetime) -> None:
+    """With the recorder's word that it records. What was recorded while recognition was off is
+    never recognised later."""
+    if not services.config.words.recognises:
+        return
+    if await services.database.read(store.begun, session_id):
+        return
+    state = await services.session.state(session_id)
+    if state.stage not in ENDED and await consent.recognised(services, state, now):
+        await services.database.write(store.begin, session_id, "", state.convened.cell_id, now)
+
+
+async def list_jobs(call: Call) -> ScribeJobs:
+    """Those that are done are entered in their logs on the way."""
+    services, jobs = call.services, []
+    rows = await services.database.read(store.unfinished)
+    captioned = await services.database.read(store.captioned, call.now) if rows else frozenset()
+    for row in rows:
+        state = await services.session.state(row["session_id"])
+        if row["stage"] == "made":
+            await _enter(services, row, state, call.now)
+        elif await consent.recognised(services, state, call.now):
+            jobs.append(_job(row, state, state.session in captioned, call.now))
+        else:
+            await _end(services, row)
+    return ScribeJobs(jobs=jobs)
+
+
+def _job(row: Line, state: State, captions: bool, now: datetime) -> ScribeJob:
+    names, comrade = [one.line.name for one in state.members.values()], say("words.comrade")
+    called = dict.fromkeys(f"{comrade} {name.rpartition(' ')[2]}" for name in names)
+    titles = (one.line.title for one in state.items.values())
+    return ScribeJob(
+        session_id=state.session,
+        spans=consent.spans(state, now),
+        known_until=consent.ms(now),
+        finished=state.recording_finished,
+        captions=captions and state.stage not in ENDED,
+        phrases=[state.convened.cell_name, *names, *titles, *called],
+        places=row["places"],
+    )
+
+
+async def give_sound(call: Call) -> Response:
+    """A segment in the clear, while its session is being recognised."""
+    services, session_id = call.services, (await _open(call))["session_id"]
+    asked: SegmentAsked = call.body
+    data = await shelf.by_file(services, session_id, asked.file)
+    openers = await keys.openers(services, session_id)
+    clear = await asyncio.to_thread(in_the_clear, dict(asked), data, openers)
+    return Response(clear, headers={"Cache-Control": "no-store"}, media_type="audio/webm")
+
+
+async def take_text(call: Call) -> Done:
+    """Told again, it changes nothing."""
+    services, known = call.services, await _open(call)
+    told: TrackText = call.body
+    state = await services.session.state(known["session_id"])
+    names = {} if known["places"] else await _names_so_far(services, known["cell_id"])
+
+    def extend(row: Line, text: Transcript) -> tuple[Transcript, Line] | None:
+        place = tuple(row["places"].get(told.track, START))
+        if place == told.until:
+            return None
+        if row["stage"] != "open" or place != told.after:
+            raise Conflict("words_changed")
+        text = text.model_copy(update={"names": names | text.names})
+        return extended(text, told, state), {"places": row["places"] | {told.track: told.until}}
+
+    await keeping.change(services, state.session, extend)
+    return Done()
+
+
+async def finish(call: Call) -> Done:
+    """The scribe has heard all of a recording that has ended."""
+    await _end(call.services, await _open(call))
+    return Done()
+
+
+async def _open(call: Call) -> Line:
+    for row in await call.services.database.read(store.unfinished):
+        if (row["session_id"], row["stage"]) == (call.path["session_id"], "open"):
+            return row
+    raise Conflict("no_words")
+
+
+async def _names_so_far(services: Services, cell_id: str) -> dict[str, str]:
+    """Corrected names go from each session of a cell to the next, and so always lie sealed."""
+    for row in (await services.database.read(store.with_text, cell_id))[:3]:
+        if text := await keeping.readable(services, row["session_id"]):
+            return text.names
+    return {}
+
+
+async def _end(services: Services, row: Line) -> None:
+    await services.database.write(store.end_captions, row["session_id"])
+    await services.database.write(store.replace, row, {"stage": "made"})
+
+
+async def _enter(services: Services, row: Line, state: State, now: datetime) -> None:
+    """Only after the report is sealed, which so neither waits for the text nor tells of it."""
+    if row["places"] and not state.report_sealed:
+        return
+    text = await keeping.readable(services, state.session)
+    values: dict[str, object] = {"stage": "logged"}
+    if text and text.utterances:
+        made = e.TranscriptMade(digest(text), len(text.utterances), ", ".join(text.recognisers))
+        await services.session.note_system(state.session, made.TYPE, e.to_data(made), now)
+        values["hand_at"] = now
+    await services.database.write(store.replace, row, values)

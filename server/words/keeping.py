@@ -1,0 +1,61 @@
+"""A transcript is one sealed value: opened in memory for a request, and kept open nowhere."""
+
+import asyncio
+import zlib
+from collections.abc import Callable
+
+from server.core import CoreServices
+from server.http.errors import Conflict, NotFound, Unavailable
+from server.store import transcripts as store
+from server.store.people import Line
+from server.vault.keys import SessionKey, session_key
+from server.words.models import Transcript
+
+TRIES = 8  # scribe, secretary and chair may write at the same time
+Change = Callable[[Line, Transcript], tuple[Transcript, Line] | None]
+
+
+async def read(services: CoreServices, session_id: str) -> tuple[Line, Transcript]:
+    """Raises NotFound, or Conflict where the session's key is destroyed or not ours."""
+    row = await services.database.read(store.of_session, session_id)
+    if row is None:
+        raise NotFound("no_words")
+    return row, await opened(services, row)
+
+
+async def opened(services: CoreServices, row: Line) -> Transcript:
+    if row["sealed"] is None:
+        return Transcript()
+    key = await session_key(services, row["session_id"])
+    return await asyncio.to_thread(_opened, key, row["sealed"])
+
+
+async def readable(services: CoreServices, session_id: str) -> Transcript | None:
+    """For who goes through many: one that cannot be opened does not hide the others."""
+    try:
+        return (await read(services, session_id))[1]
+    except (NotFound, Conflict):
+        return None
+
+
+async def change(services: CoreServices, session_id: str, how: Change) -> None:
+    """`how` gives the new text and the row's other new values, or None to leave all as it is. It
+    is asked again when somebody else was faster."""
+    for _ in range(TRIES):
+        row, text = await read(services, session_id)
+        changed = await asyncio.to_thread(how, row, text)
+        if changed is None:
+            return
+        key = await session_key(services, session_id)
+        sealed = await asyncio.to_thread(_sealed, key, changed[0])
+        if await services.database.write(store.replace, row, {**changed[1], "sealed": sealed}):
+            return
+    raise Unavailable("words_busy")
+
+
+def _opened(key: SessionKey, sealed: bytes) -> Transcript:
+    return Transcript.model_validate_json(zlib.decompress(key.open(sealed)))
+
+
+def _sealed(key: SessionKey, text: Transcript) -> bytes:
+    return key.seal(zlib.compress(text.model_dump_json().encode(), 1))

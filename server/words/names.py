@@ -1,0 +1,111 @@
+"""Names in a machine's text: written with capitals, and right for good once corrected. Pure."""
+
+import string
+from collections.abc import Iterable, Mapping
+from difflib import SequenceMatcher
+from itertools import groupby
+
+from server.texts import say
+from server.words.models import Transcript, Utterance
+from server.words.spelling import places, same, syllables
+
+MOST_NAMES = 300  # of a cell; the oldest go first
+LONGEST = 5  # syllables
+_ENDS = (".", "?", "!", "…", ":")
+
+
+class Capitals:
+    """Gives them to a sentence's beginning and to the names of the roster."""
+
+    def __init__(self, roster: Iterable[str]) -> None:
+        comrade = say("words.comrade")
+        forms = (form for name in roster for form in (name, f"{comrade} {name.rpartition(' ')[2]}"))
+        self._written = {syllables(form): form.split() for form in forms if len(form.split()) > 1}
+        self._firsts = {key[0] for key in self._written if key}
+
+    def names(self, heard: Iterable[str]) -> bool:
+        """Whether these syllables name a member."""
+        return tuple(heard) in self._written
+
+    def __call__(self, text: str) -> str:
+        parts = text.split()
+        keys = tuple(map(same, parts))
+        for n in (n for n, key in enumerate(keys) if key in self._firsts):
+            for end in range(n + 2, n + LONGEST + 1):
+                for at, written in enumerate(self._written.get(keys[n:end], ()), n):
+                    if written[0].isupper() and at < len(parts):
+                        parts[at] = _capital(parts[at])
+        return _capital(" ".join(parts))
+
+
+def put_right(text: str, names: Mapping[str, str]) -> str | None:
+    """None when none of them was misheard in it."""
+    parts = text.split()
+    keys = [same(one) for one in parts]
+    for heard, written in names.items():
+        wrong = heard.split()
+        for n in reversed(places(wrong, keys)):
+            parts[n : n + len(wrong)] = written.split()
+            keys[n : n + len(wrong)] = [""] * len(written.split())  # nothing is put right twice
+    return None if parts == text.split() else " ".join(parts)
+
+
+def corrected(text: Transcript, mended: Utterance) -> Transcript:
+    """With that utterance as a person wrote it, and its names wherever else they were misheard.
+
+    What was learnt from these very syllables before is forgotten: so a wrong lesson is undone.
+    """
+    heard, said = syllables(mended.text), syllables(mended.said)
+    kept = {
+        wrong: right
+        for wrong, right in text.names.items()
+        if not places(wrong.split(), heard) or places(syllables(right), said)
+    }
+    # One member mistaken for another, once, must not rename them everywhere.
+    members = Capitals(text.roster)
+    taught = learnt(mended.text, mended.said).items()
+    new = {wrong: right for wrong, right in taught if not members.names(wrong.split())}
+    names = dict(list((kept | new).items())[-MOST_NAMES:])
+
+    def anew(one: Utterance) -> Utterance:
+        if one.id == mended.id:
+            return mended
+        if one.mended_by or names == text.names:
+            return one
+        return one.model_copy(update={"mended": put_right(one.text, names)})
+
+    utterances = list(map(anew, text.utterances))
+    changed = {new.id for new, old in zip(utterances, text.utterances, strict=True) if new != old}
+    advice = [one.without(changed) for one in text.advice]
+    return text.model_copy(update={"names": names, "utterances": utterances, "advice": advice})
+
+
+def learnt(heard: str, written: str) -> dict[str, str]:
+    """What was written with capitals, by what had been heard in its place. A name of one syllable
+    takes the two before it along: "xen" alone is also a word."""
+    old, parts = syllables(heard), [one for one in written.split() if same(one)]
+    new = [same(one) for one in parts]
+    where: dict[int, int] = {}  # the borders between syllables that both texts have
+    for _, a, b, c, d in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
+        where |= {c + n: a + n for n in range(d - c + 1)} if b - a == d - c else {c: a, d: b}
+    found = {}
+    for capital, run in groupby(range(len(parts)), lambda n: parts[n][0].isupper()):
+        numbers = list(run)
+        first, end = numbers[0], numbers[-1] + 1
+        if not capital or any(one.endswith(_ENDS) for one in parts[first : end - 1]):
+            continue
+        name = parts[first:end]
+        if len(name) == 1:
+            if first == 0 or parts[first - 1].endswith(_ENDS):
+                continue  # only a sentence begins
+            first = max(0, first - 2)
+            name = [*(one.lower() for one in parts[first : end - 1]), *name]
+        if first in where and end in where and len(name) <= LONGEST:
+            wrong = old[where[first] : where[end]]
+            if 2 <= len(wrong) <= LONGEST:
+                found[" ".join(wrong)] = " ".join(one.strip(string.punctuation) for one in name)
+    return found
+
+
+def _capital(text: str) -> str:
+    return text[:1].upper() + text[1:]

@@ -1,0 +1,53 @@
+"""The one way by which sound or text goes to a model's server: to a private address, directly."""
+
+import asyncio
+import json
+import socket
+import ssl
+from collections.abc import Sequence
+from typing import Any
+
+import httpx
+
+from server.words.settings import Server, Unusable, is_own
+
+MOST_BYTES = 1024 * 1024
+
+
+def chosen(addresses: Sequence[str]) -> str:
+    """Of those that a name leads to, IPv4 first. Raises Unusable unless all are private."""
+    if not addresses or not all(map(is_own, addresses)):
+        raise Unusable("the name leads outside the body's own network")
+    return min(addresses, key=lambda address: ":" in address)
+
+
+async def post(server: Server, route: str, patience: float, **content: Any) -> Any:
+    """The answer's JSON. Raises Unusable, also for a redirect."""
+    try:
+        async with asyncio.timeout(patience):
+            return json.loads(await _posted(server, httpx.URL(f"{server.url}/{route}"), content))
+    except (httpx.HTTPError, httpx.InvalidURL, OSError, ValueError, RecursionError) as error:
+        raise Unusable(type(error).__name__) from None
+
+
+async def _posted(server: Server, url: httpx.URL, content: dict[str, Any]) -> bytes:
+    found = await asyncio.get_running_loop().getaddrinfo(url.host, None, type=socket.SOCK_STREAM)
+    # To the very address that was judged: asked again, the name might lead elsewhere.
+    to = url.copy_with(host=chosen([str(one[4][0]) for one in found]))
+    headers = {"host": url.netloc.decode(), "accept-encoding": "identity"}
+    if server.key:
+        headers["authorization"] = f"Bearer {server.key}"
+    data, trusted = bytearray(), ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    if url.scheme == "https":
+        trusted.load_default_certs()
+    async with (
+        httpx.AsyncClient(headers=headers, trust_env=False, verify=trusted, timeout=None) as http,
+        http.stream("POST", to, extensions={"sni_hostname": url.host}, **content) as answer,
+    ):
+        if answer.status_code != 200:
+            raise Unusable(f"status {answer.status_code}")
+        async for piece in answer.aiter_raw():
+            data += piece
+            if len(data) > MOST_BYTES:
+                raise Unusable("an answer without end")
+    return bytes(data)

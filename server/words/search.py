@@ -1,0 +1,75 @@
+"""The search in what was said. An index would undo the sealing: each transcript is opened."""
+
+from collections.abc import Sequence
+
+from server.aside import aside
+from server.http.call import Call
+from server.http.errors import BadInput
+from server.recordings import accesses
+from server.search.api import reach_of
+from server.search.folding import Phrase, excerpt, matches, wanted
+from server.store import transcripts as store
+from server.store.database import Connection
+from server.store.people import Line
+from server.words import keeping
+from server.words.models import SpeechHit, SpeechHits, SpeechOfSession, SpeechSearch, Transcript
+from server.words.transcript import lines
+
+OPENED, SHOWN = 30, 5  # sessions, at most, for one answer
+OF_EACH = 5  # hits; the rest is found in that session's own transcript
+
+
+async def search_speech(call: Call) -> SpeechHits:
+    """In the sessions whose recording the caller may play, the newest first. Nothing is shown
+    before the search stands in the record of each session that it shows."""
+    body: SpeechSearch = call.body
+    phrases = wanted(body.text)
+    if not phrases:
+        raise BadInput("search_empty")
+    rows = await call.services.database.read(_within_reach, call)
+    found, passed = list[SpeechOfSession](), body.skip
+    for row in rows[passed : passed + OPENED]:
+        text = await keeping.readable(call.services, row["session_id"])
+        passed += 1
+        if text and (hits := await aside(_hits, row, text, phrases)):
+            found.append(hits)
+        if len(found) == SHOWN:
+            break
+    await accesses.record_across(call, "searched", body.text, {one.session_id for one in found})
+    return SpeechHits(sessions=found, next=passed if passed < len(rows) else None)
+
+
+def _within_reach(conn: Connection, call: Call) -> list[Line]:
+    reach = reach_of(conn, call)
+
+    def may_play(row: Line) -> bool:
+        if row["peer_id"]:
+            cell = row["peer_id"], row["cell_id"]
+            return reach.sight is not None and reach.sight.sees(cell, row["session_id"])
+        return row["cell_id"] in reach.leads and row["session_id"] not in reach.shut_out
+
+    return list(filter(may_play, store.with_text(conn)))
+
+
+def _hits(row: Line, text: Transcript, phrases: Sequence[Phrase]) -> SpeechOfSession | None:
+    said = [one for one in text.utterances if matches(one.said, phrases)]
+    if not said:
+        return None
+    session_id = row["session_id"]
+    page = f"/ho-so/{session_id}" if row["peer_id"] else f"/phien/{session_id}/ban-ghi"
+    hits = [
+        SpeechHit(
+            name=one.name,
+            at_ms=one.from_ms,
+            pieces=excerpt(one.text, phrases),
+            link=f"{page}?luc={one.from_ms}",
+        )
+        for one in lines(text, said[:OF_EACH])
+    ]
+    return SpeechOfSession(
+        session_id=session_id,
+        cell_name=text.cell_name,
+        title=text.title,
+        hits=hits,
+        others=len(said) - len(hits),
+    )

@@ -1,0 +1,27 @@
+"""Syllables as they are compared: whatever their case, and wherever the tone mark was put."""
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from functools import lru_cache
+
+_TONES = "\u0300\u0301\u0303\u0309\u0323"
+_AROUND = re.compile(r"^[^\w%]+|[^\w%]+$")
+
+
+@lru_cache(maxsize=20_000)
+def same(syllable: str) -> str:
+    """One form for "Hoà," and "hòa"; not for reading."""
+    bare = _AROUND.sub("", unicodedata.normalize("NFC", syllable).lower())
+    return "".join(sorted(unicodedata.normalize("NFD", bare), key=lambda char: char in _TONES))
+
+
+def syllables(text: str) -> tuple[str, ...]:
+    return tuple(filter(None, map(same, text.split())))
+
+
+def places(phrase: Sequence[str], within: Sequence[str]) -> list[int]:
+    """Wherever these syllables follow each other."""
+    wanted = tuple(phrase)
+    firsts = (n for n, one in enumerate(within) if wanted and one == wanted[0])
+    return [n for n in firsts if tuple(within[n : n + len(wanted)]) == wanted]

@@ -1,0 +1,82 @@
+"""How a transcript grows, and how it reads. Pure."""
+
+import hashlib
+from collections.abc import Iterable
+
+from server.session.log.state import State
+from server.session.running.gathering import person_of
+from server.texts import say
+from server.words.consent import ms
+from server.words.cues import likely
+from server.words.models import SpokenLine, Transcript, Utterance
+from server.words.names import Capitals, put_right
+from server.words.wire import TrackText
+from voting.signing import canonical_bytes
+
+DOUBTFUL_BELOW = 80  # per cent
+
+
+def extended(text: Transcript, told: TrackText, state: State) -> Transcript:
+    """Whose microphone it was says who spoke; the log says on which item."""
+    person, name = speaker(state, told.participant)
+    new = (
+        Utterance(
+            **dict(one),
+            id=number,
+            track=told.track,
+            person=person,
+            name=name,
+            item=_item_at(state, (one.from_ms + one.to_ms) // 2),
+            mended=put_right(one.text, text.names),
+        )
+        for number, one in enumerate(told.utterances, len(text.utterances) + 1)
+    )
+    changes = {
+        "title": state.convened.title,
+        "cell_name": state.convened.cell_name,
+        "recognisers": sorted({*text.recognisers, told.recogniser} - {""}),
+        "items": {key: f"{one.line.number}. {one.line.title}" for key, one in state.items.items()},
+        "roster": [member.line.name for member in state.members.values()],
+        "utterances": sorted((*text.utterances, *new), key=lambda one: one.from_ms),
+        "unread": text.unread + told.unread,
+    }
+    return text.model_copy(update=changes)
+
+
+def speaker(state: State, participant: str) -> tuple[str | None, str]:
+    member = state.member(person_of(participant))
+    return (member.line.id, member.line.name) if member else (None, say("recordings.room"))
+
+
+def digest(text: Transcript) -> str:
+    """Of what the machine heard, whatever is corrected later."""
+    heard = [[one.from_ms, one.to_ms, one.person, one.text] for one in text.utterances]
+    return hashlib.sha256(canonical_bytes({"utterances": heard})).hexdigest()
+
+
+def lines(text: Transcript, utterances: Iterable[Utterance]) -> list[SpokenLine]:
+    capitals = Capitals(text.roster)
+    return [
+        SpokenLine(
+            **one.model_dump(exclude={"track", "text", "sure", "mended"}),
+            text=one.said if one.mended_by else capitals(one.said),
+            doubtful=_doubtful(one),
+            heard="" if one.mended is None else one.text,
+            likely=likely(one.said),
+        )
+        for one in utterances
+    ]
+
+
+def _doubtful(one: Utterance) -> list[int]:
+    if one.mended_by or len(one.said.split()) != len(one.sure):
+        return []
+    return [n for n, sure in enumerate(one.sure) if sure < DOUBTFUL_BELOW]
+
+
+def _item_at(state: State, time: int) -> str | None:
+    for key, item in state.items.items():
+        for span in item.spans:
+            if ms(span.start) <= time and (span.end is None or time < ms(span.end)):
+                return key
+    return None

@@ -1,0 +1,109 @@
+"""The scribe with the real model, on what the recorder's own code wrote."""
+
+from itertools import pairwise
+from pathlib import Path
+
+import numpy as np
+import pytest
+
+from recording.disk import SessionDisk
+from recording.sound import RATE
+from server.scribe.captioning import Captioning
+from server.scribe.ctc import likeliest
+from server.scribe.ears import Ears
+from server.scribe.service import Scribe
+from server.scribe.stretches import stretches
+from tests.server.words.notebook import Notebook
+from tests.server.words.speaking import SAID, clip, silence, speak, speaking
+
+BEGIN = 1_800_000_000_000
+
+
+@pytest.fixture
+def disk(tmp_path: Path) -> SessionDisk:
+    made = SessionDisk(tmp_path, "s1", "s1")
+    made.open()
+    return made
+
+
+def catch_up(book: Notebook, ears: Ears | None, busy: bool = False) -> None:
+    """By a scribe that has just been started."""
+    scribe = Scribe(book.directory.parent, book, ears, lambda: busy)
+    scribe.ask()
+    while scribe.write() == 0:
+        pass
+
+
+def test_a_sentence_across_two_segments_comes_once_however_often_the_scribe_dies(
+    disk: SessionDisk, ears: Ears
+) -> None:
+    book = Notebook(disk.directory)
+    for now in speaking(disk, "p04", np.r_[silence(7.5), clip(), silence(1)], BEGIN):
+        if now % 4000 == 0:
+            catch_up(book, ears)
+    catch_up(book, ears)
+    catch_up(book, ears)
+    ((who, said),) = book.said
+    assert who == "p04"
+    assert SAID in said.text
+    assert BEGIN + 7000 < said.from_ms < BEGIN + 10_000 < said.to_ms
+    assert len(said.sure) == len(said.text.split())
+
+
+def test_a_silent_microphone_and_a_recess_are_not_even_fetched(
+    disk: SessionDisk, ears: Ears
+) -> None:
+    speak(disk, "p01", silence(25), BEGIN)
+    speak(disk, "p02", clip(), BEGIN + 40_000)
+    book = Notebook(disk.directory, finished=True, spans=[(BEGIN, BEGIN + 30_000)])
+    catch_up(book, ears)
+    assert book.done
+    assert book.fetched == []
+
+
+def test_on_a_busy_machine_it_waits_and_catches_up_after_the_session(
+    disk: SessionDisk, ears: Ears
+) -> None:
+    speak(disk, "p01", clip(), BEGIN)
+    book = Notebook(disk.directory)
+    catch_up(book, ears, busy=True)
+    assert book.fetched == []
+    book.finished = True
+    catch_up(book, ears, busy=True)
+    assert SAID in book.said[0][1].text
+
+
+def test_captions_come_while_it_is_said_and_take_nothing_back(
+    disk: SessionDisk, ears: Ears
+) -> None:
+    captioning, seen = Captioning(disk.directory, ears.embedded), {}
+    for now in speaking(disk, "p04", np.r_[silence(7), clip(), silence(2)], BEGIN):
+        if captioning.go_on(now * 10**6):
+            seen[now] = " ".join(one.text for one in captioning.lines.values())
+    captioning.close()
+    assert len(seen) > 3
+    assert all(later.startswith(f"{earlier} ") for earlier, later in pairwise(seen.values()))
+    assert SAID in seen[max(seen)]
+    ended = BEGIN + 7000 + 1000 * np.flatnonzero(abs(clip()) > clip().std())[-1] / RATE
+    assert max(seen) - ended < 1200
+
+
+def test_steady_noise_is_not_listened_to_and_who_never_pauses_is_cut_without_loss() -> None:
+    noise = np.random.default_rng(1).normal(0, 300, 50 * RATE).astype(np.float32)
+    assert stretches(noise) == []
+    cut = stretches(noise * (1.1 + np.sin(np.arange(len(noise)) * 12 / RATE)))
+    assert (cut[0][0], cut[-1][1]) == (0, len(noise))
+    assert all(one[1] == other[0] for one, other in pairwise(cut))
+    assert max(last - first for first, last in cut) <= 18 * RATE
+
+
+@pytest.mark.parametrize(
+    ("sen", "phrases", "heard"),
+    [(0.3, [], "xen"), (0.3, ["Lường Thị Sen"], "sen"), (0.02, ["Lường Thị Sen"], "xen")],
+)
+def test_a_name_of_the_roster_wins_only_in_doubt(
+    sen: float, phrases: list[str], heard: str
+) -> None:
+    frames = np.array([[0, 1, 0, 0, 0], [0, 0, sen, 1 - sen, 0], [0, 0, 0, 0, 1]]) + 1e-9
+    found = likeliest(np.log(frames), ["", "▁thị", "▁s", "▁x", "en"], phrases)
+    assert found == [("thị", 100), (heard, round(100 * (sen if heard == "sen" else 1 - sen)))]

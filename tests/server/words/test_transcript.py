@@ -1,0 +1,210 @@
+"""From sealed sound to who may read it, at the cell and at its committee."""
+
+import asyncio
+import json
+import os
+import re
+import signal
+import sys
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+import pytest
+from websockets.asyncio.client import connect
+
+from recording.sound import RATE, decoded
+from server.scribe.control import AppAway
+from server.session.log.times import VIETNAM
+from server.store import accesses, need_to_know, tables, transcripts
+from server.vault.derived import FORGET
+from server.words import consent, keeping
+from server.words.transcript import digest
+from server.words.wire import HeardLine
+from tests.server.submission.installations import SESSION, Installation, introduce, ok, until
+from tests.server.words.conftest import Sitting
+from tests.server.words.speaking import SAID, clip, speak
+from voting.rules import RuleSet, rules_of_log
+
+# Only one step behind: beside other tests, ten would starve it for minutes.
+CHIBO = "from server import cli, priority; priority.NICE = 1; cli.main()"
+
+
+@pytest.mark.real_time
+async def test_the_process_hears_sealed_sound_and_speaks_to_the_application_alone(
+    sitting: Sitting, tmp_path: Path
+) -> None:
+    for person in ("p05", "p04"):
+        speak(sitting.disk, person, clip(), sitting.now_ms)
+        sitting.meeting.wait(10)
+    next(sitting.disk.directory.glob("segments/TR_p05*.age")).write_bytes(b"damaged")
+    site, calls = sitting.site, tmp_path / "calls"
+    settings = {"CHIBO_DATA": str(site.config.data_dir), "CHIBO_APP_URL": site.url}
+    await sitting.close()
+    traced = ["strace", "-fq", "--seccomp-bpf", "-e", "trace=socket,connect,listen", "-o", calls]
+    process = await asyncio.create_subprocess_exec(
+        *(*traced, "-D", sys.executable, "-c", CHIBO, "scribe"),
+        env={**os.environ, **settings, "CHIBO_SCRIBE": "on"},
+    )
+
+    async def made() -> Any:
+        assert process.returncode is None
+        await asyncio.sleep(0.3)
+        return (await keeping.read(site.services, SESSION))[0]["stage"] == "made"
+
+    try:
+        await until(made, 220)
+        assert os.getpriority(os.PRIO_PROCESS, process.pid) > os.nice(0)
+    finally:
+        process.send_signal(signal.SIGTERM)
+        await process.wait()
+    words = ok(await sitting.ask("p01", "words"))
+    (line,) = words["lines"]
+    assert (line["name"], line["item"], words["unread"]) == ("Đảng viên 04", "i1", 1)
+    assert SAID in line["text"]
+    opened = re.findall(r" (socket|connect|listen)\((.*)", calls.read_text())
+    ours = f'htons({site.port}), sin_addr=inet_addr("127.0.0.1")'
+    assert any(ours in told for _, told in opened)
+    assert [
+        one for one in opened if not re.search(f"{re.escape(ours)}|AF_INET, SOCK_STREAM", one[1])
+    ] == []
+
+
+async def test_the_secretary_reads_hears_and_corrects_while_the_session_sits(
+    sitting: Sitting,
+) -> None:
+    speak(sitting.disk, "p04", clip(), sitting.now_ms)
+    told = await sitting.says("p04", "tôi kiến nghị sửa đường vào bản hủi lướt")
+    await asyncio.to_thread(sitting.scribe.keep, SESSION, told)  # its answer was lost
+    with pytest.raises(AppAway, match="words_changed"):  # a second scribe, which cut elsewhere
+        await asyncio.to_thread(
+            sitting.scribe.keep, SESSION, told.model_copy(update={"until": (2, 0)})
+        )
+    draft = ok(await sitting.ask("p03", "heard"))
+    (line,) = draft["lines"]
+    assert line["likely"] == "petition"
+    assert (await sitting.ask("p03", f"heard?known={draft['version']}")).status_code == 204
+    sound = await sitting.ask("p03", "heard/lines/1/sound")
+    assert len(decoded(sound.content)) == 2 * 4 * RATE
+
+    right = {"before": line["text"], "text": "Tôi kiến nghị sửa đường vào bản Huổi Lướt."}
+    ok(await sitting.ask("p03", "heard/lines/1", right, "PUT"))
+    late = await sitting.ask("p01", "words/lines/1", right | {"text": "Khác"}, "PUT")
+    assert late.json()["code"] == "words_changed"
+    await sitting.says("room", "hủi lướt còn thiếu nước")
+    first, second = await sitting.lines()
+    assert (first["mended_by"], first["heard"]) == ("p03", told.utterances[0].text)
+    assert (second["text"], second["person"]) == ("Huổi Lướt còn thiếu nước", None)
+    assert await sitting.site.events("note-added") == []
+
+    for path in ("heard", "heard/lines/1/sound", "words"):
+        assert (await sitting.ask("p04", path)).status_code == 403
+    await sitting.close()
+    assert (await sitting.ask("p03", "heard")).json()["code"] == "draft_of_others"
+    looks = await sitting.site.services.database.read(accesses.lines, SESSION)
+    assert {"read", "played"} <= {json.loads(one["body"])["act"] for one in looks}
+
+
+@pytest.mark.real_time
+async def test_it_is_logged_after_the_report_goes_up_and_lies_nowhere_in_the_clear(
+    sitting: Sitting, committee: Installation, tmp_path: Path
+) -> None:
+    site = sitting.site
+    await introduce(site, committee)
+    await sitting.says("p04", "đường vào bản bị sạt lở")
+    await sitting.close()
+    await asyncio.to_thread(sitting.scribe.finish, SESSION)
+    assert await asyncio.to_thread(sitting.scribe.jobs) == []
+    assert await site.events("transcript-made") == []
+    async with site.worker(), await committee.officer() as officer:
+        await until(lambda: site.events("report-received"), 120)
+        await asyncio.to_thread(sitting.scribe.jobs)
+
+        async def arrived(ending: str) -> bool:
+            text = await keeping.readable(committee.services, SESSION)
+            return bool(text and text.utterances and text.utterances[0].said.endswith(ending))
+
+        await until(lambda: arrived("sạt lở"))
+        right = {"before": "", "text": "Đường vào bản bị sạt lở nặng."}
+        ok(await sitting.ask("p01", "words/lines/1", right, "PUT"))
+        await until(lambda: arrived("nặng."))
+        (line,) = ok(await officer.get(f"/api/officer/sessions/{SESSION}/words"))["lines"]
+        assert (line["text"], line["mended_by"]) == (right["text"], "p01")
+        asked = "/api/search/speech"
+        (found,) = ok(await officer.post(asked, json={"text": "duong vao"}))["sessions"]
+        assert found["hits"][0]["pieces"] == ["", "Đường vào", " bản bị sạt lở nặng."]
+        assert found["hits"][0]["link"] == f"/ho-so/{SESSION}?luc={line['from_ms']}"
+        await (await committee.officer("administrator")).aclose()
+        await committee.services.database.write(followed_by_another)
+        assert ok(await officer.post(asked, json={"text": "duong"}))["sessions"] == []
+    for person, typed, hits in (("p01", "ĐƯỜNG", 1), ("p01", "dương", 0), ("p04", "đường", 0)):
+        assert len(ok(await sitting.ask(person, asked, {"text": typed}))["sessions"]) == hits
+    (logged,) = await site.events("transcript-made")
+    assert logged.event.sha256 == digest(await keeping.readable(committee.services, SESSION))
+    assert holding(tmp_path, "sạt lở") == []
+    for side in (site, committee):
+        row = await side.services.database.read(transcripts.of_session, SESSION)
+        assert row["sealed"].startswith(b"age-encryption.org/")
+    for forget in FORGET:
+        await site.services.database.write(forget, SESSION)
+    assert ok(await sitting.ask("p01", "words"))["stage"] == "none"
+
+
+def followed_by_another(conn: Any) -> None:
+    others = [one.id for one in conn.execute(tables.account.select()) if one.name != "officer"]
+    need_to_know.assign(conn, need_to_know.cell_of(conn, SESSION), others, datetime.now(UTC))
+
+
+def holding(folder: Path, text: str) -> list[Path]:
+    return [one for one in folder.rglob("*") if one.is_file() and text.encode() in one.read_bytes()]
+
+
+async def test_a_ruling_ends_it_and_who_was_not_told_is_not_recognised(sitting: Sitting) -> None:
+    state, now = sitting.meeting.state, datetime.now(UTC)
+    older = RuleSet.of("older", (one for one in state.rules.entries if one.key != consent.RULE))
+    untold = replace(state, rules=rules_of_log(older.to_data()))
+    assert not await consent.recognised(sitting.site.services, untold, now)
+
+    await sitting.site.hold(sitting.meeting.give("p01", "recess").wait(60).give("p01", "resume"))
+    (job,) = await asyncio.to_thread(sitting.scribe.jobs)
+    (opened, paused), (resumed, _) = job.spans
+    assert opened == consent.ms(state.opened_at)
+    assert resumed - paused >= 60_000
+    assert {"Đảng viên 04", "Kết quả tháng 11"} <= set(job.phrases)
+    assert ok(await sitting.ask("p04", "recognition")) == {"recognised": True, "captions": True}
+
+    day = now.astimezone(VIETNAM).date().isoformat()
+    paper = {"issuer": "Đảng ủy xã Thử", "number": "1-QĐ/ĐU", "date": day, "effective_from": day}
+    async with await sitting.site.officer("administrator") as administrator:
+        ruling = {"settings": [{"key": consent.RULE, "value": "false"}], **paper}
+        ok(await administrator.post("/api/admin/rulings", json=ruling))
+    assert await asyncio.to_thread(sitting.scribe.jobs) == []
+    assert ok(await sitting.ask("p04", "recognition")) == {"recognised": False, "captions": False}
+    with pytest.raises(AppAway, match="no_words"):
+        await sitting.says("p04", "câu này không được giữ")
+
+
+async def test_captions_and_what_was_missed_are_for_who_is_in_the_room(sitting: Sitting) -> None:
+    address = f"ws://127.0.0.1:{sitting.site.port}/api/sessions/{SESSION}/captions"
+    await sitting.says("p01", "câu đã nghe")
+    assert not (await asyncio.to_thread(sitting.scribe.jobs))[0].captions
+    async with connect(address, additional_headers=sitting.headers("p05"), proxy=None) as socket:
+        assert json.loads(await socket.recv()) == {"lines": []}
+        assert (await asyncio.to_thread(sitting.scribe.jobs))[0].captions
+        heard = HeardLine(id="a", participant="p04.0a1b2c3d", text="kính thưa")
+        await asyncio.to_thread(sitting.scribe.show, SESSION, [heard])
+        while not (shown := json.loads(await socket.recv())["lines"]):
+            pass
+        assert shown == [{"id": "a", "name": "Đảng viên 04", "text": "kính thưa"}]
+        await sitting.site.hold(sitting.meeting.wait(40).drop("p05"))
+        assert (await sitting.ask("p05", "missed")).json()["code"] == "words_outside"
+        await socket.wait_closed()
+        assert socket.close_code == 4403
+    sitting.meeting.give("p06", "leave")
+    await sitting.says("p04", "câu bị lỡ")
+    await sitting.site.hold(sitting.meeting.connect("p05").check_in("p06"))
+    await sitting.says("p04", "câu sau đó")
+    assert [one["text"] for one in ok(await sitting.ask("p05", "missed"))["lines"]] == ["Câu bị lỡ"]
+    for person in ("p02", "p06"):
+        assert ok(await sitting.ask(person, "missed")) == {"dropped": False, "lines": []}
