@@ -20,6 +20,7 @@ import {
   waitingView,
 } from './stages.ts';
 import { calendar, calendars, scoringView } from './course.ts';
+import { words } from './words.ts';
 
 /** As a member without office sees it. */
 const member = (view: SessionView): SessionView => ({
@@ -116,6 +117,7 @@ const plain: Record<string, () => unknown> = {
   '/api/me/tasks': () => ({ tasks: calendar().tasks }),
   '/api/officer/calendars': calendars,
   '/api/sessions': listed,
+  '/api/search/speech': () => ({ sessions: [], next: null }),
   '/api/cells': () => ({ cells }),
   '/api/rules': rules,
   '/api/admin/rulings': rules,
@@ -150,6 +152,10 @@ const bySession: Record<string, (id: string) => unknown> = {
   space: () => ({ warning: '' }),
   issued,
   purpose: () => ({ done: true }),
+  recognition: () => ({ recognised: true, captions: true }),
+  missed: () => ({ dropped: false, lines: [] }),
+  heard: words,
+  words,
   access: () => ({ cell: dossier().access, committee: dossier().access, handover: null }),
 };
 const byCell: Record<string, () => unknown> = {

@@ -26,6 +26,7 @@
   import { minutesLeft } from '../keeping/space';
   import FactorPrompt from '../member/FactorPrompt.svelte';
   import VoteSheet from '../member/vote/VoteSheet.svelte';
+  import ReadAlong from '../words/ReadAlong.svelte';
   import AgendaColumn from './AgendaColumn.svelte';
   import AskDialog from './AskDialog.svelte';
   import ConsoleHeader from './ConsoleHeader.svelte';
@@ -254,6 +255,7 @@
 {#snippet middle(pictures: boolean)}
   <div class="centre">
     {#if pictures}{@render stage()}{/if}
+    {#if admitted}<ReadAlong {live} switched />{/if}
     {@render centre(desk, () => (casting = true))}
   </div>
 {/snippet}

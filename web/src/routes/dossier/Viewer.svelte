@@ -10,6 +10,7 @@
   import { desk } from '$texts/vi/desk';
   import FactorPrompt from '../member/FactorPrompt.svelte';
   import Films from './Films.svelte';
+  import Transcript from '../words/Transcript.svelte';
   import { Player } from './player.svelte';
   import Players from './Players.svelte';
   import Points from './Points.svelte';
@@ -152,6 +153,7 @@
   </div>
 </div>
 {#if player}<Films {base} onplay={() => player?.interrupt()} />{/if}
+{#if player}<Transcript {base} {player} />{/if}
 {#if purpose === 'asked'}
   <Purpose
     {base}

@@ -19,6 +19,7 @@
   import { member } from '$texts/vi/member';
   import { stages } from '$texts/vi/stages';
   import { vote } from '$texts/vi/vote';
+  import Told from '../words/Told.svelte';
   import Outcome from './session/Outcome.svelte';
   import Withdrawn from './session/Withdrawn.svelte';
   import { date } from './hour';
@@ -197,6 +198,7 @@
     {/if}
 
     {#if !asked}{@render summons()}{/if}
+    {#if !isOver(session) && session.stage !== 'draft'}<Told {id} />{/if}
 
     <section>
       <h2>{t('documents')}</h2>

@@ -12,6 +12,7 @@
   import Select from '$lib/ui/Select.svelte';
   import Trouble from '$lib/ui/Trouble.svelte';
   import { search } from '$texts/vi/search';
+  import Spoken from '../words/Spoken.svelte';
 
   const KINDS = [
     'all',
@@ -95,6 +96,7 @@
   {#if more}
     <Button busy={acting.busy} onclick={() => find(asked, askedKind, hits)}>{t('more')}</Button>
   {/if}
+  {#if asked}{#key asked}<Spoken text={asked} />{/key}{/if}
 </main>
 
 <style>

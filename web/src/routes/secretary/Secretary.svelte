@@ -3,6 +3,7 @@
   import Console from '../chair/Console.svelte';
   import Minutes from '../chair/panels/Minutes.svelte';
   import RollCall from '../chair/panels/RollCall.svelte';
+  import Heard from '../words/Heard.svelte';
   import Contributions from './Contributions.svelte';
   import AtDesk from '../course/AtDesk.svelte';
 
@@ -14,6 +15,7 @@
     {#if desk.view.stage === 'roll_call' || desk.view.stage === 'open'}<RollCall {desk} />{/if}
     <Contributions {desk} />
     <AtDesk {desk} />
+    <Heard {desk} />
     <Minutes {desk} />
   {/snippet}
 </Console>

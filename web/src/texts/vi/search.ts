@@ -6,7 +6,7 @@ export const search = {
   where: 'Tìm trong',
   go: 'Tìm',
   recorded: 'Máy chủ ghi lại ai đã tìm, lúc nào và tìm từ gì.',
-  none: 'Không thấy “{text}” trong các buổi họp đã kết thúc mà đồng chí được xem.',
+  none: 'Không thấy “{text}” trong văn bản của các buổi họp đã kết thúc mà đồng chí được xem.',
   found: '{n} kết quả, mới nhất ở trên',
   some: '{n} kết quả mới nhất',
   more: 'Xem các kết quả cũ hơn',

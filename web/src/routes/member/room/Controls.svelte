@@ -14,6 +14,7 @@
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import { roomStage } from '$texts/vi/room-stage';
+  import CaptionsControl from '../../words/CaptionsControl.svelte';
   import Control from './Control.svelte';
 
   interface Props {
@@ -93,6 +94,7 @@
   <Control label={t('people')} state={people} onclick={() => onopen('people')}>
     {#snippet icon()}<Users size={26} />{/snippet}
   </Control>
+  <CaptionsControl id={view.id} />
 </nav>
 {#if matchMedia('(min-width: 1100px)').matches}
   {#await part(() => import('./AgendaList.svelte')) then { default: AgendaList }}

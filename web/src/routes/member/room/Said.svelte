@@ -7,6 +7,7 @@
   import type { Live } from '$lib/session/live.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import Later from '$lib/ui/Later.svelte';
   import LineBars from '$lib/ui/LineBars.svelte';
   import { room } from '$texts/vi/room';
   import { notice, type Notice } from './notice';
@@ -41,3 +42,4 @@
     {/snippet}
   </Banner>
 {/if}
+<Later of={() => import('../../words/ReadAlong.svelte')} given={{ live }} />

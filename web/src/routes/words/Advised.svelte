@@ -1,0 +1,76 @@
+<!-- One question to the body's language model, and what was left of its answer. -->
+<script lang="ts">
+  import { Acting } from '$lib/acting.svelte';
+  import { texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
+  import Trouble from '$lib/ui/Trouble.svelte';
+  import { words } from '$texts/vi/words';
+  import Line from './Line.svelte';
+  import type { Reading } from './reading.svelte';
+  import type { Advice, Notes, SpokenLine } from './types';
+
+  interface Props {
+    reading: Reading;
+    about: Advice['about'];
+    item?: string | null;
+    onplay: (line: SpokenLine) => unknown;
+    notes?: Notes;
+  }
+  let { reading, about, item = null, onplay, notes }: Props = $props();
+  const t = texts(words);
+  const acting = new Acting();
+  const advice = $derived(
+    reading.words?.advice?.find((one) => one.about === about && one.item === item),
+  );
+</script>
+
+{#if reading.words?.advice}
+  <div class={{ advice }}>
+    <Button
+      small
+      kind="quiet"
+      busy={acting.busy || advice?.state === 'waiting'}
+      onclick={() => acting.run(() => reading.ask(about, item))}
+    >
+      {t(`ask.${about}`)}
+    </Button>
+    <Trouble text={acting.trouble} />
+    {#if advice}
+      {@const empty = advice.state === 'done' && !advice.suggestions.length}
+      <p class="meta" role="status">
+        {t(empty ? 'advice.empty' : `advice.${advice.state}`)}
+        {#if advice.dropped}{t('advice.dropped', { count: advice.dropped })}{/if}
+      </p>
+      <ul>
+        {#each advice.suggestions as { text, cites, topic }, n (n)}
+          {@const line = reading.words.lines.find((one) => one.id === cites[0])}
+          {#if topic && topic !== advice.suggestions[n - 1]?.topic}<li><b>{topic}</b></li>{/if}
+          {#if line}
+            <Line line={{ ...line, text, doubtful: [], mended_by: '' }} {onplay} {notes} />
+          {:else}
+            <li>{text}</li>
+          {/if}
+        {/each}
+      </ul>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  div {
+    margin-bottom: 8px;
+  }
+  .advice {
+    padding: 12px;
+    border-radius: var(--r-control);
+    background: var(--sunken);
+  }
+  ul {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  li {
+    padding: 6px 0;
+  }
+</style>

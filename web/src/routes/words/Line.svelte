@@ -1,0 +1,118 @@
+<!-- One utterance: its sound, its words, and what can be done with them. -->
+<script lang="ts">
+  import Play from '@lucide/svelte/icons/play';
+  import { Acting } from '$lib/acting.svelte';
+  import { texts } from '$lib/i18n';
+  import { clockSeconds } from '$lib/i18n/format';
+  import Button from '$lib/ui/Button.svelte';
+  import Chip from '$lib/ui/Chip.svelte';
+  import Field from '$lib/ui/Field.svelte';
+  import Trouble from '$lib/ui/Trouble.svelte';
+  import { words } from '$texts/vi/words';
+  import { doubted } from './lines';
+  import type { Notes, SpokenLine } from './types';
+
+  interface Props {
+    line: SpokenLine;
+    current?: boolean;
+    onplay: (line: SpokenLine) => unknown;
+    onmend?: (before: string, text: string) => Promise<void>;
+    notes?: Notes;
+  }
+  let { line, current = false, onplay, onmend, notes }: Props = $props();
+  const t = texts(words);
+  const acting = new Acting();
+  /** As it stood when the correcting began. */
+  let before = $state<string | null>(null);
+  let text = $state('');
+
+  const save = () =>
+    acting.run(async () => {
+      await onmend?.(before ?? '', text);
+      before = null;
+    });
+
+  function byKeys(around: HTMLElement) {
+    const field = around.querySelector('textarea')!;
+    field.focus();
+    field.onkeydown = (event) => {
+      if (event.isComposing) return; // Telex and VNI end a syllable with these keys
+      if (event.key === 'Escape') before = null;
+      if (event.key !== 'Enter') return;
+      event.preventDefault();
+      void save();
+    };
+  }
+</script>
+
+<li class={{ current }}>
+  <div class="row">
+    <b>{line.name}</b>
+    {#if line.likely}<Chip kind="line">{t(`likely.${line.likely}`)}</Chip>{/if}
+  </div>
+  {#if before !== null}
+    <div {@attach byKeys}>
+      <Field
+        label={t('mendLabel', { name: line.name })}
+        hint={t('mendHint')}
+        bind:value={text}
+        rows={3}
+        maxlength={2000}
+      />
+    </div>
+  {:else if line.text}
+    <p>
+      {#each doubted(line) as piece, n (n)}{#if n % 2}<u>{piece}</u>{:else}{piece}{/if}{/each}
+    </p>
+  {:else}
+    <p class="second">{t('struck')}</p>
+  {/if}
+  {#if line.mended_by}
+    <p class="meta">{t('mended', { name: line.mended_by, heard: line.heard })}</p>
+  {/if}
+  <div class="row">
+    <Button small kind="quiet" onclick={() => acting.run(async () => onplay(line))}>
+      {#snippet icon()}<Play size={18} />{/snippet}
+      {t('listen', { time: clockSeconds(new Date(line.from_ms)) })}
+    </Button>
+    {#if before !== null}
+      <Button small busy={acting.busy} onclick={save}>{t('save')}</Button>
+      <Button small kind="quiet" onclick={() => (before = null)}>{t('cancel')}</Button>
+    {:else}
+      {#if onmend}
+        <Button small kind="quiet" onclick={() => (before = text = line.text)}>{t('mend')}</Button>
+      {/if}
+      {#if notes?.has(line)}
+        <Chip kind="ok">{t('taken')}</Chip>
+      {:else if notes && line.text}
+        <Button small busy={acting.busy} onclick={() => acting.run(() => notes.take(line))}>
+          {t(line.likely === 'petition' ? 'takePetition' : 'take')}
+        </Button>
+      {/if}
+    {/if}
+  </div>
+  <Trouble text={acting.trouble} />
+</li>
+
+<style>
+  li {
+    display: grid;
+    gap: 4px;
+    padding: 10px 0 10px 12px;
+    border-top: 1px solid var(--line);
+    overflow-wrap: anywhere;
+  }
+  .current {
+    box-shadow: inset 4px 0 var(--gold);
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 8px;
+  }
+  u {
+    text-decoration: underline dotted var(--warn) 2px;
+    text-underline-offset: 5px;
+  }
+</style>

@@ -1,0 +1,12 @@
+<!-- The summons says that speech is turned into text, where it is. -->
+<script lang="ts">
+  import { texts } from '$lib/i18n';
+  import { captions } from '$texts/vi/captions';
+  import { offer } from './offer.svelte';
+
+  let { id }: { id: string } = $props();
+  const t = texts(captions);
+  $effect(() => offer.ask(id));
+</script>
+
+{#if offer.of(id)?.recognised}<p class="meta">{t('told')}</p>{/if}

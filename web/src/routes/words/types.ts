@@ -1,0 +1,23 @@
+/** The session in words: captions, transcript, draft and search. These are the server's models. */
+import type { components } from '$lib/api/schema';
+
+type S = components['schemas'];
+
+export type Advice = S['Advice'];
+export type MissedWords = S['MissedWords'];
+export type SessionWords = S['SessionWords'];
+export type SpeechHits = S['SpeechHits'];
+export type SpokenLine = S['SpokenLine'];
+export type WordsOffered = S['WordsOffered'];
+
+export interface CaptionLine {
+  id: string;
+  name: string;
+  text: string;
+}
+
+/** The minutes, for who may write them now. */
+export interface Notes {
+  has: (line: SpokenLine) => boolean;
+  take: (line: SpokenLine) => Promise<unknown>;
+}
