@@ -13,7 +13,8 @@ from server.operations.measures import Measures
 log = structlog.get_logger()
 
 # Asked every second or so by our own machines; they are counted all the same.
-UNLOGGED = ("/healthz", "/readyz", "/metrics", "/api/recorder/jobs", "web")
+_POLLED = ("/api/recorder/jobs", "/api/scribe/jobs", "/api/scribe/{session_id}/captions")
+UNLOGGED = ("/healthz", "/readyz", "/metrics", *_POLLED, "web")
 METHODS = ("GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS")
 NOTHING = "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; font-src data:"
 
