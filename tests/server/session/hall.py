@@ -6,7 +6,7 @@ m.on_paper([9], [8], [6], [4])
 
 import base64
 import io
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import Any
 
 from PIL import Image
@@ -160,7 +160,10 @@ def hall(
         decision=decision,
         contents=contents,
     )
-    m = Hall(convened(official=official, items=(item,), **settings))
+    first = convened(official=official, items=(item,), **settings)
+    active = sum(not line.exempt for line in first.roster)
+    eligible = replace(first.eligibility, denominator=active, needed=active // 2 + 1)
+    m = Hall(replace(first, eligibility=eligible))
     m.code_good, m.excuses = True, dict.fromkeys(excused, "Đi công tác")
     coming = [p for p in m.state.members if p not in (*absent, *excused)]
     m.gather(*coming).open().give("p01", "start-roll-call")

@@ -44,14 +44,14 @@ def settings(folder: Path, database_url: str = "", **more: str) -> dict[str, str
     return env | ({"CHIBO_DATABASE_URL": database_url} if database_url else {}) | more
 
 
-async def settle(config: Config, people: int = 6) -> dict[str, str]:
+async def settle(config: Config, people: int = 6, **told: Any) -> dict[str, str]:
     """Schema, people and a convened session; returns each person's sign-in token."""
     with_schema(config.database_url)
     services = build_services(config)
     tokens = {f"p{n:02}": secrets.token_urlsafe(32) for n in range(1, people + 1)}
     now = datetime.now(UTC)
     await services.database.write(enter, tokens, now)
-    first = convened(official=people - 1, probationary=1, seal=services.keys.seal)
+    first = convened(official=people - 1, probationary=1, seal=services.keys.seal, **told)
     today = now.date()
     first = replace(
         first,

@@ -1,0 +1,343 @@
+"""A test for each row of docs/decisions.md, under the name that the row gives."""
+
+import re
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from server.minutes.minutes import read_out
+from server.session.law.refusal import Unlawful
+from server.session.log.decided import board_of, elected
+from server.session.view.paper import offers
+from tests.server.session.hall import Hall, hall, people
+from tests.server.session.meeting import Meeting, convened
+from voting.matter import KINDS, Purpose
+from voting.rules import RuleSet, rules_of_log
+from voting.rules_ballots import BALLOTS
+from voting.threshold import Threshold
+
+PAGE = Path(__file__).parents[3] / "docs/decisions.md"
+
+
+def test_the_page_and_these_tests_name_each_other():
+    text = PAGE.read_text("utf-8")
+    last = re.findall(r"^\|.*\|([^|\n]*)\|$", text, re.MULTILINE)
+    rows = [f"test_{cell.strip(' `')}" for cell in last if cell.strip() not in ("test", "---")]
+    assert rows == [name for name in globals() if name.startswith("test_")][1:]
+    cautious = {rule.key for rule in BALLOTS if rule.to_be_confirmed and rule.adjustable}
+    assert set(re.findall(r"`([\w.]+)`, cautious", text)) == cautious
+
+
+def open_vote_needs(decision: str, needed: int) -> None:
+    """Of nine, one of whom is away with a reason."""
+    m = hall(decision, excused=("p09",))
+    assert m.openly(needed - 1).result.sentence_vi.endswith(f"/9, cần {needed}: không thông qua")
+    m.give("p01", "propose-motion", item="i1", text="Biểu quyết lần nữa", decision=decision)
+    assert m.openly(needed).result.passed
+    m.holds()
+
+
+def one_room(purpose: str, **settings: Any) -> Hall:
+    return hall(KINDS[Purpose(purpose)], mode="in_room", **settings)
+
+
+def paper_needs(purpose: str, person: str, needed: int, **settings: Any) -> Hall:
+    m = one_room(purpose, excused=("p09",), **settings).board()
+    for yes in (needed - 1, needed):
+        found = m.propose(purpose, person).on_paper([yes, 8 - yes, 0])
+        assert (found.base, found.passed) == (9, yes == needed)
+    m.holds()
+    return m
+
+
+def committee(names: int = 4, seats: int = 3, **settings: Any) -> Hall:
+    m = hall("elect_committee", **{"kind": "congress", **settings})
+    return m.propose("committee", *people(1, names), seats=seats)
+
+
+def test_resolution():
+    open_vote_needs("resolution", 5)
+    open_vote_needs("ordinary", 5)
+
+
+def test_secret_by_choice():
+    m = hall("resolution")
+    m.propose("secret", of="m1").openly(4)
+    assert m.motion.slip is None
+    m.propose("secret", of="m1").openly(5)
+    m.give("p01", "propose-motion", item="i1", text=m.motion.text, decision="resolution")
+    assert m.board().on_paper([5, 3, 1]).sentence_vi == "5/9, cần 5: thông qua"
+    m.holds()
+
+
+def test_admission():
+    open_vote_needs("admit_member", 6)
+
+
+def test_official_membership():
+    open_vote_needs("recognise_official", 6)
+
+
+def test_striking_off():
+    assert paper_needs("strike", "p10", 6).not_proposed("strike", "p04").code == "not_nameable"
+
+
+def test_progress():
+    m = paper_needs("progress", "p04", 6, exempt=1)
+    assert m.state.members["p11"].present
+
+
+def test_discipline():
+    m = paper_needs("warning", "p04", 5)
+    assert m.not_proposed("warning", "p04", "p05").code == "names_too_many"
+    bare = {"item": "i1", "text": "Như đã bàn", "decision": "discipline"}
+    assert m.refused("p01", "propose-motion", **bare).code == "matter_missing"
+
+
+def test_expulsion():
+    assert "cấp có thẩm quyền quyết định" in read_out(paper_needs("expulsion", "p04", 6).state)
+
+
+def test_classification():
+    marks = ([6, 4, 0, 0], [0, 9, 0, 0], [0, 4, 6, 0], [0, 0, 0, 10], [4, 4, 2, 0])
+    for added, last in ((True, "good"), (False, "unclassed")):
+        m = hall("classify_member", exempt=1, rules={"classes.added_downwards": added})
+        assert m.not_proposed("classify", "p11").code == "not_nameable"
+        found = m.propose("classify", *people(6, 10)).board().on_paper(*marks)
+        assert found.verdicts == ("excellent", "good", "fulfilled", "unfulfilled", last)
+    m.press().openly()
+    assert m.on_paper([2, 8, 0, 0]).those("good") == ("p10",)
+    m.holds()
+
+
+def test_election():
+    m = hall("elect_committee")
+    assert m.not_proposed("delegates", "p01", "p10", seats=2).code == "not_nameable"
+    m.propose("delegates", "p01", "p02", seats=2).board()
+    assert m.on_paper([5, 4], [4, 5]).verdicts == ("elected", "not_elected")
+
+
+def test_offices_of_the_session():
+    m = hall("elect_presidium", absent=("p08", "p09"))
+    for purpose, *names in (("presidium", "p01"), ("scribe", "p04"), ("board", "p05", "p06")):
+        assert m.propose(purpose, *names).openly(4).result.sentence_vi == "4/7, cần 4: thông qua"
+    assert (m.state.secretary, board_of(m.state)) == ("p04", ("p05", "p06"))
+    m.closed().holds()
+
+
+def test_own_powers():
+    m = one_room("reprimand")
+    assert m.propose("reprimand", "p04").motion.text == "Kỷ luật khiển trách đồng chí Đảng viên 04"
+    assert m.propose("warning", "p04", from_above=True).motion.text.startswith("Đề nghị cấp trên")
+    assert m.propose("removal", "p02").motion.matter.proposes
+    few = hall("ordinary", mode="in_room", kind="committee")
+    assert few.not_proposed("reprimand", "p04").code == "for_the_whole_cell"
+
+
+def test_effect_of_discipline():
+    m = one_room("reprimand").propose("reprimand", "p04").board().collected()
+    assert m.entered([5, 4, 0]).confirm().view("p04").motion.paper.effect == ""
+    assert "có hiệu lực ngay khi công bố" in read_out(m.press().state)
+
+
+def test_abstention():
+    m = hall("ordinary", 5, afar=("p05",)).press()
+    m.cast("p01", "approve").cast("p02", "approve").cast("p03", "abstain").drop("p05")
+    found = m.press().press().state.motions["m1"].result
+    assert (found.disapprove, found.abstain, found.not_voted, found.passed) == (0, 1, 2, False)
+
+
+def test_minority_opinion():
+    m = hall("resolution", 5)
+    m.openly(4)
+    m.give("p05", "reserve-opinion", text="Chỉ tiêu quá cao")
+    assert "Chỉ tiêu quá cao" in read_out(m.state)
+
+
+def test_lost_quorum():
+    m = hall("admit_member", 5)
+    m.give("p04", "leave").give("p05", "leave")
+    assert m.not_opened().code == "vote_lacks_two_thirds"
+
+
+def test_examples():
+    found = {base: [one.needed(base) for one in Threshold] for base in (20, 9, 3, 4, 10)}
+    assert found == {20: [11, 14], 9: [5, 6], 3: [2, 2], 4: [3, 3], 10: [6, 7]}
+
+
+def test_quorum_of_a_congress():
+    m = hall("resolution", kind="congress", excused=("p07", "p08", "p09"))
+    m.give("p06", "leave")
+    assert m.not_opened().params["needed"] == 6
+    with pytest.raises(Unlawful):
+        hall("resolution", kind="congress", excused=tuple(people(6, 9)))
+
+
+def test_queue():
+    m = hall("resolution", 5)
+    for person in ("p02", "p04", "p05"):
+        m.give(person, "ask-floor")
+    m.give("p02", "withdraw-floor").give("p01", "give-floor", person="p04").give("p01", "end-floor")
+    assert m.view("p01").next.act.params["unheard"] == "Đảng viên 05"
+    assert m.not_opened(why_unheard=" ").code == "queue_unheard"
+    m.give("p01", "open-vote", motion="m1", why_unheard="Xin nói về mục sau")
+    m.press().press().holds()
+    assert "Đảng viên 05. Chủ trì nêu lý do: Xin nói về mục sau." in read_out(m.state)
+
+
+def test_wording():
+    m = hall("ordinary", 5, text="Giao đồng chí An giữ quỹ")
+    assert "đồng chí An" in m.view("p01").next.act.params["doubt"]
+    assert m.not_opened(why_ordinary="").code == "wording_names"
+    m.give("p01", "open-vote", motion="m1", why_ordinary="Chỉ phân công")
+    put = {"item": "i1", "text": "Đề nghị kết nạp", "decision": "resolution"}
+    refusal = m.press().press().refused("p01", "propose-motion", **put, why_ordinary="")
+    assert refusal.code == "wording_other_kind"
+    m.give("p01", "propose-motion", **put, why_ordinary="Chỉ là kế hoạch")
+    assert "doubt" not in m.view("p01").next.act.params
+    m.openly()
+    m.holds()
+    assert all(why in read_out(m.state) for why in ("Chỉ phân công", "Chỉ là kế hoạch"))
+    vague = {"item": "i1", "text": "Như đã bàn", "why_ordinary": ""}
+    assert hall("admit_member", 3).refused("p01", "propose-motion", **vague).code.endswith("item")
+
+
+def test_older_programs():
+    m = hall("ordinary", 5, text="Giao đồng chí An giữ quỹ")
+    m.give("p05", "ask-floor")
+    m.openly()
+    m.holds()
+    assert "Đảng viên 05. Chủ trì không nêu lý do." in read_out(m.state)
+    put = {"item": "i1", "text": "Khiển trách đồng chí An"}
+    for decision in ("ordinary", "resolution", "elect_presidium"):
+        refusal = m.refused("p01", "propose-motion", **put, decision=decision)
+        assert refusal.code == "wording_sanctions"
+    first = convened()
+    then = RuleSet.of("vn-chibo", set(rules_of_log(first.rules).entries) - set(BALLOTS))
+    old = Meeting(replace(first, rules=then.to_data(), rule_version=then.version))
+    old.gather().open().roll_call().to_items().item("i1").give("p05", "ask-floor")
+    assert "xin phát" not in read_out(old.give("p01", "propose-motion", **put).voted().state)
+
+
+def test_where():
+    def possible(**settings: Any) -> set[str]:
+        return {
+            one.purpose for one in offers(hall("ordinary", **settings).state) if not one.refused
+        }
+
+    online, hybrid = possible(mode="online"), possible()
+    elections = {"committee", "secretary", "deputy", "delegates"}
+    assert online == {"presidium", "scribe"}
+    assert hybrid - online == {"board", "secret", "classify", *elections}
+    assert hybrid - possible(rules={"hybrid.paper_contents": ()}) == elections
+    grave = {"progress", "strike", "reprimand", "warning", "removal", "expulsion"}
+    assert possible(mode="in_room") - hybrid == grave
+
+
+def test_state_secret():
+    m = one_room("warning", contents=("state_secret",))
+    assert m.not_proposed("warning", "p04").code == "secret_words"
+    assert m.press().board().on_paper([5, 4, 0]).passed
+    m.holds()
+
+
+def test_approval():
+    m = committee().board()
+    m.on_paper([9], [8], [7], [3])
+    assert "phải được cấp ủy cấp trên chuẩn y" in read_out(m.state)
+
+
+def test_base_of_an_election():
+    away = {"afar": ("p10",), "absent": ("p11",), "excused": ("p12",)}
+    shown = committee(official=12, kind="monthly", **away).view("p01").motion
+    assert (shown.base, shown.needed, shown.paper.without) == (11, 6, ["p10", "p11"])
+
+
+def test_elected():
+    found = committee().board().on_paper([5], [4], [4], [2], invalid=4)
+    assert found.those("elected") == ("p01",)
+
+
+def test_validity_per_name():
+    m = hall("elect_committee").propose("delegates", "p01", "p02", seats=2).board()
+    found = m.on_paper([9, 0], [4, 1])
+    assert (found.sheet.valid, found.those("elected")) == (9, ("p01",))
+
+
+def test_surplus():
+    m = hall("elect_committee", 12)
+    fits = "board_missing"
+    for seats, codes in ((3, [fits]), (7, [fits, fits])):
+        for names, code in enumerate(("list_too_short", *codes, "list_too_long"), seats):
+            assert m.propose("committee", *people(1, names), seats=seats).not_opened().code == code
+    assert m.refused("p01", "open-vote", motion="m2").code == "motion_replaced"
+
+
+def test_nominations():
+    m = committee().propose("nominate", "p05", of="m1")
+    assert m.refused("p01", "open-vote", motion="m1").code == "list_unsettled"
+    m.openly(5)
+    m.propose("withdraw", "p01", of="m1").openly(4)
+    m.propose("withdraw", "p02", of="m1").openly(5)
+    names = m.motion.slip.names
+    assert names == ("p01", "p03", "p04", "p05")
+    assert m.not_proposed("nominate", "p10", of="m1").code == "not_nameable"
+    m.propose("committee", *names, seats=2)
+    assert m.not_proposed("committee", *people(1, 4), seats=3).code == "list_settled"
+    m.holds()
+
+
+def test_order():
+    m = hall("elect_committee", kind="congress")
+    assert m.not_proposed("secretary", "p01").code == "committee_first"
+    m.propose("committee", *people(1, 4), seats=3).board().on_paper([3], [9], [8], [7])
+    assert m.not_proposed("secretary", "p01").code == "not_nameable"
+    m.propose("secretary", "p02").on_paper([9, 0])
+    assert m.not_proposed("deputy", "p02").code == "not_nameable"
+    assert m.not_proposed("secretary", "p03").code == "elected_already"
+    assert m.propose("deputy", "p03", "p04").on_paper([4], [5]).those("elected") == ("p04",)
+    m.closed().holds()
+
+
+def test_size():
+    small = hall("elect_committee", 8, kind="congress")
+    assert small.not_proposed("committee", *people(1, 4), seats=3).code == "committee_not_wanted"
+    assert small.propose("secretary", "p05").motion.slip.seats == 1
+    assert committee().not_proposed("committee", *people(1, 9), seats=8).code == "seats_unfit"
+
+
+def test_vacancy():
+    m = hall("elect_committee")
+    assert m.not_proposed("deputy", "p05").code == "not_nameable"
+    assert m.propose("deputy", "p02").board().on_paper([7, 2]).passed
+    assert m.not_proposed("committee", *people(1, 4), seats=3).code == "committee_too_late"
+
+
+def test_tie():
+    assert committee().board().on_paper([8], [7], [5], [6]).those("not_elected") == ("p03",)
+    for majority, third in ((True, []), (False, ["p04"])):
+        m = committee(rules={"election.runoff_needs_majority": majority}).board()
+        assert m.on_paper([9], [8], [5], [5]).those("tied") == ("p03", "p04")
+        m.press().openly()
+        assert (m.motion.text, m.motion.slip.names) == ("Bầu 1 chi ủy viên, vòng 2", ("p03", "p04"))
+        assert m.not_proposed("nominate", "p05", of=m.motion.id).code == "procedure_astray"
+        m.on_paper([3], [4], invalid=2)
+        assert elected(m.state, Purpose.COMMITTEE) == ["p01", "p02", *third]
+        m.holds()
+
+
+def test_second_round():
+    m = committee().board()
+    m.on_paper([9], [4], [4], [4])
+    m.press().openly(4)
+    assert m.view("p01").next.act.code == "finish_item"
+    m.propose("second_round", of="m1").openly(5)
+    assert m.not_proposed("second_round", of="m1").code == "procedure_astray"
+    assert m.on_paper([7], [6], [5]).those("elected") == ("p02", "p03")
+
+
+def test_no_election_online():
+    refusal = hall("ordinary", mode="online").not_proposed("secretary", "p01")
+    assert "Bầu cử không tiến hành trực tuyến" in refusal.reason

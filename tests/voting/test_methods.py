@@ -1,0 +1,134 @@
+"""One contract for every way of voting, and the engine against the naive counting."""
+
+import random
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import asdict, replace
+from typing import Any
+
+import pytest
+
+from server.verify import naive
+from voting.ballot import Choice
+from voting.electorate import Base
+from voting.errors import VotingError
+from voting.methods import Method, OpenBallot, PaperBallot
+from voting.paper import Sheet, Slip, Verdict, mismatches
+from voting.rules import RuleSet
+from voting.tally import Origin, Vote
+from voting.threshold import Threshold
+
+YES, NO, NEITHER = Choice
+Way = tuple[Method[Any], Callable[[list[Choice]], Any], Any]
+
+
+def base_of(size: int) -> Base:
+    return Base(tuple(f"m{n}" for n in range(size)), ())
+
+
+def by_name(choices: list[Choice]) -> list[Vote]:
+    return [Vote(f"m{n}", choice, Origin.DEVICE, 1) for n, choice in enumerate(choices)]
+
+
+def in_a_box(choices: list[Choice]) -> Sheet:
+    papers = len(choices)
+    return Sheet(papers, papers, papers, 0, (tuple(map(choices.count, Choice)),))
+
+
+@pytest.fixture(params=["open", "paper"])
+def way(request: pytest.FixtureRequest, rules: RuleSet) -> Way:
+    """A method, how choices become its evidence, and evidence that one voter of one voted twice."""
+    ways: dict[str, Way] = {
+        "open": (OpenBallot(), by_name, by_name([YES]) + by_name([NO])),
+        "paper": (PaperBallot(Slip("question"), rules), in_a_box, in_a_box([YES, NO])),
+    }
+    return ways[request.param]
+
+
+@pytest.mark.parametrize(("threshold", "needed"), [*zip(Threshold, (11, 14), strict=True)])
+@pytest.mark.parametrize("rest", [[], [NO] * 6, [NEITHER] * 6])
+def test_the_last_yes_decides_whatever_the_rest_of_the_base_does(way, threshold, needed, rest):
+    method, evidence, _ = way
+    for yes, words in ((needed - 1, "không thông qua"), (needed, "thông qua")):
+        found = method.count(base_of(20), threshold, evidence([YES] * yes + rest))
+        assert (found.base, found.needed, found.passed) == (20, needed, yes == needed)
+        assert found.sentence_vi == f"{yes}/20, cần {needed}: {words}"
+
+
+def test_nothing_passes_without_a_vote(way):
+    method, evidence, _ = way
+    assert not method.count(base_of(0), Threshold.AT_LEAST_TWO_THIRDS, evidence([])).passed
+
+
+def test_voters_are_of_the_base_and_present(way):
+    here = ["m0", "m2", "guest"]
+    assert way[0].voters(base_of(3), here, [*here, "m1"]) == ["m0", "m2"]
+
+
+def test_nobody_votes_twice(way):
+    method, _, twice = way
+    with pytest.raises(VotingError):
+        method.count(base_of(1), Threshold.MORE_THAN_HALF, twice)
+
+
+def test_engine_and_naive_counting_agree_on_open_votes():
+    chance = random.Random(1)
+    for _ in range(2000):
+        members, threshold = base_of(chance.randint(1, 30)).members, chance.choice(list(Threshold))
+        exempt = tuple(m for m in members if chance.random() < 0.1)
+        last: dict[Origin, dict[str, str]] = {origin: {} for origin in Origin}
+        votes = []
+        for order in range(2 * len(members)):
+            who, origin = chance.choice((*members, "guest")), chance.choice(list(Origin))
+            last[origin][who] = choice = chance.choice([YES] * 5 + [NO, NEITHER])
+            votes.append(Vote(who, choice, origin, order))
+        chance.shuffle(votes)
+        found = OpenBallot().count(Base(members, (), exempt), threshold, votes)
+        expected = naive.by_name(members, exempt, *last.values(), threshold)
+        assert {name: getattr(found, name) for name in expected} == expected
+
+
+def filled_in(chance: random.Random, slip: Slip, base: int) -> Sheet:
+    """The sums of single papers, each marked as a voter could."""
+    returned = chance.randint(base * 3 // 4, base)
+    valid = max(0, returned - chance.choice((0, 0, 1, 2)))
+    marks = [[0] * len(slip.columns) for _ in range(slip.rows)]
+    leanings = [[chance.random() ** 3 for _ in row] for row in marks]
+    for _ in range(valid):
+        if slip.columns == ("votes",):
+            for row in chance.sample(marks, max(1, slip.seats - (chance.random() < 0.2))):
+                row[0] += 1
+            continue
+        for row, leaning in zip(marks, leanings, strict=True):
+            if slip.form == "question" or chance.random() < 0.95:
+                row[chance.choices(range(len(row)), leaning)[0]] += 1
+    return Sheet(base, returned, valid, returned - valid, tuple(map(tuple, marks)))
+
+
+def test_engine_and_naive_counting_agree_on_paper(rules):
+    chance, seen = random.Random(2), Counter[Verdict]()
+    ruled = {"classes.added_downwards": True, "election.runoff_needs_majority": False}
+    settings = [(rules, {}), (rules.adjusted(ruled, "cấp ủy"), ruled)]
+    for _ in range(4000):
+        base, seats = chance.randint(3, 25), chance.randint(1, 7)
+        names = base_of(seats + chance.randint(0, 2)).members
+        election = Slip("election", names, seats, chance.random() < 0.2)
+        slip = chance.choice([Slip("question"), Slip("classes", names), election, election])
+        sheet, threshold = filled_in(chance, slip, base), chance.choice(list(Threshold))
+        in_force, values = chance.choice(settings)
+        found = PaperBallot(slip, in_force).count(base_of(base), threshold, sheet)
+        told = asdict(slip)
+        assert naive.on_paper(told, sheet.marks, base, threshold, values) == {
+            "base": base,
+            "needed": found.needed,
+            "verdicts": list(found.verdicts),
+            "passed": found.passed,
+        }
+        assert len(found.those(Verdict.ELECTED)) <= seats
+        seen.update(found.verdicts)
+        (first, *others), *rows = sheet.marks
+        off = [chance.choice((0, 0, 0, 1, -1)) for _ in range(3)]
+        marks = ((first + off[0], *others), *rows)
+        slipped = replace(sheet, marks=marks, issued=base + off[1], valid=sheet.valid + off[2])
+        assert naive.adds_up(told, asdict(slipped), base) != any(mismatches(slip, slipped, base))
+    assert min(seen[verdict] for verdict in Verdict) > 50

@@ -1,0 +1,34 @@
+"""Which kind of decision some words speak of, and whether they name anybody."""
+
+import unicodedata
+
+import pytest
+
+from voting.wording import read
+
+
+@pytest.mark.parametrize(
+    ("text", "kind", "named"),
+    [
+        ("Khiển trách đồng chí An", "discipline", True),
+        (unicodedata.normalize("NFD", "CẢNH  CÁO\nlò văn an"), "discipline", True),
+        ("khien trach dong chi An", "discipline", True),
+        ("Thi hành kỷ luật bằng hình thức khai\u200b trừ", "expulsion", False),
+        ("Xoá tên đ/c An", "strike_probationary", True),
+        ("Công nhận đồng chí An đã sửa chữa, tiến bộ", "recognise_progress", True),
+        ("Đánh giá, xếp loại chất lượng đảng viên năm 2026", "classify_member", False),
+        ("Bầu bổ sung phó bí thư", "elect_committee", False),
+        ("Bầu ban kiểm phiếu", "elect_presidium", False),
+        ("Đề nghị kết nạp quần chúng Hoa", "admit_member", True),
+        ("Đề nghị công nhận đảng viên chính thức", "recognise_official", False),
+        ("Giao đồng chí An giữ quỹ", None, True),
+        ("Các đồng chí giữ nghiêm kỷ luật, kỷ cương", None, False),
+        ("Tỉa cành cao dọc đường điện", None, False),
+        ("Tuyên truyền bầu cử đại biểu Quốc hội", None, False),
+        ("Phấn đấu kết nạp hai đảng viên mới", None, False),
+        ("Xếp loại buổi sinh hoạt", None, False),
+    ],
+)
+def test_words(text, kind, named):
+    found = read(text, ["Lò Văn An"])
+    assert (found.kind, bool(found.person)) == (kind, named)
