@@ -60,6 +60,7 @@ export function votingView(): SessionView {
     my_ballot_hash: 'c'.repeat(64),
     my_ballot_seq: 190,
     my_ballot_at: at('20:30:10'),
+    paper: null,
   };
   return {
     ...view,

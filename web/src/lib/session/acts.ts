@@ -14,7 +14,7 @@ export class NotYetSeen extends Error {}
 const t = texts(errors);
 
 /** Nothing is signed over a history that has changed. */
-function unbroken(live: Live) {
+export function unbroken(live: Live) {
   if (live.broken) throw new Refused('history_changed', t('historyChanged'), 400);
 }
 

@@ -44,6 +44,11 @@
   );
   let missing = $state('');
 
+  let whyOrdinary = $state('');
+  let whyUnheard = $state('');
+  /** What the law wants explained, as it is now: a hand may go up while this is open. */
+  const due = $derived((kind === 'seconds' && desk.view.next.act?.params) || {});
+
   const away = $derived(
     command === 'close-vote' && motion ? motion.disconnected.map((id) => desk.name(id)) : [],
   );
@@ -81,7 +86,8 @@
   function filled(): Record<string, unknown> | string {
     switch (kind) {
       case 'nothing':
-      case 'standing': // has a dialog of its own
+      case 'matter':
+      case 'standing': // have dialogs of their own
         return body;
       case 'confirm':
         return away.length ? { ...body, despite_disconnected: true } : body;
@@ -94,9 +100,14 @@
         return { ...body, [command === 'conclude' ? 'text' : 'conclusion']: text.trim() };
       case 'motion':
         if (text.trim().length < 3) return t('ask.motion.missing');
-        return { ...body, text: text.trim(), decision };
+        return { ...body, text: text.trim(), decision, why_ordinary: whyOrdinary };
       case 'seconds':
-        return { ...body, seconds: Number(seconds) };
+        return {
+          ...body,
+          seconds: Number(seconds),
+          why_ordinary: whyOrdinary,
+          why_unheard: whyUnheard,
+        };
       case 'hand':
         if (withPerson && !person) return t('ask.person.missing');
         if (!choice) return t('ask.choice.missing');
@@ -187,9 +198,27 @@
       maxlength={2000}
       error={missing === t('ask.motion.missing') ? missing : ''}
     />
-    <DecisionSelect bind:value={decision} />
+    <DecisionSelect bind:value={decision} {text} />
   {/if}
-  {#if kind === 'seconds'}
+  {#if due.doubt || desk.refusedAs.startsWith('wording_')}
+    <Field
+      label={t('ask.ordinary')}
+      hint={t('ask.ordinary.help', { doubt: due.doubt ?? '' })}
+      bind:value={whyOrdinary}
+      rows={2}
+      maxlength={500}
+    />
+  {/if}
+  {#if due.unheard}
+    <Field
+      label={t('ask.unheard')}
+      hint={t('ask.unheard.help', { names: due.unheard })}
+      bind:value={whyUnheard}
+      rows={2}
+      maxlength={500}
+    />
+  {/if}
+  {#if kind === 'seconds' && !motion?.paper}
     <Select label={t('ask.seconds')} bind:value={seconds} options={minutes} />
   {/if}
   {#if kind === 'confirm' && command === 'close'}

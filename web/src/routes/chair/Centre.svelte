@@ -12,7 +12,7 @@
 
   let { desk, oncast }: { desk: Desk; oncast?: () => void } = $props();
   const stage = $derived(desk.view.stage);
-  const motion = $derived(desk.view.motion);
+  const motion = $derived(desk.view.motion?.paper ? null : desk.view.motion);
 </script>
 
 {#if stage === 'draft' || stage === 'convened' || stage === 'waiting'}

@@ -1,6 +1,7 @@
 <!-- The chair's console. -->
 <script lang="ts">
   import type { SessionView } from '$lib/api/types';
+  import { paperAtHand } from '../paper/paper';
   import Centre from './Centre.svelte';
   import Chat from './Chat.svelte';
   import Console from './Console.svelte';
@@ -10,7 +11,9 @@
 
   /** While names or ballots are being read, they need the room more than the pictures. */
   const busy = (view: SessionView) =>
-    view.stage === 'roll_call' || (!!view.motion && view.motion.state !== 'announced');
+    view.stage === 'roll_call' ||
+    !!paperAtHand(view) ||
+    (!!view.motion && view.motion.state !== 'announced');
 </script>
 
 <Console {id} strip={busy}>

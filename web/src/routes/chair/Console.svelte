@@ -27,6 +27,8 @@
   import FactorPrompt from '../member/FactorPrompt.svelte';
   import VoteSheet from '../member/vote/VoteSheet.svelte';
   import ReadAlong from '../words/ReadAlong.svelte';
+  import MatterDialog from '../paper/MatterDialog.svelte';
+  import PaperPanel from '../paper/PaperPanel.svelte';
   import AgendaColumn from './AgendaColumn.svelte';
   import AskDialog from './AskDialog.svelte';
   import ConsoleHeader from './ConsoleHeader.svelte';
@@ -256,6 +258,7 @@
   <div class="centre">
     {#if pictures}{@render stage()}{/if}
     {#if admitted}<ReadAlong {live} switched />{/if}
+    <PaperPanel {desk} {live} />
     {@render centre(desk, () => (casting = true))}
   </div>
 {/snippet}
@@ -324,7 +327,9 @@
     <StepBar {desk} {media} />
   </div>
   {#if desk.asking}
-    {@const Ask = desk.asking.kind === 'standing' ? StandingDialog : AskDialog}
+    {@const { kind } = desk.asking}
+    {@const Ask =
+      kind === 'matter' ? MatterDialog : kind === 'standing' ? StandingDialog : AskDialog}
     {#key desk.asking}<Ask {desk} asking={desk.asking} />{/key}
   {/if}
   {#if asked && desk.chairs}

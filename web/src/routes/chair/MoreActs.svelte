@@ -23,6 +23,7 @@
   const commands = [
     'void-vote',
     'propose-motion',
+    'propose-matter',
     'recess',
     'resume',
     'conclude',
@@ -37,7 +38,7 @@
   /** What the act is about; null where there is nothing of the kind. */
   function bodyOf(command: string): Record<string, unknown> | null {
     const { current_item, motion } = desk.view;
-    if (command === 'propose-motion') return current_item ? { item: current_item } : null;
+    if (command.startsWith('propose-m')) return current_item ? { item: current_item } : null;
     // Once it is closed this stands beside the next step.
     if (command === 'void-vote') return motion?.state === 'open' ? { motion: motion.id } : null;
     return {};

@@ -8,6 +8,7 @@ export type Asks =
   | 'reason'
   | 'conclusion' // text that may stay empty
   | 'motion' // text and kind of decision
+  | 'matter' // what about whom
   | 'seconds'
   | 'hand' // person and choice
   | 'standing' // who, why, since when, by which document
@@ -21,6 +22,7 @@ const ASKS: Record<string, Asks> = {
   'finish-item': 'conclusion',
   conclude: 'conclusion',
   'propose-motion': 'motion',
+  'propose-matter': 'matter',
   'open-vote': 'seconds',
   'repeat-vote': 'seconds',
   'close-vote': 'confirm',

@@ -1,5 +1,5 @@
 /** What the parts of a console share: the view, the clock, and giving acts with what they ask for. */
-import { sentence } from '$lib/api/client';
+import { Refused, sentence } from '$lib/api/client';
 import type { Act, AgendaItem, ItemState, Person, SessionView } from '$lib/api/types';
 import { ticking } from '$lib/session/ticking.svelte';
 import { asks, type Asks } from './acts';
@@ -23,6 +23,8 @@ export class Desk {
   asking = $state.raw<Asking | null>(null);
   /** The command on its way. */
   sending = $state('');
+  /** The code with which the last act was refused. */
+  refusedAs = $state('');
   #refusal = $state.raw({ said: '', of: {} as Record<string, unknown>, then: '' });
   /** All pictures are shown, and the one that was pressed to stay large. */
   everybody = $state(false);
@@ -95,7 +97,7 @@ export class Desk {
 
   /** Presses an act: asks first if it must. */
   press(act: Pressed) {
-    this.refused = '';
+    this.refused = this.refusedAs = '';
     if (this.#own(act)) return;
     const kind = asks(act);
     if (kind === 'nothing') void this.send(act.command, act.body);
@@ -134,6 +136,7 @@ export class Desk {
       if (this.asking?.act.command === command) this.asking = null;
       return true;
     } catch (error) {
+      this.refusedAs = error instanceof Refused ? error.code : '';
       this.#refusal = { said: sentence(error), of: body, then: this.#standing(body) };
       return false;
     } finally {

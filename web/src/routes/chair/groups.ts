@@ -16,7 +16,7 @@ export interface Group {
 
 /** The motion whose ballots are being counted: open, or closed and not yet announced. */
 export function motionAtWork(view: SessionView): Motion | null {
-  const motion = view.motion;
+  const motion = view.motion?.paper ? null : view.motion;
   return motion && (motion.state === 'open' || motion.state === 'closed') ? motion : null;
 }
 

@@ -233,7 +233,11 @@
               maxlength={2000}
             />
           {/if}
-          <DecisionSelect bind:value={line.decision} />
+          <DecisionSelect
+            bind:value={line.decision}
+            text={line.content === 'state_secret' ? '' : `${line.title}. ${line.motion}`}
+            paper={draft.mode !== 'online'}
+          />
         {/if}
       </li>
     {/each}

@@ -66,6 +66,41 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Nêu nội dung biểu quyết mục {number}',
     line: 'Viết đúng nội dung sẽ đưa ra biểu quyết.',
   },
+  propose_matter: {
+    button: 'Bầu cử, xét đảng viên',
+    head: 'Nêu rõ việc gì, về đồng chí nào',
+    line: 'Bầu cử, xếp loại, kỷ luật, hoặc chuyển sang bỏ phiếu kín.',
+  },
+  propose_board: {
+    button: 'Bầu ban kiểm phiếu',
+    head: 'Bầu ban kiểm phiếu trước khi phát phiếu',
+    line: 'Ít nhất hai đồng chí đang ở phòng họp, mỗi người có máy riêng.',
+  },
+  propose_second_round: {
+    button: 'Xin ý kiến về vòng tiếp theo',
+    head: 'Còn phần chưa có kết quả',
+    line: 'Chi bộ quyết định có tiến hành thêm một vòng hay không.',
+  },
+  open_paper: {
+    button: 'Phát phiếu',
+    head: 'Bắt đầu bỏ phiếu kín mục {number}',
+    line: 'Ban kiểm phiếu phát phiếu giấy tại phòng họp. Sau đó không đổi danh sách được nữa.',
+  },
+  repeat_paper: {
+    button: 'Phát phiếu lại',
+    head: 'Bỏ phiếu kín lại mục {number}',
+    line: 'Phiếu lần trước không còn giá trị. Ban kiểm phiếu phát phiếu mới.',
+  },
+  close_paper: {
+    button: 'Đã thu xong phiếu',
+    head: 'Thu phiếu',
+    line: 'Khi mọi phiếu đã vào hòm, ban kiểm phiếu đếm và nhập số trên máy của mình.',
+  },
+  announce_paper: {
+    button: 'Công bố kết quả',
+    head: 'Công bố kết quả kiểm phiếu',
+    line: 'Ban kiểm phiếu đọc biên bản. Không ai đề nghị xem lại thì công bố.',
+  },
   open_vote: {
     button: 'Bắt đầu biểu quyết mục {number}',
     head: 'Bắt đầu biểu quyết mục {number}',

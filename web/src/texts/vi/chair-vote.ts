@@ -73,6 +73,10 @@ export const chairVote = {
   'ask.conclusion': 'Kết luận (có thể để trống)',
   'ask.motion': 'Nội dung biểu quyết',
   'ask.motion.missing': 'Mời đồng chí ghi nội dung biểu quyết.',
+  'ask.ordinary': 'Lý do vẫn biểu quyết như đã chọn',
+  'ask.ordinary.help': '{doubt} Lý do được ghi vào biên bản và báo cáo.',
+  'ask.unheard': 'Lý do biểu quyết ngay',
+  'ask.unheard.help': 'Còn xin phát biểu mà chưa được nói: {names}. Lý do được ghi vào biên bản.',
   'ask.decision': 'Loại việc',
   'ask.seconds': 'Thời gian biểu quyết',
   'ask.seconds.option': '{n} phút',
@@ -89,6 +93,10 @@ export const chairVote = {
   'ask.close_vote.wait': 'Chờ thêm',
 
   'decision.needs': '{name}, cần {needs}',
+  'decision.secret': '{name}, phiếu kín, cần {needs}',
+  'decision.proposed': 'Nội dung có chữ “{words}”: có thể thuộc loại việc “{name}”.',
+  'decision.paper': 'Việc đó phải bỏ phiếu kín tại phòng họp.',
+  'decision.take': 'Chọn “{name}”',
   'decision.uncertain': 'Mức này cần cán bộ tổ chức xác nhận.',
 } as const;
 

@@ -6,6 +6,7 @@
   import X from '@lucide/svelte/icons/x';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
+  import Later from '$lib/ui/Later.svelte';
   import PersonRow from '$lib/ui/PersonRow.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
   import { sentence } from '$lib/api/client';
@@ -16,6 +17,8 @@
   import { vote } from '$texts/vi/vote';
   import { isSecret } from '../../course/types';
   import { t as course } from '$texts/vi/course';
+  import { t as p } from '$texts/vi/paper';
+  import { onPaper } from '../../paper/paper';
 
   interface Props {
     live: Live;
@@ -64,61 +67,75 @@
   }
 </script>
 
-<Sheet label={s('resultTitle')} title apart {above} {onclose}>
+<Sheet
+  label={motion.paper ? p('title') : s('resultTitle')}
+  title
+  apart
+  {above}
+  {onclose}
+  foot={motion.paper ? undefined : foot}
+>
   <p class="second">{motion.text}</p>
-  <p class="why">{s('resultWhy')}</p>
-  <div class="rows">
-    {#each motion.ballots as ballot (ballot.person)}
-      {@const Icon = icons[ballot.choice]}
-      <PersonRow
-        name={live.name(ballot.person)}
-        detail={ballot.by_hand ? s('byHand') : ''}
-        current={ballot.person === live.view?.me}
-      >
-        {#snippet end()}<span class="choice"><Icon size={20} />{v(ballot.choice)}</span>{/snippet}
-      </PersonRow>
-    {/each}
-    {#each silent as person (person.id)}
-      <PersonRow name={person.name} current={person.id === live.view?.me}>
-        {#snippet end()}{s('notVoted')}{/snippet}
-      </PersonRow>
-    {/each}
-  </div>
+  {#if onPaper(motion)}
+    <Later of={() => import('../../paper/PaperVote.svelte')} given={{ live, motion }} />
+  {:else}
+    <p class="why">{s('resultWhy')}</p>
+    <div class="rows">
+      {#each motion.ballots as ballot (ballot.person)}
+        {@const Icon = icons[ballot.choice]}
+        <PersonRow
+          name={live.name(ballot.person)}
+          detail={ballot.by_hand ? s('byHand') : ''}
+          current={ballot.person === live.view?.me}
+        >
+          {#snippet end()}<span class="choice"><Icon size={20} />{v(ballot.choice)}</span>{/snippet}
+        </PersonRow>
+      {/each}
+      {#each silent as person (person.id)}
+        <PersonRow name={person.name} current={person.id === live.view?.me}>
+          {#snippet end()}{s('notVoted')}{/snippet}
+        </PersonRow>
+      {/each}
+    </div>
+  {/if}
   {#if motion.objections.length}
     <h3>{s('objections')}</h3>
     {#each motion.objections as objection, at (at)}<p>{objection}</p>{/each}
   {/if}
-  {#snippet foot()}
-    {#if done}<p class="done" role="status"><Check size={22} />{done}</p>{/if}
-    {#if writing}
-      <form onsubmit={send} novalidate>
-        {#if secret}<p>{course('secret.help')}</p>{:else}
-          <Field
-            label={writing === 'object' ? s('objectLabel') : s('reserveLabel')}
-            rows={3}
-            maxlength={1000}
-            bind:value={text}
-            error={wrong}
-          />
-        {/if}
-        <Button type="submit" wide {busy}>
-          {writing === 'object' ? s('objectSend') : s('reserveSend')}
-        </Button>
-      </form>
-    {:else}
-      <div class="acts">
-        {#if motion.state === 'closed' && live.may('object')}
-          <Button small wide onclick={() => (writing = 'object')}>{s('object')}</Button>
-        {/if}
-        {#if live.may('reserve-opinion')}
-          <Button kind="quiet" small wide onclick={() => (writing = 'reserve-opinion')}>
-            {s('reserve')}
-          </Button>
-        {/if}
-      </div>
-    {/if}
-  {/snippet}
+  <!-- The board's form needs the whole height. -->
+  {#if motion.paper}{@render foot()}{/if}
 </Sheet>
+
+{#snippet foot()}
+  {#if done}<p class="done" role="status"><Check size={22} />{done}</p>{/if}
+  {#if writing}
+    <form onsubmit={send} novalidate>
+      {#if secret}<p>{course('secret.help')}</p>{:else}
+        <Field
+          label={writing === 'object' ? s('objectLabel') : s('reserveLabel')}
+          rows={3}
+          maxlength={1000}
+          bind:value={text}
+          error={wrong}
+        />
+      {/if}
+      <Button type="submit" wide {busy}>
+        {writing === 'object' ? s('objectSend') : s('reserveSend')}
+      </Button>
+    </form>
+  {:else}
+    <div class="acts">
+      {#if motion.state === 'closed' && live.may('object')}
+        <Button small wide onclick={() => (writing = 'object')}>{s('object')}</Button>
+      {/if}
+      {#if live.may('reserve-opinion')}
+        <Button kind="quiet" small wide onclick={() => (writing = 'reserve-opinion')}>
+          {s('reserve')}
+        </Button>
+      {/if}
+    </div>
+  {/if}
+{/snippet}
 
 <style>
   .why {

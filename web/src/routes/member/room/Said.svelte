@@ -43,3 +43,6 @@
   </Banner>
 {/if}
 <Later of={() => import('../../words/ReadAlong.svelte')} given={{ live }} />
+{#if view.motions.some((one) => one.paper)}
+  <Later of={() => import('../../paper/PaperNotice.svelte')} given={{ live, view }} />
+{/if}

@@ -29,7 +29,9 @@ export type Wait =
 const OVER = ['closed', 'abandoned', 'adjourned'];
 
 export function moment(view: SessionView): Moment {
-  const { stage, motion, me } = view;
+  const { stage, me } = view;
+  // Paper asks nothing of this device; its banner tells of it.
+  const motion = view.motion?.paper ? null : view.motion;
   const may = (command: string) => view.may.includes(command);
   const mine = view.people.find((person) => person.id === me);
   if (OVER.includes(stage)) return { kind: 'over' };

@@ -51,7 +51,7 @@ export function notice(
   }
   if (media) return media;
   if (view.stage === 'recess') return quiet(t('recessTitle'), t('recessWhy'));
-  if (motion?.state === 'announced') {
+  if (motion?.state === 'announced' && !motion.paper) {
     return quiet(t('announced', { arithmetic: motion.arithmetic }), '', { act: 'result' });
   }
   if (motion?.state === 'void') return quiet(t('voided', { reason: motion.void_reason }));

@@ -1,0 +1,86 @@
+<!-- The counting board's work, one step at a time: figures, photograph, confirmation. -->
+<script lang="ts">
+  import { Acting } from '$lib/acting.svelte';
+  import { needsFactor } from '$lib/api/client';
+  import { self } from '$lib/me.svelte';
+  import type { Live } from '$lib/session/live.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import { t } from '$texts/vi/paper';
+  import Proving from '../member/Proving.svelte';
+  import { confirmCount, shrunk } from './board';
+  import CountForm from './CountForm.svelte';
+  import Figures from './Figures.svelte';
+  import { photoOf, type OnPaper } from './paper';
+
+  let { live, motion }: { live: Live; motion: OnPaper } = $props();
+  const paper = $derived(motion.paper);
+  const acting = new Acting();
+  let changing = $state(false);
+  let camera = $state<HTMLInputElement>();
+
+  function photograph() {
+    const file = camera?.files?.[0];
+    if (!camera || !file) return;
+    camera.value = '';
+    void acting.run(async () =>
+      live.give('photograph-sheet', { motion: motion.id, jpeg: await shrunk(file) }),
+    );
+  }
+
+  function confirm() {
+    // What was on the screen at the press, even if the second factor is asked for first.
+    const shown = motion;
+    const sign = () =>
+      confirmCount(live, self.installation?.id ?? '', shown).catch((error: unknown) => {
+        if (!needsFactor(error)) throw error;
+        acting.unproven = () => void acting.run(sign);
+      });
+    void acting.run(sign);
+  }
+</script>
+
+{#if !paper.sheet || changing}
+  <CountForm {live} {motion} ondone={() => (changing = false)} />
+{:else}
+  <Figures {live} {paper} sheet={paper.sheet} />
+  <input type="file" accept="image/*" hidden bind:this={camera} onchange={photograph} />
+  {#if paper.photo}<img src={photoOf(live.session, paper)} alt={t('photo')} />{/if}
+  {#if acting.trouble}<p class="warn" role="alert"><b>{acting.trouble}</b></p>{/if}
+  {#if !paper.photo}
+    <Button kind="primary" wide busy={acting.busy} onclick={() => camera?.click()}>
+      {t('photo.take')}
+    </Button>
+  {:else if paper.confirmed_by.includes(live.view?.me ?? '')}
+    <p role="status"><b class="ok">{t('confirm.done')}</b> {t('form.anew')}</p>
+  {:else}
+    <p>{t('confirm.why')}</p>
+    <Button kind="primary" wide busy={acting.busy} onclick={confirm}>{t('confirm')}</Button>
+  {/if}
+  <div>
+    <Button kind="quiet" small onclick={() => (changing = true)}>{t('form.change')}</Button>
+    {#if paper.photo}
+      <Button kind="quiet" small onclick={() => camera?.click()}>{t('photo.again')}</Button>
+    {/if}
+  </div>
+{/if}
+<Proving {acting} />
+
+<style>
+  img {
+    width: 100%;
+    max-width: 32rem;
+    border: 1px solid var(--line);
+    border-radius: var(--r-small);
+  }
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .ok {
+    color: var(--ok);
+  }
+  .warn {
+    color: var(--warn);
+  }
+</style>
