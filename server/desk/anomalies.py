@@ -40,7 +40,9 @@ class Limits:
 def anomalies(one: Kept, earlier: Sequence[Kept], limits: Limits) -> list[Anomaly]:
     """`earlier` are the same cell's sessions, the oldest first."""
     lately = [old for old in earlier if one.opened_at - old.opened_at <= LOOK_BACK]
-    return [*_attendance(one, lately, limits), *_course(one, limits), *_outcome(one)]
+    alike = [old for old in lately if old.whole_cell and one.whole_cell]
+    found = [*_attendance(one, alike, limits), *_course(one, limits), *_outcome(one)]
+    return found if one.recorded else [each.model_copy(update={"at": None}) for each in found]
 
 
 def _found(kind: str, at: datetime | None, **params: object) -> Anomaly:
@@ -93,3 +95,6 @@ def _outcome(one: Kept) -> Iterator[Anomaly]:
     if claimed is not None and reckoned is not None and claimed > reckoned:
         over = claimed - reckoned
         yield _found("score", one.ended_at, claimed=claimed, reckoned=reckoned, over=over)
+    done, due = one.figures.tasks_done or 0, one.figures.tasks_due or 0
+    if done < due:
+        yield _found("tasks", one.roll_at, share=_share(done, due), left=due - done)

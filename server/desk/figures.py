@@ -7,8 +7,10 @@ from pydantic import Field
 from server.desk.models import SessionFigures
 from server.followup.roll import Roll, roll_of
 from server.http.model import Model
+from server.session.law.scoring import sheet
 from server.session.log.state import Attendance, Member, State
 from server.session.log.times import from_text
+from voting.kinds import PARTIAL, least_minutes
 
 
 class Kept(Model):
@@ -21,6 +23,8 @@ class Kept(Model):
     least_minutes: int  # by the session's own rules, as the next
     least_lead_hours: int
     roll: Roll | None = None  # for the calendar
+    whole_cell: bool = True  # was summoned: only such sessions are compared
+    recorded: bool = True
     unexcused: list[str] = Field(default=[])  # members, by their id at the cell
     left: list[datetime] = Field(default=[])  # when each went who did not come back
     gaps: list[tuple[datetime, int]] = Field(default=[])  # of the recording, with their seconds
@@ -42,6 +46,7 @@ def kept_of(state: State) -> Kept:
         minutes=(ended - opened - paused) // timedelta(minutes=1),
         speakers=len(came & {person for person, _ in _spoken(state)}),
         lead_hours=(state.starts_at - last_paper) // timedelta(hours=1) if last_paper else None,
+        **_outcome(state, ended),
     )
     return Kept(
         figures=figures,
@@ -49,13 +54,30 @@ def kept_of(state: State) -> Kept:
         roll_at=state.roll_at,
         ended_at=ended,
         roll=roll_of(state),
-        least_minutes=state.rules.number("session.min_minutes"),
+        least_minutes=least_minutes(state.convened.kind, state.rules),
+        whole_cell=state.convened.kind not in PARTIAL,
+        recorded=not state.convened.one_room,
         least_lead_hours=state.rules.number("materials.lead_days") * 24,
         unexcused=[one.line.member_id for one in own if one.attendance is Attendance.ABSENT],
         left=sorted(one.since for one in own if one.attendance is Attendance.LEFT and one.since),
         gaps=[(gap.start, _seconds(gap.start, gap.end or ended)) for gap in state.recorder.gaps],
         undiscussed=_undiscussed(state),
     )
+
+
+def _outcome(state: State, ended: datetime) -> dict[str, int]:
+    """The score is reckoned from the log at its end; what only people can judge stays theirs."""
+    claim, found = state.work.score, dict[str, int]()
+    lines = (
+        sheet(state, ended, claim.points if claim else {}) if claim or state.convened.tasks else ()
+    )
+    if claim:
+        reckoned = sum(min(line.points, line.most) for line in lines)
+        found |= {"score_claimed": claim.total, "score_reckoned": reckoned}
+    for line in lines:
+        if line.key == "tasks" and line.whole:
+            found |= {"tasks_due": line.whole, "tasks_done": line.part}
+    return found
 
 
 def _expected(member: Member) -> bool:

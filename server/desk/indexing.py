@@ -20,6 +20,7 @@ from server.search.written import passages_of
 from server.session.log.chain import Entry
 from server.store import events, passages, submission, summaries
 from server.store.database import Connection, RowMapping
+from server.written import one_line
 
 RECKONING = 1  # raised when figures or passages are made otherwise: all are then made again
 AT_ONCE = 20  # sessions, before the worker's other jobs have it to themselves again
@@ -73,8 +74,10 @@ class Indexer:
 
 def _derived(session_id: str, entries: Iterable[Entry]) -> Derived:
     try:
-        state = told_by(session_id, [entry.logged() for entry in entries]).whole
-        return Derived(kept_of(state).model_dump(mode="json"), passages_of(state))
+        lines = [entry.logged() for entry in entries]
+        state = told_by(session_id, lines).whole
+        asked = {one_line(one.id)[:40]: one_line(one.text) for one in state.work.petitions.values()}
+        return Derived(kept_of(state).model_dump(mode="json"), passages_of(state, lines), asked)
     except Exception as error:  # another server wrote it; the desk says that it cannot be read
         log.warning("log_not_indexed", session=session_id, reason=type(error).__name__)
         return Derived()

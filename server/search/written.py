@@ -1,8 +1,9 @@
 """The passages of an ended session's log. Pure."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from server.search.passage import Passage
+from server.session.log import events as e
 from server.session.log.state import State
 from server.written import one_line
 from voting.decision import DecisionKind
@@ -10,9 +11,9 @@ from voting.decision import DecisionKind
 DISTINCT = 12  # characters, from which a text in the minutes is that passage and no chance
 
 
-def passages_of(state: State) -> list[Passage]:
+def passages_of(state: State, log: Sequence[e.Logged]) -> list[Passage]:
     """The minutes repeat the rest; what is found with its own moment is not found again there."""
-    found = [one for one in _entered(state) if one.text]
+    found = [one for one in (*_entered(state), *_work(state, log)) if one.text]
     told = {line.rstrip(".") for one in found for line in one.text.splitlines()}
     repeated = [line for line in told if len(line) >= DISTINCT]
     return found + [
@@ -42,3 +43,15 @@ def _entered(state: State) -> Iterator[Passage]:
     yield Passage("conclusion", state.conclusion, end)
     for correction in state.corrections:
         yield Passage("minutes", correction.text, end, state.name(correction.person))
+
+
+def _work(state: State, log: Sequence[e.Logged]) -> Iterator[Passage]:
+    """What was withdrawn is not found."""
+    for line in log:
+        match line.event:
+            case e.TaskGiven(task, person, text) if task in state.work.tasks:
+                yield Passage("task", text, line.time, state.name(person))
+            case e.PetitionMade(petition, by, text) if petition in state.work.petitions:
+                yield Passage("petition", text, line.time, state.name(by))
+            case _:
+                pass

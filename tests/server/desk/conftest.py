@@ -26,6 +26,7 @@ async def reported(pair: Pair) -> Meeting:
     """Four of six came, one of them spoke."""
     m = meeting_of(pair[0]).gather("p02", "p03", "p04").open().roll_call().to_items().to_vote()
     m.give("p03", "note", text=OPINION, person="p02", item="i2")
+    m.give("p03", "petition", text="Xin hỗ trợ xi măng")
     m.voted(p01="approve", p02="approve", p03="approve").to_close()
     await pair[0].hold(await delivered(pair, m))
     for side in pair:

@@ -99,3 +99,14 @@ async def test_only_what_is_signed_arrives_and_again_after_a_loss(pair: Pair, re
         forged = envelopes.reply(keys, below.clock(), came, kind=kind, issuer="", by="")
         given = await signed_post(*pair, "/api/peer/replies", forged.model_dump_json().encode())
         assert given.status_code == status
+
+
+async def test_a_petition_waits_until_it_is_answered(pair: Pair, reported: Meeting):
+    async with await pair[1].officer() as officer:
+        assert await tasks(officer) == ["petition"]
+        answer = {"kind": "petition_answer", "petition": "k1", "text": "Cấp 2 tấn."}
+        assert ok(await officer.post(REMARKS, json=answer))["petitions"] == []
+        assert await tasks(officer) == []
+    await exchange(pair[0])
+    came = await pair[0].services.database.read(dispatches.answers_to_petitions, "cell1")
+    assert came == {("s1", "k1"): "Cấp 2 tấn."}

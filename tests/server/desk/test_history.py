@@ -3,6 +3,7 @@
 import csv
 import io
 import zipfile
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -11,12 +12,13 @@ from python_calamine import CalamineWorkbook
 
 from server.desk import sheets
 from server.desk.anomalies import Limits, anomalies
-from server.desk.figures import Kept
+from server.desk.figures import Kept, kept_of
 from server.desk.models import SessionFigures
 from server.session.log.times import VIETNAM
 from tests.server.desk.conftest import CELL, DOSSIER, Pair
 from tests.server.portal.test_need_to_know import standing
 from tests.server.session.meeting import Meeting
+from tests.server.session.working import worked
 from tests.server.submission.installations import ok
 
 AT = datetime(2026, 3, 3, 12, tzinfo=UTC)
@@ -52,6 +54,15 @@ def test_what_passes_a_limit_is_told_with_its_arithmetic(changed: Any, arithmeti
     found = anomalies(kept(**changed), [kept(attended=100, unexcused=["a"])] * 3, LIMITS)
     for one, expected in zip(found, arithmetic, strict=True):
         assert expected in one.sentence
+
+
+def test_a_score_is_reckoned_from_the_log_whatever_is_claimed() -> None:
+    state = worked().state
+    true = state.work.score
+    boasted = replace(state.work, score=replace(true, total=true.total + 7))
+    figures = kept_of(replace(state, work=boasted)).figures
+    assert (figures.score_claimed, figures.score_reckoned) == (true.total + 7, true.total)
+    assert 0 < figures.tasks_done <= figures.tasks_due
 
 
 def test_what_people_wrote_is_no_formula_in_either_sheet() -> None:

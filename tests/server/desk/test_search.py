@@ -54,7 +54,7 @@ def test_a_long_passage_is_shown_where_the_words_stand() -> None:
 
 def test_a_note_that_was_never_read_out_is_not_for_members() -> None:
     m = at_vote().give("p03", "note", text=OPINION, person="p02", item="i2")
-    assert [one.text for one in passages_of(m.state) if not one.told] == [OPINION]
+    assert [one.text for one in passages_of(m.state, []) if not one.told] == [OPINION]
 
 
 async def hits(who: httpx.AsyncClient, text: str = "duong ong", **more: Any) -> Any:

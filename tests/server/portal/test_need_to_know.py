@@ -196,3 +196,23 @@ async def test_the_purpose_stands_in_the_record_and_none_is_said_to_be_none(
 async def test_a_purpose_says_something(pair: Pair, recorded: Recorded, body: Any) -> None:
     async with await pair[1].officer() as officer:
         assert (await officer.post(f"{OFFICER}/purpose", json=body)).status_code == 400
+
+
+async def test_a_cell_as_a_whole_is_for_who_follows_it_or_was_granted_all_of_it(
+    pair: Pair, recorded: Recorded
+) -> None:
+    pair[1].services.rates.enforced = False
+    names = {"peer_id": "installation1", "cell_id": "cell1", "form": "csv", "dispatch_id": "none"}
+    async with await pair[1].officer() as officer:
+        for assigned, grant in CASES:
+            await standing(pair[1], assigned, grant)
+            for route in (one for one in ROUTES if one.who is Who.FOLLOWER):
+                given = await officer.request(route.method, route.path.format_map(names))
+                allowed = (200, 404) if assigned != "another" or grant == "cell" else (403,)
+                assert given.status_code in allowed, (assigned, grant, route.path)
+
+
+def test_no_address_of_a_session_or_a_cell_is_open_to_every_officer_or_account() -> None:
+    """A new route cannot slip past the walks by naming a wider relation."""
+    wide = [one for one in ROUTES if one.who in (Who.ANYONE, Who.SIGNED_IN, Who.OFFICER)]
+    assert not [one.path for one in wide if "{session_id}" in one.path or "{cell_id}" in one.path]

@@ -1,0 +1,65 @@
+"""In browsers: from a search to a finding, its answer and the conclusion; and a permit."""
+
+import re
+
+import httpx
+import pytest
+from playwright.async_api import Browser
+
+from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
+from tests.server.desk.conftest import Pair, cell_side, committee, exchange, of_cell, pair, reported
+from tests.server.session.meeting import Meeting
+
+__all__ = ["cell_side", "committee", "pair", "reported"]
+pytestmark = pytest.mark.browser
+
+
+async def seated(browser: Browser, who: httpx.AsyncClient, size: dict[str, int]) -> Screen:
+    url = str(who.base_url)
+    context = await browser.new_context(base_url=url, viewport=size, locale="vi-VN")
+    await context.add_cookies([{"name": "chibo", "value": who.cookies["chibo"], "url": url}])
+    screen = Screen(None, None, context, await context.new_page())
+    await screen.page.goto("/")
+    return screen
+
+
+async def write(screen: Screen, act: str, text: str) -> None:
+    await screen.press(act)
+    await screen.page.get_by_label("Nội dung", exact=True).fill(text)
+    await screen.press("Ký và gửi")
+    await screen.page.get_by_role("listitem").filter(has_text=text).wait_for()
+
+
+async def test_a_finding_goes_down_and_its_answer_comes_back(pair: Pair, reported: Meeting):
+    async with chromium() as browser:
+        officer = await seated(browser, await pair[1].officer(), DESKTOP)
+        await officer.press("Tìm trong các buổi họp")
+        await officer.page.get_by_label("Từ cần tìm").fill("duong ong")
+        await officer.press("Tìm")
+        await officer.press(re.compile(r"^Chi bộ bản Thử"))
+        await officer.sees("Có mặt 4/6 = 66,66%")
+        await write(officer, "Ghi nhận xét", "Vì sao vắng hai người?")
+        secretary = await of_cell(pair[0], "secretary")
+        await exchange(pair[0])
+        leader = await seated(browser, secretary, PHONE)
+        await leader.page.locator("a[href$='phan=above']").click()
+        await write(leader, "Giải trình", "Do mưa lũ.")
+        await leader.look("desk-answer")
+        await exchange(pair[0])
+        await officer.page.goto("/cap-tren")
+        await officer.sees("1 giải trình chờ kết luận")
+        await officer.press("Gửi xuống chi bộ")
+        form = officer.page.get_by_role("dialog")
+        await form.get_by_label("Loại").select_option("permit")
+        await form.get_by_label("Số văn bản").fill("15-CV/ĐU")
+        await form.get_by_label("Có giá trị đến hết ngày").fill("2099-12-31")
+        await form.get_by_label("Chi bộ bản Thử").check()
+        await officer.press("Ký và gửi")
+        await officer.press("Xem")
+        await officer.sees("Do mưa lũ.")
+        await write(officer, "Ký kết luận", "Đạt yêu cầu.")
+        await exchange(pair[0])
+        await leader.page.reload()
+        for text in ("Đạt yêu cầu.", "Đã kết luận", "Số 15-CV/ĐU"):
+            await leader.sees(text)
+        assert officer.troubles + leader.troubles + leader.complaints == []
