@@ -55,6 +55,9 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     demo_command = add("demo", demo, "chạy thử trên máy này, với người và chi bộ hư cấu")
     demo_command.add_argument("--fresh", action="store_true", help="xóa dữ liệu thử, làm lại")
     demo_command.add_argument("--members", type=int, default=0, help="số đảng viên tự động vào họp")
+    demo_command.add_argument(
+        "--history", action="store_true", help="thêm một chi bộ đã họp cả năm"
+    )
     demo_command.add_argument("--lan", action="store_true", help="cho điện thoại cùng mạng vào họp")
     setup_command = add("setup", setup, "chuẩn bị chạy thật: hỏi vài điều, ghi tệp thiết đặt")
     if "setup" in argv:  # its questions load what no other command needs
@@ -201,7 +204,9 @@ def check(_options: argparse.Namespace) -> int:
 def demo(options: argparse.Namespace) -> int:
     from server.demo.run import run_demo
 
-    return run_demo(fresh=options.fresh, members=options.members, lan=options.lan)
+    return run_demo(
+        fresh=options.fresh, members=options.members, lan=options.lan, history=options.history
+    )
 
 
 def migrate(options: argparse.Namespace) -> int:

@@ -51,7 +51,7 @@ OF_EACH = ("CHIBO_DATABASE_URL", "CHIBO_BLOB_URL")
 REFUSED = (*OF_EACH, "CHIBO_DATABASE_URL_FILE", "CHIBO_KEYS", "CHIBO_RECORDING_DIR")
 
 
-def run_demo(*, fresh: bool, members: int, lan: bool) -> int:
+def run_demo(*, fresh: bool, members: int, lan: bool, history: bool = False) -> int:
     """Runs until told to stop; the exit status."""
     root = Path(os.environ.get("CHIBO_DATA") or "data/demo").resolve()
     check_settings(os.environ, fresh)
@@ -64,7 +64,8 @@ def run_demo(*, fresh: bool, members: int, lan: bool) -> int:
         output: BinaryIO | None = file if sys.stdout.isatty() else None
         configure("supervisor", None if output is None else os.fdopen(os.dup(file.fileno()), "w"))
         try:
-            return asyncio.run(_run(root, output, members, prepare_lan(root) if lan else None))
+            network = prepare_lan(root) if lan else None
+            return asyncio.run(_run(root, output, members, network, history))
         except CannotStart as error:
             if output is None:
                 raise
@@ -73,7 +74,7 @@ def run_demo(*, fresh: bool, members: int, lan: bool) -> int:
 
 
 async def _run(
-    root: Path, output: BinaryIO | None, members: int, network: LanAddress | None
+    root: Path, output: BinaryIO | None, members: int, network: LanAddress | None, history: bool
 ) -> int:
     plans = make_plans(root, os.environ, network)
     for plan in plans:
@@ -83,6 +84,10 @@ async def _run(
     async def when_healthy() -> None:
         await seed.seed_over_http(plans[0].config, plans[1].config)
         show_addresses(plans, network)
+        if history:
+            from server.demo.history import seed_history
+
+            await asyncio.to_thread(seed_history, plans[0].config)
         if members:
             from server.demo.members import keep_members
 

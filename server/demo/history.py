@@ -1,0 +1,224 @@
+"""A fictional neighbouring cell with a year behind it, for `chibo demo --history`.
+
+Its sessions are played through the session law on a clock set back, in one room and so without a
+recording. The worker seals and reports them as any other, and the committee's verdict says
+truthfully that it did not witness them.
+"""
+
+import os
+import random
+from datetime import datetime, timedelta
+from typing import Any
+
+from server.config import Config
+from server.demo.seed import CELL
+from server.keys import Keyring, new_id
+from server.session.law.case import Case, Facts
+from server.session.law.commands import LAWS, decide
+from server.session.law.scoring import sheet
+from server.session.log import events as e
+from server.session.log.chain import GENESIS, entry
+from server.session.log.fold import apply, begin
+from server.session.log.times import VIETNAM, to_text
+from server.store import convening, events, people
+from server.store.database import Connection, Database
+from voting.rules import rules_at
+from voting.signing import to_base64url
+
+NEIGHBOUR = {**CELL, "name": "Chi bộ bản Pá Có (hư cấu)", "code": "MT-08"}
+NAMES = [
+    f"{family} {given}"
+    for family in ("Lò", "Cà", "Vì")
+    for given in ("Văn An", "Thị Ban", "Văn Đôi", "Thị Hoa")
+]
+MATTERS = (
+    "sửa đường vào bản",
+    "kéo ống nước sạch",
+    "phòng cháy rừng",
+    "vận động trẻ đến lớp",
+    "tiêm phòng cho đàn trâu",
+    "giúp hộ nghèo sửa nhà",
+)
+OPINIONS = (
+    "Cần {} trước mùa mưa.",
+    "Đề nghị họp dân để bàn việc {}.",
+    "Kinh phí {} phải công khai với cả bản.",
+    "Nên giao đoàn thanh niên cùng {}.",
+)
+CHAIR, SECRETARY = "p01", "p03"
+MONTHS = 12
+
+
+class Played:
+    """One session's log, as the law lets it grow."""
+
+    def __init__(self, first: e.Convened, starts_at: datetime) -> None:
+        self.id, self.now = new_id(), starts_at
+        summoned = to_text(starts_at - timedelta(days=3))
+        self.entries = [entry(self.id, 1, GENESIS, summoned, CHAIR, first, None, os.urandom(32))]
+        self.state = begin(self.id, self.entries[0].logged())
+
+    def give(self, actor: str, command: str, **said: Any) -> None:
+        self.now += timedelta(seconds=10)
+        name = new_id()
+        body = LAWS[command].carries.model_validate({"command_id": name, **said})
+        for event in decide(
+            command, Case(self.state, body, actor, self.now, Facts(self.now, True))
+        ):
+            self.append(actor, event, name)
+
+    def append(self, actor: str, event: e.Event, command: str | None = None) -> None:
+        place = self.id, self.state.seq + 1, self.state.head, to_text(self.now)
+        self.entries.append(entry(*place, actor, event, command, os.urandom(32)))
+        self.state = apply(self.state, self.entries[-1].logged())
+
+
+def seed_history(config: Config) -> None:
+    database = Database(config.database_url)
+    try:
+        if database.write_now(people.cell_named, NEIGHBOUR["name"]) is None:
+            year = played(Keyring.open(config.keys_dir), datetime.now(VIETNAM), MONTHS)
+            database.write_now(keep, year)
+    finally:
+        database.close()
+
+
+def played(keys: Keyring, now: datetime, months: int) -> list[Played]:
+    cell_id, found = new_id(), list[Played]()
+    for back in range(months, 0, -1):
+        year, month = divmod(now.year * 12 + now.month - 1 - back, 12)
+        at, matter = datetime(year, month + 1, 3, 19, tzinfo=VIETNAM), MATTERS[back % len(MATTERS)]
+        one = Played(_convened(keys, cell_id, at, matter, _given(found[-1]) if found else ()), at)
+        _hold(one, matter, random.Random(back))
+        found.append(one)
+    return found
+
+
+def keep(conn: Connection, sessions: list[Played]) -> None:
+    cell_id = sessions[0].state.convened.cell_id
+    people.create_cell(conn, {**NEIGHBOUR, "id": cell_id, "created_at": sessions[0].now})
+    for one in sessions:
+        state = one.state
+        row = {"id": one.id, "cell_id": cell_id, "title": state.convened.title, "mode": "in_room"}
+        times = dict.fromkeys(("starts_at", "created_at"), state.starts_at)
+        convening.create_session(conn, {**row, **times, "stage": "convened"})
+        events.append(conn, one.id, one.entries, state.stage.value, state.opened_at, state.ended_at)
+
+
+def _given(before: Played) -> tuple[e.TaskLine, ...]:
+    return tuple(
+        e.TaskLine(
+            id=f"{before.id}:{task.id}",
+            member_id=task.person,
+            name=before.state.name(task.person),
+            text=task.text,
+            due=task.due,
+            given_on=f"{before.now:%F}",
+        )
+        for task in before.state.work.tasks.values()
+    )
+
+
+def _convened(
+    keys: Keyring, cell_id: str, at: datetime, matter: str, tasks: tuple[e.TaskLine, ...]
+) -> e.Convened:
+    rules, count = rules_at(at.date()), len(NAMES)
+    roster = tuple(
+        e.RosterLine(
+            id=f"p{n:02}",
+            member_id=f"p{n:02}",
+            name=name,
+            title="Bí thư" if n == 1 else "",
+            honour="",
+            official=True,
+        )
+        for n, name in enumerate(NAMES, 1)
+    )
+    item = e.AgendaLine(
+        id="i1",
+        number=1,
+        kind="vote",
+        title=f"Bàn việc {matter}",
+        minutes=90,
+        motion=f"Chi bộ lãnh đạo {matter} trong tháng {at.month}.",
+        decision="resolution",
+    )
+    return e.Convened(
+        installation=keys.installation_id,
+        seal_key=keys.seal.key_id,
+        seal_spki=to_base64url(keys.seal.public.spki),
+        cell_id=cell_id,
+        cell_name=NEIGHBOUR["name"],
+        committee=NEIGHBOUR["committee"],
+        title=f"Sinh hoạt thường kỳ tháng {at.month}",
+        starts_at=to_text(at),
+        place="Nhà văn hóa bản",
+        mode="in_room",
+        chair=CHAIR,
+        deputy=None,
+        roster=roster,
+        items=(item,),
+        documents=(),
+        authorisation=e.Authorisation(issuer="", number="", date="", valid_until=""),
+        eligibility=e.EligibilitySum(
+            members=count,
+            denominator=count,
+            cannot_meet=0,
+            needed=count // 2 + 1,
+            eligible=False,
+            sentence="",
+        ),
+        rule_version=rules.version,
+        rules=rules.to_data(),
+        web_bundle="0" * 64,
+        law=e.LAW,
+        tasks=tasks,
+    )
+
+
+def _hold(one: Played, matter: str, chance: random.Random) -> None:
+    came = list(one.state.members)[: chance.choice((9, 11, 11, 12, 12, 12))]
+    _open(one, came)
+    for task in one.state.convened.tasks:
+        outcome, result = ("done", "") if chance.random() < 0.85 else ("dropped", "Thiếu kinh phí")
+        one.give(SECRETARY, "review-task", task=task.id, outcome=outcome, result=result)
+    for person in chance.sample(came, chance.randint(4, 8)):
+        one.now += timedelta(minutes=chance.randint(14, 22))
+        text = chance.choice(OPINIONS).format(matter)
+        one.give(SECRETARY, "note", item="i1", person=person, text=text)
+    one.give(CHAIR, "open-vote", motion="m1")
+    for person in came:
+        by = CHAIR if person == SECRETARY else SECRETARY
+        one.give(by, "enter-hand", motion="m1", person=person, choice="approve")
+    one.give(CHAIR, "close-vote", motion="m1", despite_disconnected=True)
+    one.give(CHAIR, "announce", motion="m1")
+    one.give(CHAIR, "finish-item", item="i1")
+    due = f"{one.now + timedelta(days=20):%F}"
+    for part in ("Lập kế hoạch", "Kiểm tra việc"):
+        one.give(CHAIR, "give-task", person=chance.choice(came), text=f"{part} {matter}", due=due)
+    _close(one)
+
+
+def _open(one: Played, came: list[str]) -> None:
+    one.append(e.SYSTEM, e.WaitingOpened())
+    for person in (CHAIR, SECRETARY):
+        one.append(e.SYSTEM, e.Connected(person))
+    one.give(CHAIR, "open")
+    one.give(CHAIR, "name-secretary", person=SECRETARY)
+    one.give(CHAIR, "start-roll-call")
+    for person in came:
+        one.give(CHAIR if person == SECRETARY else SECRETARY, "mark-in-room", person=person)
+    one.give(CHAIR, "finish-roll-call")
+    one.give(CHAIR, "approve-agenda")
+    one.give(CHAIR, "start-item", item="i1")
+
+
+def _close(one: Played) -> None:
+    one.give(CHAIR, "conclude", text="Thực hiện như đã biểu quyết.")
+    judged = {line.key: line.most for line in sheet(one.state, one.now, {}) if not line.whole}
+    one.give(SECRETARY, "claim-score", points=judged)
+    assert one.state.work.score is not None
+    one.give(CHAIR, "agree-score", total=one.state.work.score.total)
+    one.give(CHAIR, "read-minutes")
+    one.give(CHAIR, "agree-minutes", minutes_hash=one.state.minutes_hash)
+    one.give(CHAIR, "close")
