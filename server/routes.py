@@ -13,7 +13,7 @@ from server.convening import models as c
 from server.convening.pdf import MAX_PDF
 from server.desk import api as desk
 from server.desk.models import History
-from server.dispatches import at_cell, exchange, sending
+from server.dispatches import at_cell, exchange, sending, visits
 from server.dispatches import models as down
 from server.films import api as films
 from server.followup import api as followup
@@ -274,6 +274,8 @@ ROUTES: list[Route] = [
     Route("GET", "/api/cells/{cell_id}/dispatches", None, down.Threads, Who.CELL_LEADER, at_cell.list_dispatches),
     Route("GET", "/api/cells/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.CELL_LEADER, exchange.download, rate=HEAVY),
     Route("POST", "/api/cells/{cell_id}/dispatches/{dispatch_id}/answer", down.DispatchAnswerBody, down.Threads, Who.CELL_LEADER, at_cell.answer, rate=HEAVY),
+    Route("POST", "/api/officer/visits", visits.VisitBody, visits.VisitLink, Who.OFFICER, visits.announce, rate=HEAVY),
+    Route("POST", "/api/guest", visits.GuestBody, visits.GuestScreen, Who.ANYONE, visits.attend),
     # the desk and search
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/figures", None, History, Who.FOLLOWER, desk.show_cell),
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/figures.{form}", None, None, Who.FOLLOWER, desk.export_cell, rate=HEAVY),

@@ -68,6 +68,12 @@ OUTSIDE_SESSIONS: tuple[Rule, ...] = (
         "Cán bộ cấp trên không theo dõi chi bộ được cho xem hồ sơ nhiều nhất bấy nhiêu ngày.",
     ),
     _choice(
+        "guest.officer_allowed",
+        True,
+        "Cán bộ cấp trên theo dõi chi bộ có được xin dự họp trực tuyến không? Nếu được thì vẫn do "
+        "chủ trì mời vào, và cả chi bộ thấy tên.",
+    ),
+    _choice(
         "desk.attendance_percent",
         85,
         "Tỷ lệ có mặt dưới mức này thì lưu ý cán bộ cấp trên.",

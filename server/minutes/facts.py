@@ -140,6 +140,7 @@ class Facts:
     roll_called: bool  # or ended before anybody was asked
     roll: tuple[int, int] | None  # voters present of the base, when the roll was finished
     struck: tuple[tuple[str, datetime, datetime], ...]  # entered by mistake: from, until
+    officers: tuple[tuple[str, str, datetime], ...]  # who sat in: name, committee, from when
     standings: tuple[StandingFacts, ...]
     attended: int
     in_room: int
@@ -266,6 +267,9 @@ def facts(state: State, ended_at: datetime, log: Sequence[Logged] = ()) -> Facts
         roll_called=state.roll_seq > 0,
         roll=state.roll,
         struck=tuple((state.name(p), at.start, at.end or ended_at) for p, at in state.struck),
+        officers=tuple(
+            (g.name, g.committee, g.came_at) for g in state.guests.values() if g.came_at
+        ),
         standings=tuple(
             StandingFacts(state.name(one.person), one.standing, one.since, one.document, at)
             for at, one in state.standings

@@ -247,6 +247,8 @@ def _attendance(facts: Facts) -> Iterable[Paragraph]:
         told = {"since": time_vi(since), "until": time_vi(until)}
         yield paragraph(text("struck", name=name, **told))
     yield from map(paragraph, standings(facts))
+    for name, committee, at in facts.officers:
+        yield paragraph(say("desk.sat_in", name=name, committee=committee, time=time_vi(at)))
     if facts.in_room and facts.mode != ONE_ROOM:
         yield paragraph(text("in_room", count=facts.in_room))
     if facts.absent_with_reason:

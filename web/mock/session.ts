@@ -69,6 +69,7 @@ export function baseView(): SessionView {
       tracks: 14,
       disk_free: 40_000_000_000,
     },
+    guests: [],
     chat_allowed: false,
     chat: [],
     notes: [

@@ -158,6 +158,11 @@ class EnterHand(MotionCommand):
     choice: Choice
 
 
+class AnswerGuest(Command):
+    guest: str
+    admitted: bool
+
+
 class AllowChat(Command):
     allowed: bool
 

@@ -10,6 +10,7 @@ from server.session.law import (
     chair,
     closing,
     devices,
+    guests,
     kinds,
     leaderless,
     matters,
@@ -258,6 +259,14 @@ LAWS: Laws = {
     ),
     "repeat-vote": Law(
         _CHAIR, _ITEMS, b.OpenVote, votes.repeat_vote, useful=use.vote_to_repeat, asks=_RECORDING
+    ),
+    "answer-guest": Law(
+        _CHAIR,
+        RUNNING,
+        b.AnswerGuest,
+        guests.answer,
+        useful=guests.any_there,
+        makes=e.GuestAnswered,
     ),
     "allow-chat": Law(
         _CHAIR, RUNNING | GATHERING, b.AllowChat, agenda.allow_chat, makes=e.ChatAllowed

@@ -15,6 +15,7 @@ from pydantic import TypeAdapter
 
 from server.session.log.events_convened import *
 from server.session.log.events_course import *
+from server.session.log.events_guests import *
 from server.session.log.events_items import *
 from server.session.log.events_paper import *
 from server.session.log.events_people import *
@@ -27,7 +28,16 @@ RECORDER = "recorder"
 CONVENER = "convener"  # a leader of the cell who convenes a party group and is not of it
 UPPER = "upper"  # the upper committee's installation
 
-Event = ConvenedEvent | CourseEvent | ItemEvent | WorkEvent | PeopleEvent | RecordEvent | VoteEvent
+Event = (
+    ConvenedEvent
+    | CourseEvent
+    | GuestEvent
+    | ItemEvent
+    | WorkEvent
+    | PeopleEvent
+    | RecordEvent
+    | VoteEvent
+)
 
 BY_TYPE: dict[str, type[Event]] = {kind.TYPE: kind for kind in Event.__args__}
 

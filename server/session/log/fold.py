@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from server.session.log import events as e
-from server.session.log import fold_items, fold_people, fold_votes, fold_work
+from server.session.log import fold_guests, fold_items, fold_people, fold_votes, fold_work
 from server.session.log.events import Logged
 from server.session.log.ledger import LogLedger
 from server.session.log.stages import Stage, move
@@ -108,6 +108,7 @@ def _changed(state: State, logged: Logged) -> State:
         _course,
         _record,
         fold_work.changed,
+        fold_guests.changed,
     ):
         if (new := part(state, logged)) is not None:
             return new

@@ -268,6 +268,17 @@ class Message:
     at: datetime
 
 
+@dataclass(frozen=True, slots=True)
+class Guest:
+    """An officer of the upper committee."""
+
+    name: str
+    committee: str
+    stage: str = "asking"  # in, out
+    asked: int = 0  # times
+    came_at: datetime | None = None  # when first let in
+
+
 class RecorderStage(StrEnum):
     OFF = "off"
     WAITING = "waiting"
@@ -371,6 +382,7 @@ class State:
     queue: tuple[str, ...] = ()
     motions: Mapping[str, Motion] = field(default_factory=dict)
     recorder: Recorder = field(default_factory=Recorder)
+    guests: Mapping[str, Guest] = field(default_factory=dict)
     chat_allowed: bool = False
     chat: tuple[Message, ...] = ()
     notes: tuple[Note, ...] = ()

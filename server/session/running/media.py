@@ -16,6 +16,7 @@ from livekit import api
 
 from server.config import Config
 from server.http.errors import NotFound
+from server.session.law import guests
 from server.session.law.case import ROOM, Events
 from server.session.log import events as e
 from server.session.log.stages import ENDED
@@ -58,6 +59,14 @@ def member_token(config: Config, session_id: str, identity: str) -> str:
         can_publish_sources=SOURCES,
     )
     return _token(config, identity, grants, TOKEN_LIFE)
+
+
+def guest_token(config: Config, session_id: str, guest: str) -> str:
+    """Sees and hears all, sends nothing."""
+    grants = api.VideoGrants(
+        room_join=True, room=session_id, can_publish=False, can_publish_data=False
+    )
+    return _token(config, f"{guests.GUEST}.{guest}", grants, TOKEN_LIFE)
 
 
 def recorder_token(config: Config, session_id: str) -> str:
@@ -106,6 +115,8 @@ def admitted(state: State, identity: str, known: Devices) -> bool:
     if state.stage in ENDED:
         return False
     person, _, device = identity.partition(".")
+    if person == guests.GUEST:
+        return guests.stage_of(state, device) == "in"
     if person == ROOM:
         return device in known.rooms and pairing_holds(state, known.rooms[device])
     return _takes_part(state, person) and identity in known.members
@@ -121,7 +132,15 @@ def _takes_part(state: State, person: str) -> bool:
     return member is not None and not member.shut_out
 
 
-_FOR_THE_ENGINE = (e.Muted, e.Removed, e.StandingNoted, e.Closed, e.Adjourned, e.Abandoned)
+_FOR_THE_ENGINE = (
+    e.Muted,
+    e.Removed,
+    e.GuestAnswered,
+    e.StandingNoted,
+    e.Closed,
+    e.Adjourned,
+    e.Abandoned,
+)
 
 
 class MediaKeeper:

@@ -227,6 +227,15 @@ class Delivery(Model):
     numbers: dict[str, int]  # of the documents, by kind
 
 
+class GuestShown(Model):
+    """An officer of the upper committee who sits in, or asks to."""
+
+    id: str
+    name: str
+    committee: str
+    admitted: bool
+
+
 class SessionView(Model):
     """All that one viewer's screen draws. The live socket sends it whole, then what changed."""
 
@@ -262,6 +271,7 @@ class SessionView(Model):
     motions: list[Motion]
     recorder: RecorderState
     chat_allowed: bool
+    guests: tuple[GuestShown, ...] = ()
     chat: list[Message]
     notes: list[Note]
     work: WorkShown

@@ -70,6 +70,7 @@ class Parts:
             "contributions": _contributions(state),
             "recorder": _recorder(state, around, self.now),
             "work": work_shown(state),
+            "guests": _guests(state),
             "chat_allowed": state.chat_allowed,
             "chat": _chat(state),
             "minutes_agreed": state.minutes_agreed,
@@ -283,6 +284,14 @@ def _contributions(state: State) -> list[m.Contribution]:
         m.Contribution(person=t.person, item_id=t.item, began_at=t.began_at, ended_at=t.ended_at)
         for t in state.turns
     ]
+
+
+def _guests(state: State) -> tuple[m.GuestShown, ...]:
+    return tuple(
+        m.GuestShown(id=key, name=one.name, committee=one.committee, admitted=one.stage == "in")
+        for key, one in state.guests.items()
+        if one.stage != "out" and state.stage not in ENDED
+    )
 
 
 def _chat(state: State) -> list[m.Message]:

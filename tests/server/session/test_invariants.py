@@ -92,6 +92,7 @@ BODIES: dict[str, tuple[str, ...]] = {
     "hand-chair": ("person",),
 }
 NOT_BY_CHANCE = {
+    "answer-guest",
     "revoke-device",
     "propose-matter",
     "enter-count",

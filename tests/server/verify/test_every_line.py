@@ -42,6 +42,8 @@ def begun() -> Meeting:
 
 def spoken() -> Meeting:
     m = begun().give("p01", "allow-chat", allowed=True).give("p04", "say", text="Nghe rõ")
+    m.append([e.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã", "d")], e.SYSTEM)
+    m.give("p01", "answer-guest", guest="g", admitted=True).append([e.GuestLeft("g")], e.SYSTEM)
     m.give("p01", "recess").give("p01", "resume").item("i1")
     m.give("p04", "ask-floor").give("p04", "withdraw-floor").give("p04", "ask-floor")
     m.give("p01", "give-floor", person="p04").give("p01", "mute", person="p04", source="camera")

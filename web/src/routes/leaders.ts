@@ -20,6 +20,7 @@ export const leaderPages: readonly Page[] = [
   { path: '/cap-tren/lich', load: () => import('./course/Calendars.svelte') },
   { path: '/quy-dinh', load: () => import('./rules/Rules.svelte') },
   { path: '/quan-tri', load: () => import('./admin/Admin.svelte') },
+  { path: '/du-hop', load: () => import('./guest/Guest.svelte'), open: true },
   { path: '/phong-hop', load: () => import('./hall/Hall.svelte'), open: true },
   { path: '/ho-so/:id', load: () => import('./dossier/Dossier.svelte') },
 ];

@@ -120,6 +120,7 @@ export type Threads = S['Threads'];
 export type RemarkBody = S['RemarkBody'];
 export type Addressee = S['Addressee'];
 export type Addressees = S['Addressees'];
+export type GuestScreen = S['GuestScreen'];
 export type DeskTasks = S['DeskTasks'];
 export type UnusualReading = S['UnusualReading'];
 export type UnusualReadings = S['UnusualReadings'];

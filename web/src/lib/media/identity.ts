@@ -6,3 +6,6 @@ export const personOf = (identity: string): string | null =>
 
 /** The camera and microphone of the meeting room. */
 export const isRoomDevice = (identity: string): boolean => /^room(?=$|\W)/.test(identity);
+
+/** An officer of the upper committee, who sends nothing and is named by the session's view. */
+export const isGuest = (identity: string): boolean => identity.startsWith('guest.');

@@ -24,6 +24,7 @@
   import { t } from '$texts/vi/chair';
   import RecordingChip from '$lib/ui/RecordingChip.svelte';
   import { minutesLeft } from '../keeping/space';
+  import Guests from '../guest/Guests.svelte';
   import FactorPrompt from '../member/FactorPrompt.svelte';
   import VoteSheet from '../member/vote/VoteSheet.svelte';
   import ReadAlong from '../words/ReadAlong.svelte';
@@ -272,6 +273,7 @@
     <ConsoleHeader {desk} onleave={ended ? undefined : () => (leaving = true)} />
     {@render banner()}
     <KeyChange {live} />
+    <Guests view={desk.view} onanswer={(body) => desk.send('answer-guest', body)} />
     {#if unmarked}{@render ownRoll()}{/if}
     {#if wide.current && desk.everybody && !ended}
       <!-- The whole room: the agenda waits, what is at work and who is here stay beside. -->

@@ -42,6 +42,9 @@
   });
 
   let wanted = $state('');
+  /** Thousands of tiles take seconds to draw: the officer's own come first, the rest on demand. */
+  const PAGE = 200;
+  let most = $state(PAGE);
   let only = $state<State | null>(null);
   const icons = {
     late: ClockAlert,
@@ -54,7 +57,11 @@
   };
   const board = $derived(feed.board);
   const tiles = $derived(
-    board ? search(board.tiles, wanted).filter((tile) => only === null || stands(tile, only)) : [],
+    board
+      ? search(board.tiles, wanted)
+          .filter((tile) => only === null || stands(tile, only))
+          .sort((a, b) => +b.followed - +a.followed)
+      : [],
   );
   const shownStates = $derived(
     board ? STATES.filter((state) => !/idle|overdue/.test(state) || countOf(board, state)) : [],
@@ -162,7 +169,7 @@
       </ul>
       {#if tiles.length}
         <ul class="grid">
-          {#each tiles as tile (tile.peer_id + tile.cell_id)}
+          {#each tiles.slice(0, most) as tile (tile.peer_id + tile.cell_id)}
             <li>
               {#if tile.session_id && ['returned', 'reported'].includes(tile.state)}
                 <a class={['tile', stateOf(tile)]} href="/ho-so/{tile.session_id}">
@@ -196,6 +203,9 @@
             </li>
           {/each}
         </ul>
+        {#if tiles.length > most}<Button onclick={() => (most += PAGE)}
+            >{texts(figures)('more')}</Button
+          >{/if}
       {:else}
         <p class="second">
           {wanted ? t('board.search.none', { text: wanted }) : t('board.none')}

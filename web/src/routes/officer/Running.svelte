@@ -3,8 +3,13 @@
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import Users from '@lucide/svelte/icons/users-round';
+  import { Acting } from '$lib/acting.svelte';
+  import { post } from '$lib/api/client';
   import type { CellTile } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
+  import Trouble from '$lib/ui/Trouble.svelte';
+  import { guest } from '$texts/vi/guest';
   import { desk } from '$texts/vi/desk';
   import { stages } from '$texts/vi/stages';
   import { closed, shortName } from './board';
@@ -13,9 +18,15 @@
 
   const t = texts(desk);
   const running = $derived(tiles.filter((tile) => tile.state === 'in_session' && !closed(tile)));
+  const acting = new Acting();
+  const visit = ({ session_id }: CellTile) =>
+    acting.run(async () => {
+      location.assign((await post<{ url: string }>('/api/officer/visits', { session_id })).url);
+    });
 </script>
 
 <h2>{t('board.running')}</h2>
+<Trouble text={acting.trouble} />
 {#if running.length}
   <ul class="running">
     {#each running as tile (tile.peer_id + tile.cell_id)}
@@ -57,6 +68,9 @@
         {#each tile.results as [motion, arithmetic], i (i)}
           <p class="item result">{motion} <b>{arithmetic}</b></p>
         {/each}
+        {#if tile.followed && tile.recorder === 'recording'}<p class="result">
+            <Button small onclick={() => visit(tile)}>{texts(guest)('visit')}</Button>
+          </p>{/if}
       </li>
     {/each}
   </ul>

@@ -1,6 +1,7 @@
 <!-- Whoever was named chair or secretary in the room, or may take the chair, finds the way there; and
      who has come into the meeting room, or left it, says so once. -->
 <script lang="ts">
+  import Guests from '../../guest/Guests.svelte';
   import { untrack, type Snippet } from 'svelte';
   import Button from '$lib/ui/Button.svelte';
   import type { SessionView } from '$lib/api/types';
@@ -49,6 +50,7 @@
   });
 </script>
 
+<Guests {view} />
 <Later of={() => import('../../course/InRoom.svelte')} given={{ live, view, above }} />
 {#if moved}
   <div>

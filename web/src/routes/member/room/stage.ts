@@ -1,6 +1,7 @@
 /** Whose picture is where: one large and a few beside, or everybody in pages. */
 import type { Seat } from '$lib/media/room.svelte';
 import type { Person, SessionView } from '$lib/api/types';
+import { isGuest } from '$lib/media/identity';
 
 /** One place on the stage: a person or the meeting room, with media or without. */
 export interface Spot {
@@ -53,7 +54,9 @@ function kept(view: SessionView, seats: readonly Seat[], key: string): Spot | nu
 
 /** `beside`: how many small pictures there is room for. */
 export function layout(view: SessionView, seats: readonly Seat[], beside = 4, pinned = ''): Layout {
-  const others = seats.filter((seat) => !seat.own && (seat.room || seat.person !== view.me));
+  const others = seats.filter(
+    (seat) => !seat.own && !isGuest(seat.identity) && (seat.room || seat.person !== view.me),
+  );
   const shared = seats.find((seat) => seat.screen);
   const speaking = others.find((seat) => seat.speaking);
   const room = others.find((seat) => seat.room);

@@ -1,0 +1,114 @@
+"""An officer sits in on a running session, without an account at the cell.
+
+The committee sends down who comes and the hash of a key; the officer's browser shows that key to
+the cell's server. It opens nothing until the chair has let them in.
+"""
+
+from datetime import datetime
+from typing import Literal
+
+from pydantic import Field
+
+from server.dispatches import envelopes, sending
+from server.http.call import Call
+from server.http.errors import Conflict, Forbidden
+from server.http.model import Model
+from server.session.law import guests
+from server.session.law.case import Events
+from server.session.log import events as e
+from server.session.log.stages import RUNNING
+from server.session.log.state import State
+from server.session.running.media import guest_token
+from server.session.view.models import MediaToken
+from server.store import dispatches as store
+from server.store import need_to_know, submission
+from server.store.database import Connection
+from server.store.rulings import rules_on
+
+
+class VisitBody(Model):
+    session_id: str
+
+
+class VisitLink(Model):
+    url: str
+
+
+class GuestBody(Model):
+    key: str = Field(max_length=100)
+    wish: Literal["look", "ask", "leave"] = "look"
+
+
+class GuestScreen(Model):
+    stage: str  # unknown: the committee's word has not come; then asking, in, out, ended
+    cell_name: str = ""
+    title: str = ""
+    item: str = ""
+    names: dict[str, str] = Field(default={})
+    media: MediaToken | None = None
+
+
+def _guest(key: str) -> str:
+    return envelopes.digest([key])[:32]
+
+
+def _require_allowed(conn: Connection, call: Call) -> None:
+    """Each side by its own rules."""
+    if not rules_on(conn, call.actor.today).flag("guest.officer_allowed"):
+        raise Forbidden("guests_not_allowed")
+
+
+async def announce(call: Call) -> VisitLink:
+    session_id = call.body.session_id
+    key = call.services.keys.mac("guest", f"{call.principal.account_id} {session_id}".encode())
+
+    def write(conn: Connection) -> VisitLink:
+        _require_allowed(conn, call)
+        cell = need_to_know.cell_of(conn, session_id)
+        if cell is None or cell not in sending.followed(conn, call):
+            raise Forbidden("dispatch_cell")
+        session = submission.followed_row(conn, cell[0], session_id)
+        peer = submission.peer_by_id(conn, cell[0])
+        if not session or not peer or session["stage"] not in RUNNING:
+            raise Conflict("visit_not_running")
+        if not store.cells_told(conn, cell[0]):
+            raise Conflict("visit_older_version")
+        said = {"session_id": session_id, "title": session["title"], "about": _guest(key)}
+        sending.put(conn, call, cell, kind="visit", **said)
+        return VisitLink(url=f"{peer['url']}/du-hop#{key}")
+
+    return await call.services.database.write(write)
+
+
+async def attend(call: Call) -> GuestScreen:
+    """The first look asks the chair; whoever was turned away asks again only by saying so."""
+    services, guest, wish = call.services, _guest(call.body.key), call.body.wish
+    found = await services.database.read(store.find, kind="visit", about=guest)
+    if not found:
+        return GuestScreen(stage="unknown")
+    visit = envelopes.read(found[0])
+    await services.database.read(_require_allowed, call)
+
+    def decided(state: State, _: datetime) -> Events:
+        if wish == "leave":
+            return guests.leave(state, guest)
+        return guests.ask(state, e.GuestAsked(guest, visit.by, visit.issuer, visit.id))
+
+    if wish != "look" or guest not in (await services.session.state(visit.session_id)).guests:
+        await services.session.log.append(visit.session_id, e.SYSTEM, None, call.now, decided)
+    return _screen(call, await services.session.state(visit.session_id), guest)
+
+
+def _screen(call: Call, state: State, guest: str) -> GuestScreen:
+    stage = guests.stage_of(state, guest) if state.stage in RUNNING else "ended"
+    shown = GuestScreen(stage=stage, cell_name=state.convened.cell_name, title=state.convened.title)
+    if stage != "in":
+        return shown
+    config, item = call.services.config, state.items.get(state.current or "")
+    token = guest_token(config, state.session, guest)
+    inside = {
+        "item": f"{item.line.number}. {item.line.title}" if item else "",
+        "names": {person: member.line.name for person, member in state.members.items()},
+        "media": MediaToken(url=config.livekit_url, token=token, ice_servers=[]),
+    }
+    return shown.model_copy(update=inside)

@@ -1,0 +1,46 @@
+"""An officer of the upper committee asks to sit in, and the chair decides. They count nowhere."""
+
+from server.session.law.bodies import AnswerGuest
+from server.session.law.case import Case, Events
+from server.session.law.refusal import Unlawful
+from server.session.log import events as e
+from server.session.log.stages import RUNNING
+from server.session.log.state import State
+
+GUEST = "guest"  # how their identities in the media room begin
+MOST_ASKINGS = 20  # in one session: each one interrupts its chair
+
+
+def stage_of(state: State, guest: str) -> str:
+    return state.guests[guest].stage if guest in state.guests and state.stage in RUNNING else "out"
+
+
+def ask(state: State, asked: e.GuestAsked) -> Events:
+    if stage_of(state, asked.guest) != "out":
+        return []
+    if state.convened.one_room:
+        raise Unlawful("guest_one_room")
+    askings = sum(one.asked for one in state.guests.values())
+    if state.stage not in RUNNING or state.minutes_agreed or askings >= MOST_ASKINGS:
+        raise Unlawful("guests_no_more")
+    return [asked]
+
+
+def leave(state: State, guest: str) -> Events:
+    return [] if stage_of(state, guest) == "out" else [e.GuestLeft(guest)]
+
+
+def any_there(case: Case) -> bool:
+    return any(one.stage != "out" for one in case.state.guests.values())
+
+
+def answer(case: Case) -> Events:
+    body: AnswerGuest = case.body
+    stage = stage_of(case.state, body.guest)
+    if stage == "out":
+        raise Unlawful("guest_gone")
+    if body.admitted and stage == "in":
+        return []
+    if body.admitted and case.state.minutes_agreed:  # they would not stand in them
+        raise Unlawful("guests_no_more")
+    return [e.GuestAnswered(body.guest, body.admitted)]

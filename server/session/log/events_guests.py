@@ -1,0 +1,33 @@
+"""Events: an officer of the upper committee who sits in, without a place on the roster."""
+
+from dataclasses import dataclass
+from typing import ClassVar
+
+
+@dataclass(frozen=True, slots=True)
+class GuestAsked:
+    """`name` and `committee` as the committee signed them in that `dispatch`."""
+
+    TYPE: ClassVar[str] = "guest-asked"
+    guest: str
+    name: str
+    committee: str
+    dispatch: str
+
+
+@dataclass(frozen=True, slots=True)
+class GuestAnswered:
+    """Let in, turned away, or asked to go."""
+
+    TYPE: ClassVar[str] = "guest-answered"
+    guest: str
+    admitted: bool
+
+
+@dataclass(frozen=True, slots=True)
+class GuestLeft:
+    TYPE: ClassVar[str] = "guest-left"
+    guest: str
+
+
+GuestEvent = GuestAsked | GuestAnswered | GuestLeft

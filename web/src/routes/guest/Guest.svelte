@@ -1,0 +1,110 @@
+<!-- The officer's seat in a cell's session, on the cell's server: waits, then sees and hears. -->
+<script lang="ts">
+  import { Acting } from '$lib/acting.svelte';
+  import { post, sentence } from '$lib/api/client';
+  import type { GuestScreen } from '$lib/api/types';
+  import { lookUp, texts } from '$lib/i18n';
+  import { MediaRoom } from '$lib/media/room.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Header from '$lib/ui/Header.svelte';
+  import Tile from '$lib/ui/Tile.svelte';
+  import Trouble from '$lib/ui/Trouble.svelte';
+  import { guest } from '$texts/vi/guest';
+  import { untrack } from 'svelte';
+  import { mediaNotice } from '../member/room/media-notice';
+
+  const t = texts(guest);
+  const LOOK_MS = 2000;
+  const key = location.hash.slice(1);
+  const acting = new Acting();
+  let screen = $state.raw<GuestScreen | null>(null);
+  let media = $state.raw<MediaRoom | null>(null);
+  let trouble = $state('');
+  const stage = $derived(screen?.stage ?? 'unknown');
+
+  const tell = async (wish = 'look') =>
+    (screen = await post<GuestScreen>('/api/guest', { key, wish }));
+  const look = async () => (trouble = await tell().then(() => '', sentence));
+
+  $effect(() => {
+    if (stage === 'ended') return;
+    void look();
+    const timer = setInterval(look, LOOK_MS);
+    return () => clearInterval(timer);
+  });
+
+  $effect(() => {
+    if (stage !== 'in') return;
+    const room = new MediaRoom(
+      async () => (await tell()).media ?? Promise.reject(new Error(stage)),
+    );
+    media = room;
+    untrack(() => void room.join({ camera: false, microphone: false, pictures: true }));
+    return () => {
+      media = null;
+      void room.leave();
+    };
+  });
+
+  const wrong = $derived(media && mediaNotice(media));
+  const seats = $derived(media?.seats ?? []);
+  const shown = $derived(
+    seats.find((one) => one.screen) ??
+      seats.find((one) => one.speaking) ??
+      seats.find((one) => one.camera),
+  );
+</script>
+
+<svelte:head><title>{t('title')}</title></svelte:head>
+
+<main class="page">
+  <Header />
+  <h1>{screen?.cell_name || t('title')}</h1>
+  {#if screen?.title}<h2>{screen.item || screen.title}</h2>{/if}
+  <Trouble text={trouble || acting.trouble} />
+  {#if !trouble}<p role="status">{lookUp(guest, `stage.${stage}`)}</p>{/if}
+  {#if wrong}
+    <Banner title={wrong.title}>
+      {#snippet action()}{#if wrong.act}<Button small onclick={wrong.press}>{wrong.act}</Button
+          >{/if}{/snippet}
+    </Banner>
+  {/if}
+  {#if media}
+    <div class="stage on-stage">
+      {#if shown}
+        {@const name = screen?.names[shown.person ?? ''] ?? t('room')}
+        <Tile
+          {name}
+          plate={name}
+          speaker
+          speaking={shown.speaking}
+          picture={shown.screen ?? shown.camera}
+          whole
+        />
+      {:else if !wrong}<p>{t('nobody')}</p>{/if}
+    </div>
+  {/if}
+  {#if stage === 'out'}
+    <Button kind="primary" onclick={() => acting.run(() => tell('ask'))}>{t('visit')}</Button>
+  {:else if stage === 'in' || stage === 'asking'}
+    <Button onclick={() => acting.run(() => tell('leave'))}>{t('leave')}</Button>
+  {/if}
+</main>
+
+<style>
+  main {
+    max-width: 960px;
+  }
+  .stage {
+    display: grid;
+    height: min(55vh, 70vw);
+    border-radius: var(--r-control);
+    background: var(--stage);
+    color: var(--on-stage);
+  }
+  .stage p {
+    place-self: center;
+    padding: 16px;
+  }
+</style>
