@@ -11,6 +11,7 @@ from signaling.native import build
 from tests.bench import (
     ballots,
     day03,
+    desk,
     fanout,
     flood,
     hundred,
@@ -30,6 +31,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     flood.NAME: lambda options: flood.measure(options.members),
     screens.NAME: lambda _options: screens.measure(),
     media.NAME: lambda options: media.measure(options.seconds, options.rounds, options.room),
+    desk.NAME: lambda _options: desk.measure(),
     fanout.NAME: lambda options: fanout.measure(),
     join.NAME: lambda options: join.measure(options.joins),
     lines.NAME: lambda options: lines.measure(

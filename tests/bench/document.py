@@ -6,6 +6,7 @@ from typing import Any
 from tests.bench import (
     ballots,
     day03,
+    desk,
     fanout,
     flood,
     hundred,
@@ -26,6 +27,7 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     flood.NAME: flood.as_table,
     screens.NAME: screens.as_table,
     media.NAME: media.as_table,
+    desk.NAME: desk.as_table,
     fanout.NAME: fanout.as_table,
     soak.NAME: soak.as_table,
     hundred.NAME: hundred.as_table,
