@@ -2,6 +2,7 @@
 
 import asyncio
 import errno
+import fcntl
 import os
 import re
 import secrets
@@ -145,8 +146,7 @@ def _write(path: Path, data: bytes, anew: bool = True) -> None:
         if anew:
             part.replace(path)
         else:
-            with suppress(FileExistsError):
-                path.hardlink_to(part)
+            _unless_there(part, path)
     finally:
         part.unlink(missing_ok=True)
     folder = os.open(path.parent, os.O_RDONLY)
@@ -154,6 +154,18 @@ def _write(path: Path, data: bytes, anew: bool = True) -> None:
         os.fsync(folder)
     finally:
         os.close(folder)
+
+
+def _unless_there(part: Path, path: Path) -> None:
+    try:
+        path.hardlink_to(part)
+    except FileExistsError:
+        return
+    except OSError:  # this file system has no links
+        with (path.parent / ".lock").open("w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            if not path.exists():
+                part.replace(path)
 
 
 async def _pieces(file: BinaryIO, start: int, end: int) -> AsyncIterator[bytes]:

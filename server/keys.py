@@ -56,7 +56,7 @@ class Keyring:
         elif len(there) < len(FILES):
             missing = ", ".join(sorted(set(FILES) - set(there)))
             raise KeysUnusable(say("keys.some", folder=folder, missing=missing))
-        master, seal = _master(folder / "master.key"), _seal(folder / SEAL)
+        master, seal = read_master(folder / "master.key"), _seal(folder / SEAL)
         rotations = _rotations(folder)
         if rotations and rotations[-1].spki != to_base64url(seal.public.spki):
             raise KeysUnusable(say("keys.broken_off", folder=folder))
@@ -122,7 +122,7 @@ def rotate(folder: Path, time: str) -> Rotation:
     return rotations[-1]
 
 
-def _master(file: Path) -> bytes:
+def read_master(file: Path) -> bytes:
     try:
         master = base64.b64decode(file.read_bytes())
     except ValueError:

@@ -15,6 +15,7 @@ from server.store import accounts, people, sessions
 from server.store.database import Connection, Database
 from server.submission.fingerprints import fingerprint
 from server.texts import say
+from server.vault import archive
 
 
 def replace_lost_keys(config: Config, now: datetime) -> str:
@@ -24,6 +25,7 @@ def replace_lost_keys(config: Config, now: datetime) -> str:
         installation, going_on = database.write_now(_forget, config, now)
     finally:
         database.close()
+    archive.salvage(config.keys_dir)
     for name in (*FILES, ROTATIONS):
         (config.keys_dir / name).unlink(missing_ok=True)  # of another installation, or not whole
     make(config.keys_dir, installation)

@@ -11,7 +11,8 @@ from pathlib import Path
 from pyrage import IdentityError, x25519
 
 from server.core import CoreServices
-from server.keys import write_secret
+from server.keys import Keyring, KeysUnusable, read_master, write_secret
+from voting.signing import PrivateKey
 
 FILE = "archive.age"
 PREFIX = "AGE-SECRET-KEY-"
@@ -21,8 +22,7 @@ _GENERATOR = (0x3B6A57B2, 0x26508E6D, 0x1EA119FA, 0x3D4233DD, 0x2A1462B3)
 
 def identities(services: CoreServices) -> list[str]:
     """Every private key that is here, today's first."""
-    first = identity_of(bytes.fromhex(services.keys.mac("archive", b"age")))
-    config = services.config
+    config, first = services.config, _first(services.keys)
     return [*_in_file(config.keys_dir / FILE), first, *_in_file(config.recording_identity_file)]
 
 
@@ -35,9 +35,10 @@ def public(identity: str) -> str:
     return str(x25519.Identity.from_str(identity).to_public())
 
 
-def renew(folder: Path) -> None:
+def renew(folder: Path, *also: str) -> None:
     """A new key. The former ones stay behind it, because backups are wrapped to them."""
-    lines = [str(x25519.Identity.generate()), *_in_file(folder / FILE)]
+    former = named_in((folder / FILE).read_bytes()) if (folder / FILE).exists() else []
+    lines = [str(x25519.Identity.generate()), *former, *also]
     written = folder / f"{FILE}.new"
     written.unlink(missing_ok=True)
     write_secret(written, "".join(f"{line}\n" for line in lines).encode())
@@ -47,6 +48,13 @@ def renew(folder: Path) -> None:
         os.fsync(descriptor)  # before anything is wrapped to it
     finally:
         os.close(descriptor)
+
+
+def salvage(folder: Path) -> None:
+    """Before `master.key` is replaced with key files that were lost: what it opens stays open."""
+    with suppress(FileNotFoundError, KeysUnusable):
+        master = read_master(folder / "master.key")
+        renew(folder, _first(Keyring(PrivateKey.generate(), "", master)))
 
 
 def named_in(text: bytes) -> list[str]:
@@ -70,6 +78,10 @@ def identity_of(secret: bytes) -> str:
             check ^= term * (top >> bit & 1)
     groups += [(check ^ 1) >> shift & 31 for shift in range(25, -1, -5)]
     return f"{PREFIX}1{''.join(_LETTERS[group] for group in groups)}"
+
+
+def _first(keys: Keyring) -> str:
+    return identity_of(bytes.fromhex(keys.mac("archive", b"age")))
 
 
 def _in_file(file: Path) -> list[str]:

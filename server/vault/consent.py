@@ -15,7 +15,7 @@ from server.portal.opened import Opened, opened
 from server.portal.recorded import Received, holds
 from server.portal.selection import RULE
 from server.portal.taking import files_of
-from server.session.log.times import VIETNAM, from_text, to_text
+from server.session.log.times import VIETNAM, to_text
 from server.store import handed_files, vault
 from server.store.database import Connection, RowMapping
 from server.store.rulings import rules_on
@@ -66,7 +66,7 @@ def _require_theirs(asked: Certificate, row: RowMapping, head: str, now: datetim
     said = asked["statement"]
     told = said["session"], said["installation"], said["side"], said["head"], asked["seal"]["spki"]
     known = row["session_id"], row["peer_id"], "cell", head or said["head"], row["spki"]
-    if told != known or abs(now - from_text(said["time"])) > 2 * SKEW:
+    if told != known or abs(now - datetime.fromisoformat(said["time"])) > 2 * SKEW:
         raise BadInput("certificate_unusable")
 
 

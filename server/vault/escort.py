@@ -16,7 +16,7 @@ import structlog
 from recording.sealing import sealer
 from server.core import CoreServices
 from server.recordings.statements import enrolled_key
-from server.store import sessions, submission, upkeep, vault
+from server.store import handovers, sessions, submission, upkeep, vault
 from server.store.database import Connection, RowMapping
 from server.submission.client import PeerAway, PeerClient, PeerRefused, To
 from server.vault import archive, keys
@@ -26,7 +26,7 @@ from voting.signing import PublicKey, from_base64url, to_base64url
 
 PATH = "/api/peer/vault"
 LEARN = 600.0  # seconds between two questions for the audit key, and before what was refused
-RETRY = 15.0  # seconds, while the committee is away
+RETRY = 15.0  # seconds, while the committee is away, or nothing was to be done
 AT_ONCE = 5  # sessions in one step
 log = structlog.get_logger()
 
@@ -37,7 +37,7 @@ class Escort:
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
         self._audit = ""
-        self._learn_at = 0.0  # of the steady clock
+        self._learn_at = self._look_at = 0.0  # of the steady clock
         self._refused: set[str] = set()
 
     async def step(self) -> None:
@@ -59,8 +59,17 @@ class Escort:
                 self._learn_at = time.monotonic() + RETRY
 
     async def _next(self, committee: RowMapping) -> None:
+        read = self.services.database.read
+        if await read(sessions.running):  # the line is theirs
+            return
+        if time.monotonic() < self._look_at and not await read(
+            handovers.due, self.services.clock()
+        ):
+            return
         asked = committee["id"], self._between(self._audit), self._refused, AT_ONCE
-        for session_id in await self.services.database.read(vault.unescorted, *asked):
+        found = await read(vault.unescorted, *asked)
+        self._look_at = 0.0 if found else time.monotonic() + RETRY
+        for session_id in found:
             self._refused.add(session_id)  # whatever fails, the others go on
             try:
                 await self.deposit(committee, self._audit, session_id)

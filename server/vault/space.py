@@ -16,6 +16,8 @@ BEGUN = timedelta(hours=12)  # one that was convened for longer ago will hardly 
 def needed(conn: Connection, moved: bool, now: datetime, session_id: str = "") -> int:
     """Bytes for that session and those convened before it; else for those of the coming week."""
     rows = vault.coming(conn, now - BEGUN, session_id)
+    if session_id and all(row["id"] != session_id for row in rows):
+        return 0  # held in one room, and not recorded
     until = next((row["starts_at"] for row in rows if row["id"] == session_id), now + AHEAD)
     return of_sessions((row for row in rows if row["starts_at"] <= until), moved)
 

@@ -4,6 +4,8 @@ import asyncio
 import random
 import shutil
 import zipfile
+from contextlib import closing
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -12,7 +14,11 @@ from pyrage import DecryptError, x25519
 from recording.sealing import unseal
 from server import app
 from server.blobs import BlobMissing
+from server.composition import build_core
+from server.config import Config
 from server.http.errors import Conflict
+from server.operations.backup import make_backup, restore_backup
+from server.operations.lost_keys import replace_lost_keys
 from server.routes import ROUTES
 from server.store import upkeep
 from server.vault import archive, custody, derived, keys
@@ -24,6 +30,7 @@ from tests.server.portal.test_officer import get_verdict, sentences
 from tests.server.submission.installations import SESSION, Installation, ok
 from tests.server.vault.conftest import (
     SAID,
+    Taping,
     checked_export,
     escort_of,
     holding,
@@ -132,6 +139,23 @@ async def test_upgraded_later_rotated_and_lost_each_side_gets_the_key_from_the_o
         await escorted(cell)
         assert await heard(side)
     assert segments(cell) == media
+
+
+async def test_a_backup_opens_with_its_keys_also_when_the_seal_is_lost(
+    cell_side: Installation, tmp_path: Path
+):
+    await (await Taping.begun(cell_side)).end()
+    await cell_side.stop()
+    make_backup(cell_side.config, tmp_path / "backup.tar", None)
+    assert SAID not in (tmp_path / "backup.tar").read_bytes()
+    config = Config.load({"CHIBO_DATA": str(tmp_path / "restored")}, at_work=False)
+    restore_backup(config, tmp_path / "backup.tar", None)
+    shutil.copytree(cell_side.config.keys_dir, config.keys_dir)
+    (config.keys_dir / "seal.pem").unlink()
+    replace_lost_keys(config, cell_side.services.clock())
+    services = build_core(config)
+    with closing(services.database):
+        assert await heard(replace(cell_side, services=services))
 
 
 async def test_an_audit_key_that_the_committee_did_not_sign_is_not_used(
