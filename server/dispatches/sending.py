@@ -37,7 +37,9 @@ async def list_tasks(call: Call) -> m.DeskTasks:
 def followed(conn: Connection, call: Call) -> dict[Cell, str]:
     """A grant lets an officer read a cell's dossiers, and not direct the cell."""
     sight = need_to_know.sight(conn, call.principal.account_id or "", call.actor.today)
-    return {one: name for one, name in need_to_know.cells(conn).items() if sight.assigned_to(one)}
+    enrolled = {row["id"] for row in submission.peers(conn) if row["confirmed_at"]}
+    cells = need_to_know.cells(conn)
+    return {one: cells[one] for one in cells if one[0] in enrolled and sight.assigned_to(one)}
 
 
 async def list_cells(call: Call) -> m.Addressees:

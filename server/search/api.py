@@ -51,6 +51,6 @@ def _link(row: RowMapping, reach: passages.Reach) -> str:
     session_id, moment = row["session_id"], f"?luc={round(row['at'].timestamp() * 1000)}"
     if row["peer_id"]:
         return f"/ho-so/{session_id}{moment}"
-    if row["cell_id"] in reach.leads:
+    if row["cell_id"] in reach.leads and row["figures"]["recorded"]:
         return f"/phien/{session_id}/ban-ghi{moment}"
     return f"/phien/{session_id}"

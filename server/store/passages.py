@@ -67,7 +67,7 @@ def find(
 ) -> Sequence[RowMapping]:
     """The newest first."""
     query = (
-        select(passage, *summary.c["peer_id", "cell_id", "cell_name", "title"])
+        select(passage, *summary.c["peer_id", "cell_id", "cell_name", "title", "figures"])
         .join(summary, summary.c.session_id == passage.c.session_id)
         .where(_having(conn, phrases), _reached(reach))
         .order_by(passage.c.at.desc(), passage.c.n)

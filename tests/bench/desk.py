@@ -18,7 +18,7 @@ from typing import Any
 
 import httpx
 from playwright.async_api import Browser
-from sqlalchemy import Table, case, literal, select
+from sqlalchemy import Table, case, func, literal, select
 
 from server.demo.seed import DOCUMENTS
 from server.desk.figures import Kept
@@ -38,7 +38,7 @@ from tests.server.submission.installations import Installation, ok
 NAME = "desk"
 CELLS, MONTHS, TIMES = 60, 36, 3
 SIZES = {"SQLite": (60,), "PostgreSQL": (60, 600, 5040)}
-PASSAGES = {"SQLite": 40, "PostgreSQL": 3}  # of a session
+PASSAGES = {"SQLite": 40, "PostgreSQL": 1}  # of a session
 WORDS = " ".join(DOCUMENTS.values()).split()
 SEARCHES = ("chi bo", "nước sạch", '"nuoc sach"', "khongco")
 COLUMNS = ("first view", "board", "one cell", "one month", "search")
@@ -82,16 +82,26 @@ def generate(conn: Connection, each: int) -> None:
 
 
 def _copy(conn: Connection, copies: range) -> None:
-    """Ids of copies begin with x, and so sort after the others."""
+    """On PostgreSQL. Ids of copies begin with x, and so sort after the others."""
+    run = conn.exec_driver_sql
+    # Building an index at once is far cheaper than adding to it row by row.
+    indexes = run(
+        "SELECT indexname, indexdef FROM pg_indexes WHERE indexdef NOT LIKE 'CREATE UNIQUE%%' "
+        "AND tablename IN ('followed', 'inbox', 'summary', 'passage')"
+    ).all()
+    for name, _ in indexes:
+        run(f"DROP INDEX {name}")
+    series = func.generate_series(copies[0], copies[-1]).table_valued("n").render_derived()
     for table in (peer, followed, inbox, summary, passage):
         ids = [one for one in table.c if one.name in ("id", "peer_id", "session_id")]
-        for copy in copies:
-            values: dict[str, Any] = {one.name: one for one in table.c if one.name != "n"}
-            values |= {one.name: literal(f"x{copy}").concat(one) for one in ids}
-            if table is inbox:
-                values["number"] += copy * CELLS * MONTHS
-            first = select(*values.values()).where(ids[0] < "x")
-            conn.execute(table.insert().from_select(list(values), first))
+        values: dict[str, Any] = {one.name: one for one in table.c if one.name != "n"}
+        values |= {one.name: func.concat("x", series.c.n, one) for one in ids}
+        if table is inbox:
+            values["number"] += series.c.n * (CELLS * MONTHS)
+        first = select(*values.values()).join_from(table, series, ids[0] < "x")
+        conn.execute(table.insert().from_select(list(values), first))
+    for _, definition in indexes:
+        run(definition)
 
 
 def _assign(conn: Connection, me: str, other: str) -> None:
@@ -151,7 +161,8 @@ async def _on(kind: str, folder: Path, url: str, browser: Browser) -> list[dict[
     async with await site.officer() as officer, await site.officer() as other:
         accounts = [ok(await one.get("/api/me"))["account_id"] for one in (officer, other)]
         for cells in SIZES[kind]:
-            await database.write(_copy, range(copies, cells // CELLS))
+            if cells > CELLS:
+                await database.write(_copy, range(copies, cells // CELLS))
             copies = cells // CELLS
             await database.write(lambda conn: conn.execute(cell_officer.delete()))
             await database.write(_assign, *accounts)

@@ -24,7 +24,14 @@
   }
 </script>
 
-<div class="tabs" role="tablist" tabindex="-1" aria-label={label} bind:this={list} onkeydown={move}>
+<div
+  class={['tabs', { many: tabs.length > 3 }]}
+  role="tablist"
+  tabindex="-1"
+  aria-label={label}
+  bind:this={list}
+  onkeydown={move}
+>
   {#each tabs as tab (tab.value)}
     <button
       id="{panel}-tab-{tab.value}"
@@ -45,6 +52,10 @@
     overflow-x: auto;
     background: var(--surface);
     border-bottom: 1px solid var(--line);
+  }
+  /* Of so many, a phone would hide some altogether. */
+  .many {
+    flex-wrap: wrap;
   }
   button {
     flex: 1 0 auto;

@@ -71,7 +71,8 @@
     white-space: pre-line;
   }
   a {
-    display: inline-flex;
+    display: flex;
+    width: fit-content;
     align-items: center;
     min-height: 48px;
   }
