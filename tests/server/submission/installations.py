@@ -157,10 +157,10 @@ class Installation:
             yield worker
 
 
-def meeting_of(cell_side: Installation) -> Meeting:
+def meeting_of(cell_side: Installation, **more: Any) -> Meeting:
     """A meeting convened by that installation for an hour ago, with its seal."""
     keys = Keyring.open(cell_side.config.keys_dir)
-    return Meeting(convened(seal=keys.seal, starts_at=AN_HOUR_AGO))
+    return Meeting(convened(seal=keys.seal, starts_at=AN_HOUR_AGO, **more))
 
 
 async def introduce(one: Installation, other: Installation) -> None:
