@@ -155,7 +155,7 @@ def listed(row: Line, known: tuple[str, str | None], viewer: Principal) -> m.Ses
         {
             **{name: row[name] for name in names},
             "cancelled": _cancelled(row),
-            "i_chair": ("secretary", row["cell_id"]) in viewer.roles,
+            "i_chair": ("secretary", row["cell_id"]) in viewer.roles and row["kind"] != "group",
             "report_received_at": json.loads(receipt)["received_at"] if receipt else None,
             "report_returned": json.loads(answer)["state"] == "returned" if answer else False,
         }

@@ -11,7 +11,7 @@
 
   /** While names or ballots are being read, they need the room more than the pictures. */
   const busy = (view: SessionView) =>
-    view.stage === 'roll_call' ||
+    ['roll_call', 'concluding'].includes(view.stage) ||
     !!paperAtHand(view) ||
     (!!view.motion && view.motion.state !== 'announced');
 </script>

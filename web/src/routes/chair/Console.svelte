@@ -334,6 +334,11 @@
       kind === 'matter' ? MatterDialog : kind === 'standing' ? StandingDialog : AskDialog}
     {#key desk.asking}<Ask {desk} asking={desk.asking} />{/key}
   {/if}
+  {#if desk.form}<desk.form.Form
+      {desk}
+      {...desk.form.given}
+      onclose={() => (desk.form = null)}
+    />{/if}
   {#if asked && desk.chairs}
     <StillHere until={asked} seats={media?.seats ?? []} onanswer={() => desk.do('answer')} />
   {/if}

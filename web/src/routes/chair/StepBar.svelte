@@ -10,6 +10,7 @@
   import { elsewhere } from './acts';
   import type { Desk } from './desk.svelte';
   import { wordsOf } from './words';
+  import { unfinished } from '../course/unfinished';
 
   let { desk, media }: { desk: Desk; media: MediaRoom | null } = $props();
   const narrow = new MediaQuery('max-width: 1099px');
@@ -43,8 +44,16 @@
   /** On a narrow screen more than one alternative waits behind a press. */
   const folds = $derived(narrow.current && alternatives.length > 1);
   let unfolded = $state(false);
+  /** What is entered after the reading has the minutes read again. */
+  const owed = $derived(
+    desk.chairs && desk.view.stage === 'concluding'
+      ? unfinished(desk.view.work, desk.now).at(-1)
+      : '',
+  );
   const detail = $derived(
-    blocked ? [blocked.arithmetic, blocked.remedy].filter(Boolean).join(' ') : (words?.line ?? ''),
+    blocked
+      ? [blocked.arithmetic, blocked.remedy].filter(Boolean).join(' ')
+      : owed || (words?.line ?? ''),
   );
 </script>
 

@@ -1,5 +1,6 @@
 /** What the parts of a console share: the view, the clock, and giving acts with what they ask for. */
 import { Refused, sentence } from '$lib/api/client';
+import type { Component } from 'svelte';
 import type { Act, AgendaItem, ItemState, Person, SessionView } from '$lib/api/types';
 import { ticking } from '$lib/session/ticking.svelte';
 import { asks, type Asks } from './acts';
@@ -21,6 +22,8 @@ export interface Asking {
 
 export class Desk {
   asking = $state.raw<Asking | null>(null);
+  /** A dialog of a panel: the console keeps it open when a tablet is turned and panels are redrawn. */
+  form = $state.raw<{ Form: Component<any>; given?: object } | null>(null);
   /** The command on its way. */
   sending = $state('');
   /** The code with which the last act was refused. */

@@ -17,8 +17,7 @@
   const work = $derived(desk.view.work);
   const writes = $derived(desk.may('give-task') && !isSecret(desk.view));
   const STEPS = ['discussion', 'questions', 'self_criticism'] as const;
-  let Asked = $state.raw<typeof TaskDialog | null>(null);
-  let reviewing = $state.raw<Reviewed | null>(null);
+  const review = (task: Reviewed) => (desk.form = { Form: ReviewDialog, given: { task } });
 </script>
 
 {#if desk.may('claim-score')}
@@ -31,19 +30,21 @@
           >{t('score.agree', { total })}</Button
         >
       {/if}
-      <Button small kind={work.score ? 'quiet' : 'second'} onclick={() => (Asked = ScoreDialog)}>
+      <Button
+        small
+        kind={work.score ? 'quiet' : 'second'}
+        onclick={() => (desk.form = { Form: ScoreDialog })}
+      >
         {t(work.score ? 'score.again' : 'score.claim')}
       </Button>
     </div>
   </Panel>
 {/if}
-{#if writes || desk.view.stage === 'agenda'}
-  <Earlier
-    tasks={work.reviewed}
-    answers={work.answers}
-    onreview={writes ? (task) => (reviewing = task) : undefined}
-  />
-{/if}
+{#if (writes || desk.view.stage === 'agenda') && work.reviewed.length + work.answers.length}<div
+    class="earlier"
+  >
+    <Earlier tasks={work.reviewed} answers={work.answers} onreview={writes ? review : undefined} />
+  </div>{/if}
 {#if desk.may('begin-step')}
   <Panel title={t('step.now', { step: t(`step.${work.step}`) })}>
     <p class="second">{t(`step.${work.step}.help`)}</p>
@@ -64,15 +65,24 @@
   <Panel title={t('work.title')}>
     <Entered {work} onremove={(what, id) => desk.do(`withdraw-${what}`, { [what]: id })} />
     <div class="acts">
-      <Button small onclick={() => (Asked = TaskDialog)}>{t('task.give')}</Button>
-      <Button small onclick={() => (Asked = PetitionDialog)}>{t('petition.make')}</Button>
+      <Button small onclick={() => (desk.form = { Form: TaskDialog })}>{t('task.give')}</Button>
+      <Button small onclick={() => (desk.form = { Form: PetitionDialog })}
+        >{t('petition.make')}</Button
+      >
     </div>
   </Panel>
 {/if}
-{#if Asked}<Asked {desk} onclose={() => (Asked = null)} />{/if}
-{#if reviewing}<ReviewDialog {desk} task={reviewing} onclose={() => (reviewing = null)} />{/if}
 
 <style>
+  .earlier {
+    display: grid;
+    gap: 10px;
+  }
+  @media (max-width: 1099px) {
+    .earlier {
+      padding: 8px 16px;
+    }
+  }
   .acts {
     display: flex;
     flex-wrap: wrap;

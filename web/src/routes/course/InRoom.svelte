@@ -54,10 +54,12 @@
 {/if}
 {#if open === 'work'}
   <Sheet label={t('work.title')} title {above} onclose={() => (open = '')}>
-    <Entered {work} />
-    <Earlier tasks={work.reviewed} answers={work.answers} />
-    {#if work.score}<h2>{t('score.title')}</h2>
-      <Score score={work.score} />{/if}
+    <section>
+      <Entered {work} />
+      <Earlier tasks={work.reviewed} answers={work.answers} />
+      {#if work.score}<h2>{t('score.title')}</h2>
+        <Score score={work.score} />{/if}
+    </section>
   </Sheet>
 {:else if open === 'reserve'}
   <ReserveDialog
@@ -69,6 +71,10 @@
 {/if}
 
 <style>
+  section {
+    display: grid;
+    gap: 14px;
+  }
   div {
     display: flex;
     flex-wrap: wrap;

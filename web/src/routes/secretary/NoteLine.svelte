@@ -4,15 +4,12 @@
   import { clock } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Field from '$lib/ui/Field.svelte';
   import { t as chair } from '$texts/vi/chair';
   import { t } from '$texts/vi/course';
   import type { Desk } from '../chair/desk.svelte';
-  import ActDialog from '../course/ActDialog.svelte';
+  import CorrectDialog from './CorrectDialog.svelte';
 
   let { desk, note }: { desk: Desk; note: Note } = $props();
-  /** The words while they are being corrected. */
-  let text = $state<string | null>(null);
   /** Only the cell's leaders may open a recording. */
   const hears = $derived(
     desk.view.mode !== 'in_room' && (self.has('secretary') || self.has('deputy')),
@@ -46,24 +43,12 @@
     </Button>
   {/if}
   {#if desk.may('correct-note') && !note.own}
-    <Button small kind="quiet" onclick={() => (text = note.text)}>{t('note.correct')}</Button>
-  {/if}
-  {#if text !== null}
-    <ActDialog
-      {desk}
-      title={t('note.correct.title')}
-      command="correct-note"
-      body={() => ({ note: note.id, text })}
-      onclose={() => (text = null)}
+    <Button
+      small
+      kind="quiet"
+      onclick={() => (desk.form = { Form: CorrectDialog, given: { note } })}
+      >{t('note.correct')}</Button
     >
-      <Field
-        label={t('note.words')}
-        hint={t('note.help')}
-        bind:value={text}
-        rows={5}
-        maxlength={4000}
-      />
-    </ActDialog>
   {/if}
 </li>
 

@@ -3,7 +3,7 @@ import { texts } from '$lib/i18n';
 
 export const t = texts({
   kind: 'Kỳ họp',
-  monthly: 'Sinh hoạt thường kỳ',
+  monthly: 'Sinh hoạt chi bộ thường kỳ',
   thematic: 'Sinh hoạt chuyên đề',
   monthly_thematic: 'Sinh hoạt thường kỳ và chuyên đề',
   extraordinary: 'Họp bất thường',
