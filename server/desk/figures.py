@@ -88,7 +88,7 @@ def _expected(member: Member) -> bool:
 
 def _spoken(state: State) -> list[tuple[str | None, datetime]]:
     """In a meeting room people speak without asking for the floor; the secretary writes it down."""
-    noted = [(one.person, one.at) for one in state.notes if one.kind in ("opinion", "reserved")]
+    noted = [(one.person, one.at) for one in state.notes if one.kind not in ("task", "conclusion")]
     return [*noted, *((turn.person, turn.began_at) for turn in state.turns)]
 
 

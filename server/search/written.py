@@ -2,12 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 
-from server.search.passage import Passage
+from server.search.passage import Kind, Passage
 from server.session.log import events as e
 from server.session.log.state import State
 from server.written import one_line
 from voting.decision import DecisionKind
 
+_NOTES: dict[str, Kind] = {"task": "task", "conclusion": "conclusion"}
 DISTINCT = 12  # characters, from which a text in the minutes is that passage and no chance
 
 
@@ -30,7 +31,7 @@ def _entered(state: State) -> Iterator[Passage]:
         yield Passage("minutes", item.line.title, item.started_at or end)
         yield Passage("conclusion", item.conclusion, item.ended_at or end)
     for note in state.notes:
-        kind = "opinion" if note.kind == "reserved" else note.kind
+        kind = _NOTES.get(note.kind, "opinion")
         told = one_line(note.text).rstrip(".").casefold() in read
         yield Passage(kind, note.text, note.at, state.name(note.person), told)
     for motion in state.motions.values():
