@@ -74,6 +74,7 @@
     if (player) untrack(load);
   });
 
+  const unrecorded = $derived(dossier?.report.mode === 'in_room');
   /** Then reading why, or returning the report, comes before accepting it. */
   const doubt = $derived(doubtOf(verdict));
   const unheard = $derived(
@@ -206,7 +207,7 @@
     {/snippet}
   </DeskHeader>
   <main>
-    <Viewer {base} ask bind:player bind:verdict>
+    <Viewer {base} ask {unrecorded} bind:player bind:verdict>
       {#snippet before()}
         {#each reported as paper (paper.kind)}
           <div class="report">
@@ -217,7 +218,7 @@
     </Viewer>
     <Findings {base} {player} />
     <Signed {base} bind:lacking />
-    <Copy {base} recording={player?.recording ?? null} />
+    {#if !unrecorded}<Copy {base} recording={player?.recording ?? null} />{/if}
     {#key dossier.state}<Keeping {base} />{/key}
     {#if dossier.access}<Access title={t('access.title')} record={dossier.access} />{/if}
   </main>

@@ -18,12 +18,15 @@
   import Timeline from './Timeline.svelte';
   import { doubtOf } from './verdict';
   import VerdictPanel from './VerdictPanel.svelte';
+  import { t as course } from '$texts/vi/course';
 
   interface Props {
     /** `/api/sessions/x` or `/api/officer/sessions/x` */
     base: string;
     /** Opening is itself an act that is written down: wait for a press. */
     ask?: boolean;
+    /** The session was held in one room. */
+    unrecorded?: boolean;
     player?: Player | null;
     verdict?: Verdict | null;
     /** Stands beside the verdict until the recording is opened. */
@@ -32,6 +35,7 @@
   let {
     base,
     ask = false,
+    unrecorded = false,
     player = $bindable(null),
     verdict = $bindable(null),
     before,
@@ -123,6 +127,8 @@
   <div class="player">
     {#if player}
       {#key player}<Players {player} />{/key}
+    {:else if unrecorded}
+      <div class="closed on-stage"><p>{course('room.unrecorded')}.</p></div>
     {:else}
       <div class="closed on-stage">
         <LockKeyhole size={36} />
