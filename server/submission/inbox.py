@@ -1,6 +1,7 @@
 """The upper committee's side: what other installations send is checked, kept and signed for."""
 
 import json
+from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
@@ -323,10 +324,11 @@ def _end_following(conn: Connection, peer_id: str, package: Package, now: dateti
     manifest = package.manifest
     old = store.followed_row(conn, peer_id, manifest["session"])
     status = dict(old["status"]) if old else {}
-    live = [one["arithmetic"] for one in status.get("results") or ()]
+    live = [(str(one.get("title")), str(one["arithmetic"])) for one in status.get("results") or ()]
     results = [one for one in manifest["votes"] if one["sentence"]]
-    if live and live != [one["sentence"] for one in results][: len(live)]:
-        status["told"] = live  # otherwise than the report has it
+    # In any order: they are told as proposed, and reported by item and as held.
+    if Counter(live) - Counter((str(one["text"]), str(one["sentence"])) for one in results):
+        status["told"] = [sentence for _, sentence in live]  # otherwise than the report has it
     status["results"] = [{"title": v["text"], "arithmetic": v["sentence"]} for v in results]
     values = {
         "peer_id": peer_id,
