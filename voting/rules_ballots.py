@@ -56,6 +56,23 @@ BALLOTS: tuple[Rule, ...] = (
         _STATUTES,
         "Số đảng viên chính thức ít nhất để chi bộ bầu chi ủy.",
     ),
+    dated(
+        "election.term_months",
+        30,
+        "Điều lệ Đảng điều 24.3",
+        Confidence.SEEN,
+        _STATUTES,
+        "Thời gian giữa hai kỳ đại hội chi bộ; cấp trên có thể quyết định khác.",
+        adjustable=True,
+    ),
+    dated(
+        "election.term_leeway_months",
+        6,
+        "Điều lệ Đảng điều 24.3",
+        Confidence.SEEN,
+        _STATUTES,
+        "Thời gian nhiều nhất mà đại hội được họp sớm hơn hoặc muộn hơn.",
+    ),
     _cautious("election.committee_most", 7, "Số chi ủy viên nhiều nhất, theo quy định cũ."),
     dated(
         "election.surplus_percent",

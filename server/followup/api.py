@@ -4,7 +4,7 @@ from collections import defaultdict
 from datetime import datetime, timedelta
 
 from server.followup import models as m
-from server.followup.calendar import MONTHS_BACK, Sitting, duties
+from server.followup.calendar import MONTHS_BACK, Sitting, duties, next_congress
 from server.followup.open_work import open_tasks, petitions
 from server.followup.roll import Roll
 from server.http.call import Call
@@ -23,8 +23,10 @@ async def show_calendar(call: Call) -> m.CellCalendar:
 
     def read(conn: Connection) -> m.CellCalendar:
         sittings = [_sitting(row) for row in store.own_sittings(conn, cell_id, _since(call))]
+        rules = rules_on(conn, call.actor.today)
+        congress = next_congress(sittings, rules, call.actor.today)
         return m.CellCalendar(
-            duties=duties(sittings, rules_on(conn, call.actor.today), call.now),
+            duties=[*duties(sittings, rules, call.now), *congress],
             tasks=[task.line for task in open_tasks(conn, cell_id)],
             petitions=[one for _, one in reversed(petitions(conn, cell_id))],
         )

@@ -51,6 +51,22 @@ def duties(sittings: Sequence[Sitting], rules: RuleSet, now: datetime) -> list[D
     ]
 
 
+def next_congress(sittings: Sequence[Sitting], rules: RuleSet, today: date) -> Iterator[Duty]:
+    """Reckoned from the last one that was held here, however long ago."""
+    held = [one.day for one in sittings if (one.kind, one.stage) == ("congress", "closed")]
+    if not held:
+        return
+    due = _month(max(held)) + rules.number("election.term_months")
+    leeway, late = rules.number("election.term_leeway_months"), _month(today) - due
+    months = {"earliest": due - leeway, "due": due, "latest": due + leeway}
+    told = {name: f"{month % 12 + 1:02}/{month // 12}" for name, month in months.items()}
+    yield Duty(
+        topic="congress",
+        urgency="missed" if late > leeway else "due" if late >= -leeway else "met",
+        sentence=say("ballots.congress", last=f"{max(held):%d/%m/%Y}", **told),
+    )
+
+
 def _month(day: date) -> int:
     """Counted from the year 0, so that a third of it counts quarters."""
     return day.year * 12 + day.month - 1

@@ -5,7 +5,7 @@ from typing import Literal
 from server.http.model import Model
 from server.session.log.events import TaskLine
 
-Topic = Literal["month", "theme", "absence", "report"]
+Topic = Literal["month", "theme", "congress", "absence", "report"]
 Urgency = Literal["missed", "due", "met"]
 
 

@@ -57,7 +57,9 @@ def own_sittings(conn: Connection, cell_id: str, since: datetime) -> Sequence[Li
         select(session, summary.c.figures, received.label("received"))
         .outerjoin(summary, summary.c.session_id == session.c.id)
         .where(
-            session.c.cell_id == cell_id, session.c.stage != "draft", session.c.starts_at >= since
+            session.c.cell_id == cell_id,
+            session.c.stage != "draft",
+            (session.c.starts_at >= since) | (session.c.kind == "congress"),
         )
     )
     return conn.execute(query).mappings().all()

@@ -153,7 +153,8 @@ def require_in_order(state: State, matter: Matter) -> None:
     """Whether such a thing can be decided here and now, whomever it names."""
     purpose = matter.purpose
     require_votable(state, KINDS[purpose])
-    require_competent(state, KINDS[purpose])
+    # Who cannot elect a counting board cannot vote on paper.
+    require_competent(state, KINDS[Purpose.BOARD if purpose is Purpose.SECRET else purpose])
     item = state.items.get(state.current or "")
     if item and item.line.secret and KINDS[purpose] in ON_PAPER:
         raise Unlawful("secret_words", number=item.line.number)

@@ -2,19 +2,21 @@
 
 import re
 from dataclasses import replace
+from datetime import date
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from server.followup.calendar import Sitting, next_congress
 from server.minutes.minutes import read_out
 from server.session.law.refusal import Unlawful
 from server.session.log.decided import board_of, elected
 from server.session.view.paper import offers
 from tests.server.session.hall import Hall, hall, people
-from tests.server.session.meeting import Meeting, convened
+from tests.server.session.meeting import START, Meeting, convened
 from voting.matter import KINDS, Purpose
-from voting.rules import RuleSet, rules_of_log
+from voting.rules import RuleSet, rules_at, rules_of_log
 from voting.rules_ballots import BALLOTS
 from voting.threshold import Threshold
 
@@ -63,6 +65,8 @@ def test_resolution():
 
 
 def test_secret_by_choice():
+    few = hall("ordinary", 3, kind="committee")
+    assert few.not_proposed("secret", of="m1").code == "for_the_whole_cell"
     m = hall("resolution")
     m.propose("secret", of="m1").openly(4)
     assert m.motion.slip is None
@@ -336,6 +340,17 @@ def test_second_round():
     m.propose("second_round", of="m1").openly(5)
     assert m.not_proposed("second_round", of="m1").code == "procedure_astray"
     assert m.on_paper([7], [6], [5]).those("elected") == ("p02", "p03")
+
+
+def test_cycle():
+    held, rules = (
+        [Sitting("Đại hội", "congress", START, "closed", True, None)],
+        rules_at(START.date()),
+    )
+    days = (date(2028, 11, 30), date(2028, 12, 1), date(2029, 12, 31), date(2030, 1, 1))
+    found = [duty for day in days for duty in next_congress(held, rules, day)]
+    assert [duty.urgency for duty in found] == ["met", "due", "due", "missed"]
+    assert "khoảng tháng 06/2029" in found[0].sentence
 
 
 def test_no_election_online():

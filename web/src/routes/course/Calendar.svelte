@@ -21,6 +21,9 @@
   {#each TOPICS as topic (topic)}
     <Duties title={t(topic)} duties={duties.filter((one) => one.topic === topic)} />
   {/each}
+  {#each duties.filter((one) => one.topic === 'congress') as one (one.topic)}
+    <Duties title={t('congress')} duties={[one]} />
+  {/each}
   <OpenTasks title={t('tasks')} {tasks} />
   {#if petitions.length}
     <h2>{t('petitions')}</h2>

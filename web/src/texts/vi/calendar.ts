@@ -6,6 +6,7 @@ export const t = texts({
   loading: 'Đang tải…',
   only: 'Chỉ tính những buổi họp ghi trên hệ thống này.',
   month: 'Sinh hoạt thường kỳ',
+  congress: 'Đại hội chi bộ',
   theme: 'Sinh hoạt chuyên đề',
   absence: 'Đảng viên vắng nhiều',
   report: 'Thời hạn sau buổi họp',
