@@ -34,7 +34,7 @@ from server.operations import models as o
 from server.people import api as people
 from server.people import models as p
 from server.portal import api as portal
-from server.portal import follows
+from server.portal import follows, tally_sheets
 from server.portal import models as n
 from server.portal.copies import MOST_FILE
 from server.recordings import api as recordings
@@ -290,6 +290,7 @@ ROUTES: list[Route] = [
     Route("WS", "/api/officer/live", None, None, Who.OFFICER, portal.live),
     Route("GET", "/api/officer/sessions/{session_id}", None, f.Dossier, Who.READER, portal.show_dossier, rate=HEAVY),
     Route("GET", "/api/officer/sessions/{session_id}/documents/{name}", None, None, Who.READER, portal.read_document, rate=HEAVY),
+    Route("GET", "/api/officer/sessions/{session_id}/tally-sheets", None, tally_sheets.TallySheets, Who.READER, tally_sheets.list_sheets, rate=HEAVY),
     Route("GET", "/api/officer/sessions/{session_id}/versions/{version}/{name}", None, None, Who.READER, portal.read_version, rate=HEAVY),
     Route("POST", "/api/officer/sessions/{session_id}/review", f.ReviewBody, f.Dossier, Who.READER, portal.review),
     Route("GET", "/api/officer/sessions/{session_id}/verdict", None, r.Verdict, Who.READER, portal.show_verdict, rate=HEAVY),

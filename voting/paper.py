@@ -139,7 +139,8 @@ class PaperResult:
             case "election":
                 tied = len(self.those(Verdict.TIED))
                 tie = f"; {tied} đồng chí bằng phiếu" if tied else ""
-                return f"{decided} đồng chí trúng cử trong {self.slip.seats} cần bầu, {needs}{tie}"
+                seats = f"số cần bầu: {self.slip.seats}"
+                return f"{decided} đồng chí trúng cử ({seats}), {needs}{tie}"
 
     @property
     def next_round(self) -> Slip | None:

@@ -29,6 +29,11 @@ _WORDS = {
     "unfulfilled": "không hoàn thành nhiệm vụ",
     "unclassed": "chưa mức nào đủ phiếu",
 }
+_COLUMNS = {
+    2: " (đồng ý/không đồng ý)",
+    3: " (tán thành/không tán thành/không có ý kiến)",
+    4: " (xuất sắc/tốt/hoàn thành/không hoàn thành)",
+}
 _RESULTS = ("vote-announced", "count-announced")
 _KEPT = ("motion-proposed", "vote-opened", "count-entered", "sheet-photographed")
 _NEEDED = ("convened", "rescheduled", "ballot-cast", "hand-entered", *_KEPT, *_RESULTS)
@@ -69,7 +74,7 @@ def recount(log: Sequence[Line]) -> Iterator[Recounted]:
         elif line.type == "hand-entered":
             piles[data["motion"]].hands[data["person"]] = data["choice"]
         elif line.type in _RESULTS:
-            pile = piles[data["motion"]]
+            pile = piles.pop(data["motion"])
             said = pile.said
             threshold = rules[f"decision.{said['decision']}.threshold"]
             if said.get("slip"):
@@ -78,7 +83,7 @@ def recount(log: Sequence[Line]) -> Iterator[Recounted]:
                 found, told = _by_name(pile, threshold)
             agrees = bool(found) and all(data.get(key) == found[key] for key in found)
             photo = base64.b64decode(said.get("jpeg", ""))
-            yield Recounted(line.seq, said["text"], data["sentence"], agrees, told, photo)
+            yield Recounted(line.seq, str(said["text"]), data["sentence"], agrees, told, photo)
 
 
 def _by_name(pile: Pile, threshold: str) -> tuple[dict[str, Any], list[str]]:
@@ -100,20 +105,20 @@ def _on_paper(
     if not naive.adds_up(slip, sheet, base):
         return {}, [papers, "số phiếu cộng lại không khớp"]
     found = naive.on_paper(slip, sheet["marks"], base, threshold, rules)
-    heads = [names[one] for one in slip["names"]] or ["tán thành/không tán thành/không có ý kiến"]
+    heads = [names[one] for one in slip["names"]] or ["kết quả"]
     rows = (
         f"{head}: {'/'.join(map(str, marks))} phiếu, {_WORDS[verdict]}"
         for head, marks, verdict in zip(heads, sheet["marks"], found["verdicts"], strict=True)
     )
-    return found, [f"{papers}; cần {found['needed']}/{base}", *rows]
+    columns = _COLUMNS.get(len(sheet["marks"][0]), "")
+    return found, [f"{papers}; cần {found['needed']}/{base}{columns}", *rows]
 
 
-def _read(path: Path) -> list[Recounted]:
+def recount_lines(lines: Sequence[bytes]) -> list[Recounted]:
+    """Raises Unreadable."""
     findings = Findings()
-    with opened(path) as source:
-        lines = read_lines(source, LOG)
     if not lines:
-        raise Unreadable(f"Không có nhật ký ({LOG}) trong {path}.")
+        raise Unreadable(f"Không có nhật ký ({LOG}).")
     log = read_log(lines, findings)
     if broken := findings.first_break:
         raise Unreadable(broken.sentence)
@@ -121,7 +126,7 @@ def _read(path: Path) -> list[Recounted]:
         raise Unreadable(f"Nội dung dòng {gone.seq} đã hủy.")
     try:
         return list(recount(log))
-    except (LookupError, TypeError, ValueError):
+    except (AttributeError, LookupError, TypeError, ValueError):
         raise Unreadable("Nhật ký không đúng mẫu; chibo verify nêu dòng sai.") from None
 
 
@@ -133,7 +138,8 @@ def _say(words: str) -> None:
 def main(path: Path, sheets: Path | None = None) -> int:
     """0 when every result agrees, 1 when one does not, 2 when they could not be counted."""
     try:
-        results = _read(path)
+        with opened(path) as source:
+            results = recount_lines(read_lines(source, LOG))
         for one in results:
             _say(f"Dòng {one.seq}: {one.text}")
             for told in one.told:

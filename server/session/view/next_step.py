@@ -6,7 +6,7 @@ conclude, read_minutes, agree_minutes, close, resume, check_in, cast_ballot, tak
 end_leaderless; and as second buttons also propose_motion, extend_vote, void_vote, repeat_vote,
 postpone_item, end_floor, give_floor, recess, adjourn, change_ballot, mute_camera, mute_microphone.
 On paper: propose_matter, propose_board, open_paper, repeat_paper, close_paper, announce_paper,
-propose_second_round.
+propose_nominate, propose_withdraw, propose_second_round.
 """
 
 from collections.abc import Callable
@@ -28,6 +28,11 @@ from server.texts import say
 from voting.matter import Purpose
 
 MOST_OFFERED = 3  # items that were put off, as second buttons; the agenda has them all
+_TO_MEND = {
+    "board_without_devices": Purpose.BOARD,
+    "list_too_short": Purpose.NOMINATE,
+    "list_too_long": Purpose.WITHDRAW,
+}
 
 
 def next_step(case: Case) -> NextStep:
@@ -235,8 +240,8 @@ def _vote_step(case: Case, motion: Motion, others: list[Act]) -> NextStep:
         shown.params.update({key: words for key, words in asked.items() if words})
     elif step.blocked.code == "board_missing":
         return NextStep(act=_matter(state, Purpose.BOARD), blocked=None, others=others)
-    elif step.blocked.code == "board_without_devices":
-        step.others.insert(0, _matter(state, Purpose.BOARD))
+    elif step.blocked.code in _TO_MEND:
+        step.others.insert(0, _matter(state, _TO_MEND[step.blocked.code]))
     return step
 
 

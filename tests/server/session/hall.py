@@ -176,7 +176,11 @@ def hall(
     return m
 
 
-def classified() -> Hall:
-    m = hall("classify_member", 7, afar=("p05",)).propose("classify", "p01", "p02").board()
+def classified(**settings: Any) -> Hall:
+    m = (
+        hall("classify_member", 7, afar=("p05",), **settings)
+        .propose("classify", "p01", "p02")
+        .board()
+    )
     m.on_paper([4, 2, 0, 0], [1, 4, 1, 0])
     return m

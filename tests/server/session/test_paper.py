@@ -50,7 +50,7 @@ def test_the_chairs_button_leads_through_it_and_says_what_is_missing():
     assert m.refused("p01", "announce", motion="m1").code == "count_not_confirmed"
     m.confirm("p07").press()
     assert step() == ("finish_item", None)
-    assert m.view("p09").motion.arithmetic == "3 đồng chí trúng cử trong 3 cần bầu, cần 5/9 phiếu"
+    assert m.view("p09").motion.arithmetic == "3 đồng chí trúng cử (số cần bầu: 3), cần 5/9 phiếu"
     m.holds()
 
 

@@ -77,6 +77,7 @@ export type ItemState = S['ItemState'];
 export type BallotShown = S['BallotShown'];
 export type Motion = S['Motion'];
 export type PaperVote = S['PaperVote'];
+export type TallySheets = S['TallySheets'];
 export type CountSheet = S['CountSheet'];
 export type MatterOffer = S['MatterOffer'];
 export type KindProposed = S['KindProposed'];

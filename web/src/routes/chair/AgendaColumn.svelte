@@ -222,8 +222,8 @@
     display: block;
     width: 100%;
     /* The row is taller than the words: all of it is the target. */
-    margin: -8px -10px -8px 0;
-    padding: 8px 10px 8px 0;
+    margin: -12px -10px -12px 0;
+    padding: 12px 10px 12px 0;
     border: 0;
     border-radius: var(--r-chip);
     background: none;

@@ -36,6 +36,7 @@
   import { pointsOf } from './points';
   import Papers from './Papers.svelte';
   import { doubtOf } from './verdict';
+  import TallySheets from '../paper/TallySheets.svelte';
   import Versions from './Versions.svelte';
   import Viewer from './Viewer.svelte';
 
@@ -276,6 +277,7 @@
           onread={(document, name) => (reading = { url: document.url, name })}
         />
         <Versions {dossier} />
+        <TallySheets {base} />
       {/if}
       {#snippet foot()}
         <Button

@@ -242,6 +242,7 @@
         given={{
           live,
           view,
+          above,
           media: media && wrong && wrong(media, view.media_down),
           trouble,
           onresult: () => (sheet = 'result'),

@@ -22,16 +22,29 @@
   );
   type Cells = typeof papers;
   const unfit = ({ typed }: Cells[number]) => !/^\d{0,5}$/.test(typed.trim());
+  const empty = ({ typed }: Cells[number]) => !typed.trim();
   const numbers = (cells: Cells) => cells.map(({ typed }) => Number(typed));
+
+  // Fifty numbers are not lost to a closed sheet or a reload.
+  const all = [...papers, ...rows.flatMap((row) => row.cells)];
+  const place = untrack(() => `count:${live.session}:${motion.id}`);
+  if (!sheet) {
+    const kept = sessionStorage.getItem(place)?.split('\n');
+    all.forEach((one, at) => (one.typed = kept?.[at] ?? ''));
+  }
+  $effect(() => sessionStorage.setItem(place, all.map(({ typed }) => typed).join('\n')));
 
   function send(event: SubmitEvent) {
     event.preventDefault();
     const [issued, returned, valid, invalid] = numbers(papers);
     const marks = rows.map((row) => numbers(row.cells));
-    if (papers.some(unfit) || rows.some((row) => row.cells.some(unfit))) {
+    const forgotten = rows.find((row) => row.person && row.cells.every(empty));
+    if (all.some(unfit)) {
       acting.trouble = t('form.unfit');
-    } else if (papers.slice(0, 3).some(({ typed }) => !typed.trim())) {
+    } else if (papers.slice(0, 3).some(empty)) {
       acting.trouble = t('form.missing');
+    } else if (forgotten) {
+      acting.trouble = t('form.forgotten', { name: live.name(forgotten.person) });
     } else {
       const counted = { issued, returned, valid, invalid, marks };
       void acting.run(() =>
@@ -78,7 +91,7 @@
   }
   fieldset {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(7rem, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(max(7rem, 40%), 1fr));
     align-items: end;
     gap: 8px 12px;
     min-width: 0;

@@ -6,6 +6,7 @@
   import type { Live } from '$lib/session/live.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/paper';
+  import { isSecret } from '../course/types';
   import Proving from '../member/Proving.svelte';
   import { confirmCount, shrunk } from './board';
   import CountForm from './CountForm.svelte';
@@ -46,6 +47,7 @@
   <input type="file" accept="image/*" hidden bind:this={camera} onchange={photograph} />
   {#if paper.photo}<img src={photoOf(live.session, paper)} alt={t('photo')} />{/if}
   {#if acting.trouble}<p class="warn" role="alert"><b>{acting.trouble}</b></p>{/if}
+  {#if live.view && isSecret(live.view)}<p class="warn">{t('photo.secret')}</p>{/if}
   {#if !paper.photo}
     <Button kind="primary" wide busy={acting.busy} onclick={() => camera?.click()}>
       {t('photo.take')}

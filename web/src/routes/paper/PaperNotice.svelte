@@ -1,23 +1,21 @@
 <!-- In a member's room: that this vote is on paper, and how they are counted. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { SessionView } from '$lib/api/types';
   import type { Live } from '$lib/session/live.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import RecordingChip from '$lib/ui/RecordingChip.svelte';
   import { t } from '$texts/vi/paper';
   import ResultSheet from '../member/room/ResultSheet.svelte';
   import { forMe, paperAtHand } from './paper';
 
-  let { live, view }: { live: Live; view: SessionView } = $props();
+  let { live, view, above }: { live: Live; view: SessionView; above: Snippet } = $props();
   const motion = $derived(paperAtHand(view));
   /** The motion whose sheet is open: whoever reads it goes on reading when the chair goes on. */
   let opened = $state('');
   const read = $derived(view.motions.find((one) => one.id === opened && !one.paper?.replaced));
   const counts = $derived(live.may('enter-count'));
 </script>
-
-{#snippet above()}<RecordingChip state={view.recorder.state} plain />{/snippet}
 
 {#if motion && motion.state !== 'void'}
   <Banner kind={counts ? 'warn' : 'quiet'} title="{t(`state.${motion.state}`)}: {motion.text}.">

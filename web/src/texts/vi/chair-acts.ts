@@ -76,6 +76,16 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Bầu ban kiểm phiếu trước khi phát phiếu',
     line: 'Ít nhất hai đồng chí đang ở phòng họp, mỗi người có máy riêng.',
   },
+  propose_nominate: {
+    button: 'Ứng cử, đề cử thêm',
+    head: 'Ứng cử, đề cử thêm',
+    line: 'Chi bộ biểu quyết về từng đồng chí.',
+  },
+  propose_withdraw: {
+    button: 'Rút tên',
+    head: 'Rút tên',
+    line: 'Chi bộ biểu quyết về từng đồng chí.',
+  },
   propose_second_round: {
     button: 'Xin ý kiến về vòng tiếp theo',
     head: 'Còn phần chưa có kết quả',

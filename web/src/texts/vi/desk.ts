@@ -19,6 +19,7 @@ export const desk = {
   'after.kind.tally': 'Bảng kết quả biểu quyết',
   'after.sign': 'Soạn và ký văn bản',
   'after.kind.log': 'Nhật ký buổi họp',
+  'after.kind.tally-sheets': 'Ảnh biên bản kiểm phiếu',
   'after.kind.minutes-read': 'Biên bản đã đọc trước chi bộ',
   'after.sealed': 'Đã niêm phong',
   'after.received': 'Cấp trên đã nhận {time}',

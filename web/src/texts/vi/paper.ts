@@ -36,6 +36,7 @@ export const paper = {
   photo: 'Ảnh biên bản kiểm phiếu',
   'photo.see': 'Xem ảnh biên bản kiểm phiếu',
   'photo.take': 'Chụp biên bản đã ký',
+  'photo.secret': 'Mục này thuộc bí mật nhà nước: chỉ chụp phần số phiếu và chữ ký.',
   'photo.again': 'Chụp lại',
   'photo.unreadable': 'Máy không mở được ảnh này. Mời đồng chí chụp lại.',
   'form.papers': 'Số phiếu',
@@ -45,6 +46,8 @@ export const paper = {
     'Tên nào bị đánh dấu nhiều ô hoặc không ô nào thì không tính cho người đó; phiếu vẫn hợp lệ.',
   'form.unfit': 'Mỗi ô chỉ ghi một số nguyên, từ 0 trở lên.',
   'form.missing': 'Mời đồng chí ghi số phiếu phát ra, thu về và hợp lệ.',
+  'form.forgotten':
+    'Chưa ghi số phiếu của đồng chí {name}. Nếu không có phiếu nào, mời đồng chí ghi 0.',
   'form.send': 'Ghi số phiếu',
   'form.change': 'Sửa số phiếu',
   'form.keep': 'Giữ số cũ',

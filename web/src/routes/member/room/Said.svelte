@@ -1,5 +1,6 @@
 <!-- The room's one banner. It comes after the buttons, as the pictures do. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import type { SessionView } from '$lib/api/types';
@@ -18,9 +19,10 @@
     /** What is wrong with picture and sound, if anything. */
     media: Notice | null;
     trouble: string;
+    above: Snippet;
     onresult: () => void;
   }
-  let { live, view, media, trouble, onresult }: Props = $props();
+  let { live, view, media, trouble, above, onresult }: Props = $props();
   const t = texts(room);
   const said = $derived(notice(live, view, media, trouble));
 </script>
@@ -44,5 +46,5 @@
 {/if}
 <Later of={() => import('../../words/ReadAlong.svelte')} given={{ live }} />
 {#if view.motions.some((one) => one.paper)}
-  <Later of={() => import('../../paper/PaperNotice.svelte')} given={{ live, view }} />
+  <Later of={() => import('../../paper/PaperNotice.svelte')} given={{ live, view, above }} />
 {/if}

@@ -1,0 +1,48 @@
+"""For the officer's eyes: each photographed tally sheet beside the figures that were announced."""
+
+import base64
+
+from server.aside import aside
+from server.http.call import Call
+from server.http.errors import Conflict
+from server.http.model import Model
+from server.portal import dossiers
+from server.recordings import accesses
+from server.submission.inbox import received_package
+from server.verify.recount import recount_lines
+from server.verify.source import LOG, Unreadable
+
+
+class TallySheet(Model):
+    seq: int  # of the announcement
+    text: str
+    figures: list[str]  # as counted again
+    jpeg: str  # base64
+
+
+class TallySheets(Model):
+    sheets: list[TallySheet]
+
+
+async def list_sheets(call: Call) -> TallySheets:
+    row = await dossiers.received(call)
+    log = (await received_package(call.services, row["blob"])).files.get(LOG, b"")
+    if b"sheet-photographed" not in log:
+        return TallySheets(sheets=[])
+    try:
+        results = await aside(recount_lines, log.split(b"\n")[:-1])
+    except Unreadable as error:
+        raise Conflict("tally_sheets_unreadable", why=str(error)) from None
+    await accesses.record_sitting(call, "read", about="tally-sheets")
+    return TallySheets(
+        sheets=[
+            TallySheet(
+                seq=one.seq,
+                text=one.text,
+                figures=list(one.told),
+                jpeg=base64.b64encode(one.photo).decode(),
+            )
+            for one in results
+            if one.photo
+        ]
+    )
