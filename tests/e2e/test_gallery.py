@@ -32,6 +32,7 @@ SCREENS = {
     "diem-danh": ("/phien/dang-vien-diem-danh/phong",),
     "hop": ("/phien/dang-vien-hop/phong",),
     "ve-nha": ("/phien/dang-vien-ve-nha/phong",),
+    "bi-lo": ("/phien/dang-vien-vua-noi-lai/phong", "Đọc phần bị lỡ"),
     "bieu-quyet": ("/phien/dang-vien-bieu-quyet/phong",),
     "vao-muon": ("/phien/dang-vien-vao-muon/phong",),
     "phieu-theo-ten": ("/phien/dang-vien-phieu-theo-ten/phong", "Xem ý kiến từng đồng chí"),

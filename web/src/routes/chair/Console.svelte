@@ -27,6 +27,7 @@
   import Guests from '../guest/Guests.svelte';
   import FactorPrompt from '../member/FactorPrompt.svelte';
   import VoteSheet from '../member/vote/VoteSheet.svelte';
+  import CaptionsButton from '../words/CaptionsButton.svelte';
   import ReadAlong from '../words/ReadAlong.svelte';
   import MatterDialog from '../paper/MatterDialog.svelte';
   import PaperPanel from '../paper/PaperPanel.svelte';
@@ -234,6 +235,7 @@
     </Button>
   {/if}
   {#if !ended}
+    <CaptionsButton {id} />
     <Button small kind="quiet" onclick={() => (more = true)}>
       {#snippet icon()}<Ellipsis size={20} />{/snippet}
       {t('head.more')}
@@ -258,7 +260,7 @@
 {#snippet middle(pictures: boolean)}
   <div class="centre">
     {#if pictures}{@render stage()}{/if}
-    {#if admitted}<ReadAlong {live} switched />{/if}
+    {#if admitted}<ReadAlong {live} />{/if}
     <PaperPanel {desk} {live} />
     {@render centre(desk, () => (casting = true))}
   </div>

@@ -39,7 +39,7 @@
     async take({ item, person, text, likely }) {
       const kind = likely === 'task' ? 'task' : 'opinion';
       const said = { person, text: asSentence(text) };
-      if (likely === 'petition') await desk.send('petition', said);
+      if (likely === 'petition' && desk.may('petition')) await desk.send('petition', said);
       else await desk.send('note', { ...said, item, kind });
     },
   };

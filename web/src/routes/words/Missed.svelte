@@ -2,25 +2,23 @@
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
-  import type { Live } from '$lib/session/live.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { captions } from '$texts/vi/captions';
   import type { MissedWords, SpokenLine } from './types';
 
   /** The last sentences are still being written down when the line is back. */
-  const ASKED_AFTER_MS = [1000, 8000, 20_000, 45_000, 120_000];
-  let { live }: { live: Live } = $props();
+  const ASKED_AFTER_MS = [1, 8, 16, 25, 40, 60, 90, 150, 300].map((seconds) => 1000 * seconds);
+  let { session, present }: { session: string; present: boolean } = $props();
   const t = texts(captions);
   let lines = $state.raw<SpokenLine[]>([]);
   /** Up to when they were read and put away. */
   let read = $state(0);
   let open = $state(false);
   const unread = $derived(lines.filter((line) => line.to_ms > read));
-  const back = $derived(live.link === 'open' && live.me?.attendance === 'present');
 
   $effect(() => {
-    if (!back) return;
-    const path = `/api/sessions/${live.session}/missed`;
+    if (!present) return;
+    const path = `/api/sessions/${session}/missed`;
     const timers: number[] = [];
     const stop = () => timers.forEach(clearTimeout);
     const ask = () =>

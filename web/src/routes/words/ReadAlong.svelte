@@ -1,30 +1,20 @@
 <!-- Captions and what was missed. They take a place in the page and lie over nothing. -->
 <script lang="ts">
-  import { texts } from '$lib/i18n';
   import type { Live } from '$lib/session/live.svelte';
-  import Button from '$lib/ui/Button.svelte';
-  import { captions } from '$texts/vi/captions';
   import Captions from './Captions.svelte';
   import Missed from './Missed.svelte';
   import { offer } from './offer.svelte';
 
-  /** `switched`: with a switch of its own, where there are no controls of the room. */
-  let { live, switched = false }: { live: Live; switched?: boolean } = $props();
-  const t = texts(captions);
-  const offered = $derived(offer.of(live.session));
+  let { live }: { live: Live } = $props();
+  // The room gives its props anew with every view: effects must hang on these, not on `live`.
+  const session = $derived(live.session);
+  const open = $derived(live.link === 'open');
+  const present = $derived(open && live.me?.attendance === 'present');
+  const offered = $derived(offer.of(session));
   $effect(() => {
-    if (live.link === 'open') offer.ask(live.session);
+    if (open) offer.ask(session);
   });
 </script>
 
-{#if offered?.recognised}<Missed {live} />{/if}
-{#if offered?.captions}
-  {#if offer.wanted}<Captions session={live.session} />{/if}
-  {#if switched}
-    <div>
-      <Button small kind="quiet" onclick={offer.toggle}>
-        {t(offer.wanted ? 'turnOff' : 'turnOn')}
-      </Button>
-    </div>
-  {/if}
-{/if}
+{#if offered?.recognised}<Missed {session} {present} />{/if}
+{#if offered?.captions && offer.wanted}<Captions {session} />{/if}

@@ -2,8 +2,8 @@
 export const captions = {
   told: 'Buổi họp được ghi âm, ghi hình. Lời phát biểu được máy chép thành chữ ngay trên máy chủ, không qua dịch vụ nào bên ngoài. Bản máy chép được giữ, gửi cấp trên và hủy cùng bản ghi; nó có thể sai và không phải là bằng chứng.',
   captions: 'Phụ đề',
-  on: 'đang bật',
-  off: 'đang tắt',
+  on: 'bật',
+  off: 'tắt',
   turnOn: 'Bật phụ đề',
   turnOff: 'Tắt phụ đề',
   machine: 'Máy chép, có thể sai',

@@ -20,7 +20,7 @@
 
 <style>
   button {
-    flex: 1 1 64px;
+    flex: 1 1 60px;
     min-width: 0;
     min-height: 76px;
     display: flex;
