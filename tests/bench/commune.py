@@ -40,6 +40,7 @@ class Commune:
         self._env = with_secrets(
             {
                 "CHIBO_KIND": "cell",
+                "CHIBO_SCRIBE": "off",
                 "CHIBO_DATA": str(folder / "data"),
                 "CHIBO_HOST": "127.0.0.1",
                 "CHIBO_PORT": str(self.port),
