@@ -109,4 +109,10 @@
       padding: 16px var(--side) 32px;
     }
   }
+  /* A mouse does not scroll sideways: at a desk no part is out of sight. */
+  @media (min-width: 900px) {
+    main > :global([role='tablist']) {
+      flex-wrap: wrap;
+    }
+  }
 </style>

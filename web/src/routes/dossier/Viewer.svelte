@@ -43,6 +43,7 @@
   const t = texts(desk);
   let unverified = $state('');
   let trouble = $state('');
+  let destroyed = $state(false);
   let opening = $state(false);
   let prompt = $state(false);
   /** The player's tries when a proof was asked for and not given: it is not asked for again. */
@@ -66,6 +67,7 @@
       player = new Player(recording, player);
       if (moment) player.seek(moment - Date.parse(recording.started_at));
     } catch (error) {
+      destroyed = error instanceof Refused && error.code === 'recording_destroyed';
       if (unproven(error)) prompt = true;
       else trouble = sentence(error);
     } finally {
@@ -134,7 +136,7 @@
         <LockKeyhole size={36} />
         <p>{trouble || (ask ? t('player.locked') : t('player.loading'))}</p>
         {#if ask}<p class="why">{t('player.locked.why')}</p>{/if}
-        {#if ask || trouble}
+        {#if (ask || trouble) && !destroyed}
           <Button
             kind={ask && !doubtOf(verdict) ? 'primary' : undefined}
             busy={opening}
