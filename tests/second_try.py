@@ -37,6 +37,8 @@ REAL_TIME = (
     "server/test_priority.py",
     "server/test_serve.py",
     "server/test_supervisor.py",
+    "server/vault/test_destruction.py",
+    "server/vault/test_sealing.py",
     "signaling/test_forwarding.py",
     "signaling/test_leaks.py",
     "signaling/test_mux.py",

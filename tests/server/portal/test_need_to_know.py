@@ -72,6 +72,7 @@ async def urls(committee: Installation) -> list[tuple[str, str]]:
         "version": str(dossier["version"]),
         "file": shown["tracks"][0]["segments"][0]["url"].rpartition("/")[2],
         "session_id": SESSION,
+        "kind": "audio",
     }
     found = [(one.method, one.path.format_map(names)) for one in READS]
     return [*found, ("GET", f"{OFFICER}/export?recording=1")]
@@ -81,7 +82,19 @@ BODIES: dict[str, Any] = {
     "review": {"sha256": "", "accept": True, "note": ""},
     "purpose": {"purpose": "Thử việc"},
     "dispatches": {"kind": "finding", "text": "Thử việc"},
+    "keeping": {"act": "ask", "reason": "Thử việc"},
 }
+
+
+def status_of(method: str, url: str, follows: bool) -> int:
+    """For an officer who may see the dossier."""
+    if url.endswith("/review"):
+        return 409  # its report is another
+    if method == "POST" and url.endswith("/keeping"):
+        return 409 if follows else 403  # not due; and a grant is only for looking
+    if "/issued/" in url or (method == "GET" and "/films/" in url):
+        return 404  # nobody has made it
+    return 200
 
 
 async def test_every_address_answers_who_may_see_and_writes_each_look_down(
@@ -115,8 +128,8 @@ async def test_every_address_answers_who_may_see_and_writes_each_look_down(
                 assert await lines() == before, case
                 given = await answer(officer, method, url)
                 if may:
-                    refused = 409 if url.endswith("/review") else 200  # its report is another
-                    assert given.status_code == refused, (case, given.text)
+                    status = status_of(method, url, follows=assigned != "another")
+                    assert given.status_code == status, (case, given.text)
                     assert (await lines() > before) != url.endswith("/purpose"), case
                 else:
                     told = given.status_code, given.json()["code"]
