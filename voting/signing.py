@@ -11,14 +11,8 @@ from dataclasses import dataclass
 from typing import Any, Self
 
 import rfc8785
-from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
-from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import ec
-from cryptography.hazmat.primitives.asymmetric.utils import (
-    decode_dss_signature,
-    encode_dss_signature,
-)
 
+from voting import curve
 from voting.errors import KeyUnusable, MalformedStatement
 
 _COORDINATE = 32  # bytes of one P-256 coordinate, and of each half of a signature
@@ -65,13 +59,7 @@ class PublicKey:
 
     @classmethod
     def from_spki(cls, spki: bytes) -> Self:
-        try:
-            key = serialization.load_der_public_key(spki)
-        except (ValueError, TypeError, UnsupportedAlgorithm) as error:
-            raise KeyUnusable("not a public key in SPKI form") from error
-        if not isinstance(key, ec.EllipticCurvePublicKey):
-            raise KeyUnusable("not an elliptic-curve key")
-        return cls(_spki_of(key))
+        return cls(curve.normal_spki(spki))
 
     @classmethod
     def from_text(cls, text: str) -> Self:
@@ -87,10 +75,7 @@ class PublicKey:
             x, y = from_base64url(jwk["x"]), from_base64url(jwk["y"])
             if len(x) != _COORDINATE or len(y) != _COORDINATE:
                 raise KeyUnusable("a P-256 coordinate has 32 bytes")
-            numbers = ec.EllipticCurvePublicNumbers(
-                int.from_bytes(x, "big"), int.from_bytes(y, "big"), ec.SECP256R1()
-            )
-            return cls(_spki_of(numbers.public_key()))
+            return cls(curve.spki_at(int.from_bytes(x, "big"), int.from_bytes(y, "big")))
         except (KeyError, TypeError, ValueError, MalformedStatement) as error:
             raise KeyUnusable("not a point of P-256") from error
 
@@ -122,53 +107,32 @@ class PublicKey:
             return False
         if len(raw) != 2 * _COORDINATE:
             return False
-        der = encode_dss_signature(
-            int.from_bytes(raw[:_COORDINATE], "big"), int.from_bytes(raw[_COORDINATE:], "big")
-        )
-        key = serialization.load_der_public_key(self.spki)
-        assert isinstance(key, ec.EllipticCurvePublicKey)
-        try:
-            key.verify(der, data, ec.ECDSA(hashes.SHA256()))
-        except InvalidSignature:
-            return False
-        return True
+        r, s = int.from_bytes(raw[:_COORDINATE], "big"), int.from_bytes(raw[_COORDINATE:], "big")
+        return curve.verifies(self.spki, data, r, s)
 
 
 @dataclass(frozen=True, slots=True)
 class PrivateKey:
     """A P-256 private key: the installation's, or a headless member's. Its repr shows no secret."""
 
-    _key: ec.EllipticCurvePrivateKey
+    _key: curve.Secret
 
     @classmethod
     def generate(cls) -> Self:
         """A new key from the system's random source; call it only at an edge."""
-        return cls(ec.generate_private_key(ec.SECP256R1()))
+        return cls(curve.generate())
 
     @classmethod
     def from_pem(cls, pem: bytes, password: bytes | None = None) -> Self:
-        try:
-            key = serialization.load_pem_private_key(pem, password)
-        except (ValueError, TypeError, UnsupportedAlgorithm) as error:
-            raise KeyUnusable("not a private key we can open") from error
-        if not isinstance(key, ec.EllipticCurvePrivateKey):
-            raise KeyUnusable("not an elliptic-curve key")
-        if not isinstance(key.curve, ec.SECP256R1):
-            raise KeyUnusable("the curve must be P-256")
-        return cls(key)
+        return cls(curve.from_pem(pem, password))
 
     def to_pem(self, password: bytes | None = None) -> bytes:
         """PKCS 8, encrypted when a password is given."""
-        encryption: serialization.KeySerializationEncryption = serialization.NoEncryption()
-        if password is not None:
-            encryption = serialization.BestAvailableEncryption(password)
-        return self._key.private_bytes(
-            serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, encryption
-        )
+        return curve.to_pem(self._key, password)
 
     @property
     def public(self) -> PublicKey:
-        return PublicKey(_spki_of(self._key.public_key()))
+        return PublicKey(curve.spki_of(self._key.public_key()))
 
     @property
     def key_id(self) -> str:
@@ -179,18 +143,5 @@ class PrivateKey:
         return self.sign_bytes(canonical_bytes(statement))
 
     def sign_bytes(self, data: bytes) -> str:
-        r, s = decode_dss_signature(self._key.sign(data, ec.ECDSA(hashes.SHA256())))
+        r, s = curve.sign(self._key, data)
         return to_base64url(r.to_bytes(_COORDINATE, "big") + s.to_bytes(_COORDINATE, "big"))
-
-
-def _spki_of(key: ec.EllipticCurvePublicKey) -> bytes:
-    # Written anew so that one key has one spelling, hence one id: SPKI also allows short points.
-    if not isinstance(key.curve, ec.SECP256R1):
-        raise KeyUnusable("the curve must be P-256")
-    point = key.public_bytes(
-        serialization.Encoding.X962, serialization.PublicFormat.UncompressedPoint
-    )
-    plain = ec.EllipticCurvePublicKey.from_encoded_point(ec.SECP256R1(), point)
-    return plain.public_bytes(
-        serialization.Encoding.DER, serialization.PublicFormat.SubjectPublicKeyInfo
-    )
