@@ -87,11 +87,21 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     add("replace-lost-keys", replace_lost_keys, "làm khóa mới khi các tệp khóa đã mất hẳn")
     key_command = add("recording-key", recording_key, "tạo khóa mã hóa bản ghi (age)")
     key_command.add_argument("file", type=Path, help="tệp giữ khóa riêng; để ngoài cơ sở dữ liệu")
-    verify_command = add("verify", verify, "kiểm tra độc lập một bản xuất của buổi họp")
+    verify_command = add("verify", verify, "kiểm tra độc lập hồ sơ hoặc bản xuất của buổi họp")
     verify_command.add_argument("paths", nargs="+", type=Path)
     recount_command = add("recount", recount, "đếm lại mọi kết quả của một bản xuất theo cách khác")
     recount_command.add_argument("path", type=Path, help="thư mục, tệp .zip hoặc log.jsonl")
     recount_command.add_argument("--sheets", type=Path, help="thư mục nhận ảnh biên bản kiểm phiếu")
+    verify_command.add_argument(
+        "--known",
+        action="append",
+        default=[],
+        metavar="MÃ",
+        help="mã đối chiếu hoặc mã của một dòng nhật ký, có từ nơi khác",
+    )
+    verify_command.add_argument(
+        "--trust", type=Path, metavar="THƯ_MỤC", help="các chứng thư gốc được tin cho chữ ký số"
+    )
     backup_command = add("backup", backup, "sao lưu, kể cả khi đang họp")
     where = backup_command.add_mutually_exclusive_group(required=True)
     where.add_argument("file", type=Path, nargs="?")
@@ -293,10 +303,18 @@ def openapi(_options: argparse.Namespace) -> int:
 
 
 def verify(options: argparse.Namespace) -> int:
+    from datetime import UTC, datetime
+    from functools import partial
+
+    from server.issuing import offline
     from server.session.law.replay import findings
     from server.verify.command import main as verify_main
 
-    return verify_main([str(path) for path in options.paths], findings)
+    if options.trust and not options.trust.is_dir():
+        raise ConfigError([f"Không có thư mục {options.trust}. Xin xem lại --trust."])
+    signatures = partial(offline.findings, now=datetime.now(UTC), trust_dir=options.trust)
+    known = [f"--known={one}" for one in options.known]
+    return verify_main([*known, "--", *map(str, options.paths)], findings, signatures)
 
 
 def recount(options: argparse.Namespace) -> int:

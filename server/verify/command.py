@@ -1,32 +1,23 @@
-"""`chibo verify`: recomputes an export from nothing but itself, and names the first broken link.
+"""`chibo verify`: recomputes a dossier or an export from itself, and names the first broken link.
 
 Needs no installation and no network: the standard library, `cryptography` and `voting`.
 """
 
 import argparse
 import sys
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
-from posixpath import normpath
-from typing import Any
 
-from server.verify.chain import Line, read_log
-from server.verify.findings import Finding, Findings, fingerprint
-from server.verify.recordings import FOLDER, STATEMENTS, check_recording, check_unlisted
-from server.verify.reports import PACKAGE, SIGNATURE, check_report, sealed_seq
-from server.verify.session import check_witness, read_session
-from server.verify.shape import FORMAT
-from server.verify.source import LOG, Source, Unreadable, opened, read_json, read_lines
-from voting.errors import BrokenSuccession, VotingError
-from voting.signing import PublicKey
-from voting.succession import Rotation, successors
+from server.verify.bag import DECLARATION, bags_in
+from server.verify.dossier import Means, Verdict, cannot_tell, check_dossier
+from server.verify.enclosed import Signatures
+from server.verify.export import Judge, check_export
+from server.verify.findings import Findings
+from server.verify.source import DAMAGE, LOG, Unreadable, Zip, opened
 
-EXPORT, KEYS = "export.json", "keys.json"
 UNSIGNED = "nhật ký tự khớp, nhưng không kèm chữ ký nào trên dòng cuối."
-COVERED = (EXPORT, KEYS, LOG, STATEMENTS, PACKAGE)
-
-
-Judge = Callable[[bytes], Iterable[Finding]]  # of a log's lines
+UNOPENED = "Không mở được tệp: có thể tải chưa xong. Mời đồng chí tải lại hồ sơ."
+STATUS = {"complete": 0, "gaps": 0, "altered": 1, "destroyed": 2, "unknown": 2}
 
 
 def verify(path: Path, judge: Judge | None = None) -> Findings:
@@ -37,173 +28,84 @@ def verify(path: Path, judge: Judge | None = None) -> Findings:
     findings = Findings()
     try:
         with opened(path) as source:
-            _verify(source, findings)
+            check_export(source, findings)
             if judge is not None and not findings.first_break:
                 findings.found += judge(source.read(LOG))
     except Unreadable as error:
         findings.broken(str(error))
-    except (ValueError, KeyError, TypeError, OSError) as error:
+    except (ValueError, KeyError, TypeError, OSError, *DAMAGE) as error:
         findings.broken(f"Bản xuất không đúng mẫu: {type(error).__name__}.")
     return findings
 
 
-def _verify(source: Source, findings: Findings) -> None:
-    data = source.read(LOG) if LOG in source.names() else b""
-    if not data:
-        findings.broken("Không có nhật ký (log.jsonl) trong bản xuất.")
-        return
-    if not data.endswith(b"\n"):
-        findings.broken("Dòng cuối của nhật ký bị cắt dở.")
-        return
-    log = read_log(read_lines(source, LOG), findings)
-    if not log:
-        return
-    account = read_session(log, findings)
-    _check_names(source, findings)
-    keys = read_json(source, KEYS) or {}
-    later = _later_keys(log, _rotations(source, keys), findings)
-    _check_head(source, log, keys, later, findings)
-    if keys:
-        committees = [_key(row["spki"]) for row in keys["committees"]]
-        check_witness(log, committees, findings, unknown="unchecked")
-        recorder = keys["recorder"]
-        key = _key(recorder["spki"]) if recorder else None
-        part = EXPORT not in source.names()  # the upper committee's: the cell kept some files
-        check_unlisted(source, check_recording(source, log, key, findings, part), findings)
-    elif _exported(source):
-        findings.broken(f"Bản xuất thiếu khóa ({KEYS}) nên không kiểm được chữ ký trong nhật ký.")
-    check_report(source, log, account, findings, {key.key_id for key in later}, words=True)
-
-
-def _exported(source: Source) -> bool:
-    """By the cell's server or the upper committee's, and no sealed report or log by itself."""
-    return bool({EXPORT, PACKAGE} & set(source.names()))
-
-
-def _check_names(source: Source, findings: Findings) -> None:
-    """Whoever unpacks an export sees these beside what was checked, or in its place."""
-    if not _exported(source):
-        return
-    for name in source.names():
-        if name in COVERED or name.startswith(FOLDER):
-            continue
-        unpacked = normpath(name.replace("\\", "/")).lstrip("/").casefold()
-        if unpacked in COVERED or unpacked.startswith(FOLDER):
-            findings.broken(f"Tệp {name} sẽ đè lên tệp đã kiểm khi giải nén.")
-        else:
-            findings.note(f"Tệp {name} không thuộc bản xuất nên không được kiểm.")
-
-
-def _signed(source: Source, log: Sequence[Line]) -> bool:
-    """Whether something here, which is then checked, is signed over the log to its end: its head,
-    or the seal of the report that this evidence is, or that was made from just this log."""
-    names = source.names()
-    if EXPORT in names or PACKAGE not in names:
-        return EXPORT in names or SIGNATURE in names
-    return sealed_seq(source) == len(log)
-
-
-def _key(spki: str) -> PublicKey:
+def verify_dossier(path: Path, means: Means) -> Verdict | None:
+    """Of a ZIP file or a folder; None if it is no dossier."""
+    why = UNOPENED
     try:
-        return PublicKey.from_text(spki)
-    except VotingError:
-        raise Unreadable("Khóa trong bản xuất không dùng được.") from None
+        with opened(path) as source:
+            if bags_in(source):
+                obstacle = source.obstacle() if isinstance(source, Zip) else ""
+                return cannot_tell(obstacle) if obstacle else check_dossier(source, means)
+    except Unreadable as error:
+        why = f"{error} Mời đồng chí xin lại hồ sơ ở nơi lập."
+    except (OSError, ValueError, *DAMAGE):
+        pass
+    return cannot_tell(why) if _begins_as_dossier(path) else None
 
 
-def _rotations(source: Source, keys: dict[str, Any]) -> Sequence[dict[str, str]]:
-    """A sealed report by itself has its sender's beside the seal."""
-    told = keys["installation"] if keys else read_json(source, SIGNATURE) or {}
-    return tuple(told.get("rotations", ()))
-
-
-def _later_keys(
-    log: Sequence[Line], rotations: Sequence[dict[str, str]], findings: Findings
-) -> tuple[PublicKey, ...]:
-    """The keys that followed the one named by the first line, each signed for by the one before."""
-    first = log[0].data
-    if first is None:
-        return ()
-    changes = [Rotation(**row) for row in rotations]
+def _begins_as_dossier(path: Path) -> bool:
     try:
-        later = successors(_key(first["seal_spki"]), first["installation"], changes)
-    except BrokenSuccession:
-        findings.broken("Việc đổi khóa của máy chủ không có chữ ký của khóa trước.")
-        return ()
-    if later:
-        findings.ok(f"Máy chủ đã đổi khóa {len(later)} lần, mỗi lần khóa trước ký cho khóa sau.")
-    return later
+        with path.open("rb") as file:
+            return DECLARATION.encode() in file.read(200)
+    except OSError:
+        return path.is_dir() and DECLARATION in (one.name for one in path.glob("*"))
 
 
-def _check_head(
-    source: Source,
-    log: Sequence[Line],
-    keys: dict[str, Any],
-    later: Sequence[PublicKey],
-    findings: Findings,
-) -> None:
-    """The installation's signature over the head, by the key that the first line names, or one
-    that followed it."""
-    export, first = read_json(source, EXPORT), log[0].data
-    if not _signed(source, log):
-        unsigned = "không có chữ ký của máy chủ trên dòng cuối của nhật ký."
-        if source.names() == [LOG]:
-            findings.note(f"Nhật ký đứng riêng, {unsigned}")
-            findings.unsigned = True
-        else:
-            findings.broken(f"Bản xuất {unsigned}")
-    if export is None:
-        return
-    if export["format"] != FORMAT:
-        findings.unchecked(
-            f"Bản xuất theo mẫu “{export['format']}”; chương trình này chỉ biết mẫu {FORMAT}."
-        )
-    if export["session"] != log[0].session:
-        findings.broken(f"Tệp {EXPORT} là của buổi họp khác, không phải buổi họp trong nhật ký.")
-        return
-    spki = keys["installation"]["spki"] if keys else (first or {}).get("seal_spki")
-    if spki is None:
-        return  # the missing keys are named, and so is the destroyed first line
-    key = _key(spki)
-    if first is not None:
-        named = _key(first["seal_spki"])
-        if named.key_id != first["seal_key"] or key not in (named, *later):
-            findings.broken("Khóa của máy chủ trong bản xuất khác với khóa ghi khi triệu tập.")
-            return
-    head = export["head"]
-    if (head["seq"], head["hash"]) != (log[-1].seq, log[-1].hash):
-        findings.broken(
-            f"Nhật ký có {len(log)} dòng, không phải {head['seq']} dòng như máy chủ đã ký."
-        )
-        return
-    signed = {"session": log[0].session} | {name: head[name] for name in ("seq", "hash", "time")}
-    if not key.verify(signed, head["signature"]):
-        findings.broken("Chữ ký của máy chủ trên dòng cuối của nhật ký không đúng.")
-        return
-    findings.ok(f"Máy chủ đã ký dòng cuối của nhật ký. Mã đối chiếu: {fingerprint(key)}.")
-
-
-def main(arguments: Sequence[str] | None = None, judge: Judge | None = None) -> int:
+def main(
+    arguments: Sequence[str] | None = None,
+    judge: Judge | None = None,
+    signatures: Signatures | None = None,
+) -> int:
     """Prints every check; 0 when all is intact, 1 when something is broken, 2 when nothing is but
     not all could be checked."""
     parser = argparse.ArgumentParser(
-        prog="chibo verify", description="Kiểm tra độc lập một bản xuất của buổi họp."
+        prog="chibo verify", description="Kiểm tra độc lập hồ sơ hoặc bản xuất của buổi họp."
     )
     parser.add_argument("paths", nargs="+", type=Path, help="thư mục, tệp .zip hoặc log.jsonl")
-    status = 0
-    for path in parser.parse_args(arguments).paths:
-        findings = verify(path, judge)
+    parser.add_argument("--known", action="append", default=[], metavar="MÃ")
+    options, found = parser.parse_args(arguments), set[int]()
+    for path in options.paths:
+        verdict = verify_dossier(path, Means(judge, signatures, options.known))
+        findings = verdict.findings if verdict else verify(path, judge)
+        if options.known and not verdict:
+            findings.unchecked("Đây không phải hồ sơ lưu trữ nên các mã của --known không được so.")
         print(f"{path}:")
-        for finding in findings.found:
-            print(f"  {finding}")
-        if first := findings.first_break:
-            print(f"  Chỗ sai đầu tiên: {first.sentence}")
-            status = 1
-        elif findings.intact:
-            print(f"  Kết luận: {UNSIGNED if findings.unsigned else 'nguyên vẹn.'}")
-        else:
-            print(f"  Kết luận: {findings.lacking}; không thấy chỗ sai.")
-            status = status or 2
-    return status
+        _tell(*map(str, findings.found))
+        found.add(_conclude_dossier(verdict) if verdict else _conclude(findings))
+    return 1 if 1 in found else max(found)
+
+
+def _conclude_dossier(verdict: Verdict) -> int:
+    _tell(f"Kết luận: {verdict.headline}.", *(f"- {one}" for one in verdict.reasons))
+    _tell(*(f"Không kiểm: {one}" for one in verdict.skipped))
+    return STATUS[verdict.word]
+
+
+def _conclude(findings: Findings) -> int:
+    if first := findings.first_break:
+        _tell(f"Chỗ sai đầu tiên: {first.sentence}")
+        return 1
+    if findings.intact:
+        _tell(f"Kết luận: {UNSIGNED if findings.unsigned else 'nguyên vẹn.'}")
+        return 0
+    _tell(f"Kết luận: {findings.lacking}; không thấy chỗ sai.")
+    return 2
+
+
+def _tell(*lines: str) -> None:
+    """A name in the evidence must not write a line of its own, or wipe one from the terminal."""
+    for line in lines:
+        print("  " + "".join(sign if sign.isprintable() else " " for sign in line))
 
 
 if __name__ == "__main__":

@@ -31,6 +31,7 @@ class Findings:
 
     found: list[Finding] = field(default_factory=list)
     unsigned: bool = False  # a log alone: it agrees with itself, as anybody's would
+    gaps: list[str] = field(default_factory=list)  # those sentences that tell of one
 
     def ok(self, sentence: str) -> None:
         self.found.append(Finding("ok", sentence))
@@ -41,6 +42,11 @@ class Findings:
     def unchecked(self, sentence: str) -> None:
         """What could not be had, or came too late to prove anything: it never counts as intact."""
         self.found.append(Finding("unchecked", sentence))
+
+    def gap(self, sentence: str, level: Level = "note") -> None:
+        """What is not there, and is not pretended to be."""
+        self.found.append(Finding(level, sentence))
+        self.gaps.append(sentence)
 
     def erased(self, sentence: str) -> None:
         """What cannot be recomputed, because content that it follows from was destroyed."""

@@ -273,7 +273,7 @@ def _files(
         findings.note(f"Bản xuất chỉ kèm bản kê, không kèm {len(seen)} tệp bản ghi.")
     elif part:
         findings.ok(f"{good} tệp bản ghi nguyên vẹn.")
-        findings.unchecked(f"{len(missing)} tệp bản ghi không kèm theo bản xuất.")
+        findings.gap(f"{len(missing)} tệp bản ghi không kèm theo bản xuất.", "unchecked")
     else:
         findings.broken(f"Thiếu {len(missing)} tệp bản ghi mà bản kê có nêu: {some_of(missing)}.")
 

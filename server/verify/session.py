@@ -304,9 +304,9 @@ class Reader:
         for told in (*self.noted, *count.notes):
             findings.note(told)
         if self.gaps:
-            findings.note(f"Máy ghi đã dừng {self.gaps} lần trong buổi họp.")
+            findings.gap(f"Máy ghi đã dừng {self.gaps} lần trong buổi họp.")
         if self.end is None:
-            findings.note("Buổi họp chưa kết thúc trong nhật ký này.")
+            findings.gap("Buổi họp chưa kết thúc trong nhật ký này.")
         first = self.log[0].data or {}
         return Account(
             self.log[0].session,
@@ -378,7 +378,7 @@ def check_witness(
         told = f"{len(strange)} chữ ký của cấp trên không có khóa trong bản xuất để kiểm."
         findings.found.append(Finding(unknown, told))
     if not good and not strange:
-        findings.note("Nhật ký chưa được cấp trên ký xác nhận.")
+        findings.gap("Nhật ký chưa được cấp trên ký xác nhận.")
 
 
 def _upper_statement(line: Line) -> dict[str, Any] | None:

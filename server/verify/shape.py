@@ -18,7 +18,27 @@ LINE: Shape = {
 PAYLOAD: Shape = {"data": dict}
 STATEMENT: Shape = {"body": str, "key_id": str, "signature": str}
 SAID: Shape = {"session_id?": str, "seq?": int, "head?": str}  # in the body of a statement
+ISSUED: Shape = {
+    "record": {
+        **dict.fromkeys(
+            ("purpose", "session", "name", "title", "issued_at", "head", "sha256"), str
+        ),
+        **dict.fromkeys(("version", "seq", "signed", "unsigned_size"), int),
+        "signers": [dict],
+    },
+    "signature": str,
+}
 FILES: Mapping[str, Shape] = {
+    "seal.json": {
+        "record": {"format": str, "tagmanifest": str, "absent?": [{"part": str, "reason": str}]},
+        "spki": str,
+        "signature": str,
+        "rotations": _ROTATIONS,
+    },
+    "metadata.json": dict,
+    "receipts.json": [
+        {"record": {"purpose": str, "session": str, "sha256": str}, "signature": str}
+    ],
     "export.json": {
         "format": str,
         "session": str,

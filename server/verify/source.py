@@ -3,15 +3,18 @@
 import hashlib
 import json
 import zipfile
+import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, Protocol
 
-from server.verify.shape import FILES, misfit
+from server.verify.shape import FILES, Shape, misfit
 
 LOG = "log.jsonl"
 MOST_READ = 256 * 1024 * 1024  # bytes unpacked; a log of ten hours has a tenth of it
+MOST_PACKED = 100  # times; hashes and media, of which evidence is made, hardly shrink
+DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError)  # as a ZIP file shows it
 _BLOCK = 1024 * 1024
 
 
@@ -52,6 +55,15 @@ class Zip:
             if name in seen:
                 raise Unreadable(f"Có hai tệp cùng tên {name}.")
             seen.add(name)
+
+    def obstacle(self) -> str:
+        """Why its files cannot all be read, whatever they hold; empty if they can."""
+        files, plain = self.file.infolist(), (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
+        if any(one.flag_bits & 1 or one.compress_type not in plain for one in files):
+            return "Tệp có mật khẩu hoặc nén theo kiểu lạ. Mời đồng chí giải nén rồi nén lại."
+        if sum(one.file_size for one in files) > MOST_READ + MOST_PACKED * self.file.start_dir:
+            return "Tệp giải nén ra lớn bất thường. Mời đồng chí xin lại hồ sơ ở nơi lập."
+        return ""
 
     def names(self) -> list[str]:
         return sorted(info.filename for info in self.file.infolist() if not info.is_dir())
@@ -101,7 +113,7 @@ def opened(path: Path) -> Iterator[Source]:
         raise Unreadable(f"Tệp {path.name} bị hỏng: {error}.") from None
 
 
-def read_json(source: Source, name: str) -> Any:
+def read_json(source: Source, name: str, shape: Shape | None = None) -> Any:
     """What that file holds; None only if there is no such file. Raises Unreadable, also for what is
     not as the format says: `null` is not the same as no file."""
     if name not in source.names():
@@ -110,7 +122,7 @@ def read_json(source: Source, name: str) -> Any:
         value = json.loads(source.read(name))
     except (ValueError, RecursionError):
         raise Unreadable(f"Tệp {name} không đọc được.") from None
-    at = misfit(value, FILES[name])
+    at = misfit(value, shape or FILES[name])
     if at is not None:
         where = f" ở phần “{at}”" if at else ""
         raise Unreadable(f"Tệp {name} không đúng mẫu{where}.")

@@ -1,0 +1,75 @@
+"""A BagIt bag (RFC 8493): where it lies, and whether its files are those that it lists."""
+
+import re
+
+from server.verify.source import DAMAGE, Source
+
+DECLARATION, INFO = "bagit.txt", "bag-info.txt"
+PAYLOAD_LIST, TAG_LIST, SEAL = "manifest-sha256.txt", "tagmanifest-sha256.txt", "seal.json"
+PAYLOAD = "data/"
+MOST_NAMED = 10
+_LINE = re.compile(r"([0-9a-f]{64})  (.+)")
+_OF_THE_SYSTEM = re.compile(r"(.*/)?(\._[^/]*|\.DS_Store|Thumbs\.db|desktop\.ini)")
+
+
+class Within:
+    """The files under one folder, without those that systems add when they unpack or pack it.
+
+    Each is hashed once, for a recording may be gigabytes.
+    """
+
+    def __init__(self, source: Source, folder: str) -> None:
+        self._source, self._digests = source, dict[str, str]()
+        self._names: dict[str, str] = {}
+        self.beside: list[str] = []
+        for name in source.names():
+            path = name.replace("\\", "/")  # as some programs of Windows write it
+            if _OF_THE_SYSTEM.fullmatch(path) or path.endswith("/"):
+                continue
+            if path.startswith(folder) and path.removeprefix(folder) not in self._names:
+                self._names[path.removeprefix(folder)] = name
+            else:
+                self.beside.append(name)
+
+    def names(self) -> list[str]:
+        return sorted(self._names)
+
+    def read(self, name: str) -> bytes:
+        return self._source.read(self._names[name])
+
+    def sha256(self, name: str) -> str:
+        if name not in self._digests:
+            self._digests[name] = self._source.sha256(self._names[name])
+        return self._digests[name]
+
+
+def bags_in(source: Source) -> list[str]:
+    """The folders that are bags, by any of their tag files: taking one away hides none."""
+    paths = (name.rpartition("/") for name in Within(source, "").names())
+    marks = (DECLARATION, PAYLOAD_LIST, TAG_LIST, SEAL)
+    folders = sorted({folder + slash for folder, slash, name in paths if name in marks})
+    return [one for one in folders if one == folders[0] or not one.startswith(folders[0])]
+
+
+def bag_faults(bag: Within) -> list[str]:
+    there, listed, faults = set(bag.names()), dict[str, str](), list[str]()
+    for name in (TAG_LIST, PAYLOAD_LIST):
+        if name not in there or (name == PAYLOAD_LIST and name not in listed):
+            return [f"Hồ sơ thiếu bản kê {name}."]
+        for number, line in enumerate(bag.read(name).decode(errors="replace").splitlines(), 1):
+            found = _LINE.fullmatch(line)
+            if not found or found[2] in listed:
+                return [f"Bản kê {name} bị sửa tại dòng {number}."]
+            listed[found[2]] = found[1]
+    for name, digest in listed.items():
+        try:
+            if name not in there:
+                faults.append(f"Hồ sơ thiếu tệp {name}.")
+            elif bag.sha256(name) != digest:
+                faults.append(f"Tệp {name} khác với lúc niêm phong.")
+        except DAMAGE:
+            faults.append(f"Tệp {name} bị hỏng hoặc bị sửa ngay trong tệp nén.")
+    added = [*sorted(there - listed.keys() - {TAG_LIST, SEAL}), *bag.beside]
+    faults += [f"Có thêm tệp {name} ngoài bản kê của hồ sơ." for name in added]
+    more = len(faults) - MOST_NAMED
+    return faults[:MOST_NAMED] + ([f"Còn {more} tệp khác cũng sai."] if more > 0 else [])

@@ -1,0 +1,240 @@
+"""A session's dossier: its seal, its bag, all that is in it, and one of five verdicts.
+
+docs/dossier-format.md says the same in words.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any, Literal
+
+from server.verify.bag import PAYLOAD, SEAL, TAG_LIST, Within, bag_faults, bags_in
+from server.verify.enclosed import CLOCKS_DIFFER, EVIDENCE, Enclosed, Signatures, said
+from server.verify.export import EXPORT, Evidence, Judge, check_export
+from server.verify.findings import Finding, Findings, fingerprint
+from server.verify.session import VIETNAM
+from server.verify.source import DAMAGE, LOG, Source, Unreadable, read_json
+from voting.errors import VotingError
+from voting.signing import PublicKey
+from voting.succession import Rotation, successors
+
+FORMAT = "chibo-dossier/1"
+Word = Literal["complete", "gaps", "destroyed", "altered", "unknown"]
+WORDS: Mapping[Word, str] = {
+    "complete": "Hồ sơ đầy đủ và nguyên vẹn",
+    "gaps": "Hồ sơ nguyên vẹn, có phần còn thiếu đã nêu rõ",
+    "destroyed": "Có nội dung đã hủy theo quy định; phần còn lại không thấy chỗ sai",
+    "altered": "Hồ sơ đã bị sửa",
+    "unknown": "Chưa kết luận được",
+}
+_IN_PART: Mapping[Word, str] = {
+    "complete": "Những phần đã kiểm đều đúng",
+    "gaps": "Những phần đã kiểm đều đúng; hồ sơ có phần còn thiếu đã nêu rõ",
+}
+_KEEPERS = {"cell": "chi bộ", "committee": "cấp trên"}
+_WHO = {
+    "": "Bất kỳ ai từng cầm tệp này đều có thể đã sửa, hoặc tệp hỏng khi sao chép. Mời đồng chí "
+    "xin lại hồ sơ ở nơi lập.",
+    "cell": "Chỗ sai nằm dưới niêm phong của chi bộ: chỉ người có khóa hoặc vào được máy chủ của "
+    "chi bộ mới sửa được, trừ khi dữ liệu ở đó bị hỏng. Mời đồng chí so với hồ sơ của cấp trên.",
+    "committee": "Chỗ sai nằm dưới niêm phong của cấp trên: do người có khóa hoặc vào được máy chủ "
+    "của cấp trên, hoặc đã sai từ khi chi bộ gửi lên. Mời đồng chí so với hồ sơ của chi bộ.",
+}
+_NO_LAW = "Từng thao tác có đúng mọi điều kiện mà chương trình họp đặt ra hay không."
+_NO_SIGNATURES = "Chữ ký số của từng người trong các tệp PDF, chứng thư và dấu thời gian."
+
+
+@dataclass(frozen=True, slots=True)
+class Means:
+    """What a verifier has beside the dossier. What it lacks the means for, it says."""
+
+    judge: Judge | None = None
+    signatures: Signatures | None = None
+    known: Sequence[str] = ()  # fingerprints and hashes that the reader has from elsewhere
+
+
+@dataclass(slots=True)
+class Verdict:
+    findings: Findings = field(default_factory=Findings)
+    sealed_by: str = ""  # cell or committee, if the files are those that it sealed
+    skipped: list[str] = field(default_factory=list)
+
+    @property
+    def word(self) -> Word:
+        return self._weighed()[0]
+
+    @property
+    def headline(self) -> str:
+        """Nothing is called complete of which a part was not looked at."""
+        return (_IN_PART if self.skipped else WORDS).get(self.word, WORDS[self.word])
+
+    @property
+    def reasons(self) -> list[str]:
+        word, reasons = self._weighed()
+        return [*reasons[:3], _WHO[self.sealed_by]] if word == "altered" else reasons
+
+    def _weighed(self) -> tuple[Word, list[str]]:
+        def of(level: str) -> list[str]:
+            return [one.sentence for one in self.findings.found if one.level == level]
+
+        gaps = self.findings.gaps
+        if broken := of("broken"):
+            return "altered", broken
+        if unchecked := [one for one in of("unchecked") if one not in gaps]:
+            return "unknown", unchecked
+        if erased := of("erased"):
+            return "destroyed", erased + gaps
+        return "gaps" if gaps else "complete", gaps
+
+
+def cannot_tell(why: str) -> Verdict:
+    return Verdict(Findings([Finding("unchecked", why)]))
+
+
+def check_dossier(source: Source, means: Means) -> Verdict:
+    folders = bags_in(source)
+    if len(folders) > 1:
+        return cannot_tell(f"Ở đây có {len(folders)} hồ sơ. Mời đồng chí kiểm từng hồ sơ một.")
+    bag, verdict = Within(source, folders[0]), Verdict()
+    findings, seal = verdict.findings, None
+    with _as_the_format_says(findings):
+        findings.verdict(bag_faults(bag), f"{len(bag.names())} tệp của hồ sơ khớp với bản kê.")
+        seal = _seal(bag, findings)
+    if seal and seal["record"]["format"] != FORMAT:
+        theirs = seal["record"]["format"]
+        return cannot_tell(f"Hồ sơ theo mẫu “{theirs}”; chương trình này chỉ biết mẫu {FORMAT}.")
+    with _as_the_format_says(findings):
+        _contents(Within(bag, PAYLOAD), seal, means, verdict)
+    return verdict
+
+
+@contextmanager
+def _as_the_format_says(findings: Findings) -> Iterator[None]:
+    try:
+        yield
+    except Unreadable as error:
+        findings.broken(str(error))
+    except (
+        ValueError,
+        LookupError,
+        TypeError,
+        AttributeError,
+        OverflowError,
+        VotingError,
+        *DAMAGE,
+    ):
+        findings.broken("Có phần của hồ sơ bị hỏng hoặc không đúng mẫu.")
+
+
+def _seal(bag: Source, findings: Findings) -> Mapping[str, Any] | None:
+    seal: Mapping[str, Any] | None = read_json(bag, SEAL)
+    if seal is None:
+        findings.broken(f"Hồ sơ không có niêm phong ({SEAL}).")
+    elif not PublicKey.from_text(seal["spki"]).verify(seal["record"], seal["signature"]):
+        findings.broken("Chữ ký trên niêm phong của hồ sơ không đúng.")
+    elif TAG_LIST not in bag.names() or bag.sha256(TAG_LIST) != seal["record"]["tagmanifest"]:
+        findings.broken("Bản kê của hồ sơ không phải bản đã niêm phong.")
+    else:
+        return seal
+    return None
+
+
+def _contents(data: Source, seal: Mapping[str, Any] | None, means: Means, verdict: Verdict) -> None:
+    """The export is read also under a broken seal: it tells in which line the change is."""
+
+    def unlooked(_record: bytes, _pdf: bytes) -> list[Finding]:
+        verdict.skipped = list(dict.fromkeys([*verdict.skipped, _NO_SIGNATURES]))
+        return []
+
+    findings, export = verdict.findings, Within(data, EVIDENCE)
+    as_sealed = findings.first_break is None
+    evidence = check_export(export, findings)
+    if evidence is None or seal is None or not as_sealed:
+        return
+    known = ["".join(one.split()).lower() for one in means.known]
+    if _of_its_keeper(seal, evidence, EXPORT in export.names(), known, findings):
+        verdict.sealed_by = seal["record"]["keeper"]
+    if findings.first_break or not evidence.cell:
+        return
+    _made_for(seal["record"], evidence, findings)
+    absent = {one["part"]: one for one in seal["record"]["absent"]}
+    Enclosed(data, evidence, absent, findings).check(means.signatures or unlooked)
+    if means.judge is None or any(line.data is None for line in evidence.log):
+        verdict.skipped.append(_NO_LAW)
+    else:
+        findings.found += means.judge(export.read(LOG))
+    _compare(known, seal, evidence, findings)
+
+
+def _witnesses(evidence: Evidence) -> list[PublicKey]:
+    """The committee's keys that signed in the log. Anybody can add another to the list of keys."""
+    kinds = ("head-witnessed", "report-received", "report-reviewed")
+    used = {one["key_id"] for kind in kinds for one in said(evidence.log, kind)}
+    return [key for key in evidence.committee if key.key_id in used]
+
+
+def _of_its_keeper(
+    seal: Mapping[str, Any],
+    evidence: Evidence,
+    of_cell: bool,
+    known: Sequence[str],
+    findings: Findings,
+) -> bool:
+    """Whether the sealing key is one that the log names, or follows from one."""
+    record, key = seal["record"], PublicKey.from_text(seal["spki"])
+    keeper = "cell" if of_cell else "committee"
+    named = list(evidence.cell) if of_cell else _witnesses(evidence)
+    changes = [Rotation(**one) for one in seal["rotations"]]
+    named += [new for one in named for new in successors(one, record["installation"], changes)]
+    whose, compare = _KEEPERS[keeper], f"Mã đối chiếu: {fingerprint(key)}."
+    if record["keeper"] == keeper and (key in named or (not of_cell and _digits(key) in known)):
+        findings.ok(f"Hồ sơ do máy chủ của {whose} niêm phong. {compare}")
+        return True
+    if record["keeper"] != keeper or (of_cell and named):
+        findings.broken(f"Hồ sơ không được niêm phong bằng khóa của {whose}.")
+    else:  # the committee may have been away during the session, or have lost its key since
+        findings.unchecked(
+            f"Nhật ký không nêu khóa đã niêm phong hồ sơ. Mời đồng chí hỏi {whose} mã đối chiếu "
+            "của máy chủ, rồi kiểm lại với mã đó."
+        )
+    return False
+
+
+def _made_for(record: Mapping[str, Any], evidence: Evidence, findings: Findings) -> None:
+    last = evidence.log[-1]
+    if (record["purpose"], record["session"]) != ("dossier", last.session):
+        findings.broken("Niêm phong của hồ sơ là của một buổi họp khác.")
+    made = datetime.fromisoformat(record["made_at"])
+    if made < last.time - CLOCKS_DIFFER:
+        findings.unchecked(
+            "Hồ sơ đề giờ lập trước cả dòng cuối của nhật ký: lùi ngày hoặc sai giờ."
+        )
+    findings.note(
+        f"Hồ sơ lập lúc {made.astimezone(VIETNAM):%H:%M ngày %d/%m/%Y}; việc sau đó không có ở đây."
+    )
+
+
+def _compare(
+    known: Sequence[str], seal: Mapping[str, Any], evidence: Evidence, findings: Findings
+) -> None:
+    """Only this shows a dossier that is forged whole, or one of an earlier day."""
+    keys = (PublicKey.from_text(seal["spki"]), *evidence.cell, *_witnesses(evidence))
+    here = {*map(_digits, keys), *(line.hash for line in evidence.log)}
+    for one in known:
+        if one in here:
+            findings.ok(f"Mã {one} mà đồng chí có khớp với hồ sơ.")
+        elif re.fullmatch("([0-9a-f]{32}){1,2}", one):
+            findings.unchecked(
+                f"Mã {one} không có trong hồ sơ. Nếu đồng chí gõ đúng thì đây là hồ sơ giả, của "
+                "nơi khác, hoặc bản cũ hơn."
+            )
+        else:
+            findings.unchecked(f"“{one}” không phải một mã: cần 32 hoặc 64 ký tự 0–9, A–F.")
+    if not known:
+        findings.note("Các khóa đi kèm hồ sơ: cần so mã đối chiếu với mã do chi bộ, cấp trên đọc.")
+
+
+def _digits(key: PublicKey) -> str:
+    return fingerprint(key).replace(" ", "").lower()

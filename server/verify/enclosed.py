@@ -1,0 +1,259 @@
+"""What a dossier holds beside the export, each part against the log (docs/dossier-format.md)."""
+
+import hashlib
+import io
+import zipfile
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+
+from server.verify.bag import Within
+from server.verify.chain import Line
+from server.verify.export import Evidence
+from server.verify.findings import Finding, Findings
+from server.verify.reports import MANIFEST, PACKAGE, check_report
+from server.verify.session import ENDS
+from server.verify.shape import ISSUED
+from server.verify.source import Source, Zip, read_json
+from voting.signing import statement_hash
+
+EVIDENCE, DOCUMENTS, PAPERS, REPORT = "evidence/", "documents/", "papers/", "report/"
+METADATA, RECEIPTS = "metadata.json", "receipts.json"
+CLOCKS_DIFFER = timedelta(minutes=15)
+_TO_BE_SIGNED = {
+    "minutes": "Biên bản",
+    "resolution": "Nghị quyết",
+    "report": "Báo cáo",
+    "addendum": "Phần bổ sung",
+}
+_ABSENT = {"lost": "nơi lập hồ sơ không còn tệp này", "at-the-cell": "tệp này lưu ở chi bộ"}
+
+Signatures = Callable[[bytes, bytes], Iterable[Finding]]  # of a document's record and its PDF
+
+
+def said(log: Sequence[Line], kind: str) -> list[dict[str, Any]]:
+    return [line.data for line in log if line.type == kind and line.data is not None]
+
+
+def papers_of(log: Sequence[Line]) -> dict[str, dict[str, Any]]:
+    """The papers that the session had before it, by their names in a dossier."""
+    papers = [one for first in said(log, "convened") for one in first["documents"]]
+    papers += [one["document"] for one in said(log, "document-added")]
+    withdrawn = {one["document"]["id"] for one in said(log, "document-withdrawn")}
+    kept = [one for one in papers if one["id"] not in withdrawn]
+    return {f"{PAPERS}{number:02}.pdf": one for number, one in enumerate(kept, 1)}
+
+
+def sealed_reports(log: Sequence[Line]) -> dict[int, str]:
+    """The hash of each version of the report that the log says was sealed."""
+    version, sealed = 1, {}
+    for line in log:
+        version += line.type == "report-corrected"
+        if line.type == "report-sealed" and line.data:
+            sealed[version] = line.data["sha256"]
+    return sealed
+
+
+def former_report(version: int) -> str:
+    return f"{REPORT}returned-v{version}.zip"
+
+
+def described(log: Sequence[Line]) -> dict[str, str]:
+    """That part of the metadata which follows from the log."""
+    first = log[0].data or {}
+    began = next((line for line in log if line.type == "opened"), log[0])
+    ended = next((line for line in log if line.type in ENDS), log[-1])
+    return {
+        "identifier": log[0].session,
+        "title": first.get("title", ""),
+        "type": first.get("kind", "monthly"),
+        "creator": first.get("cell_name", ""),
+        "audience": first.get("committee", ""),
+        "date": "/".join(line.time.isoformat(timespec="seconds") for line in (began, ended)),
+    }
+
+
+def readable_copies(report: Source) -> Iterator[tuple[str, str]]:
+    """Each PDF of a sealed report: its name in a dossier, and there."""
+    return ((REPORT + name, name) for name in report.names() if name.endswith(".pdf"))
+
+
+def unzipped(data: bytes) -> Source:
+    return Zip(zipfile.ZipFile(io.BytesIO(data)))
+
+
+@dataclass
+class Enclosed:
+    """`absent` is what the seal says is not there, by part."""
+
+    data: Source
+    evidence: Evidence
+    absent: Mapping[str, Mapping[str, str]]
+    findings: Findings
+
+    def __post_init__(self) -> None:
+        self.log = self.evidence.log
+        self._left = set(Within(self.data, EVIDENCE).beside)
+        self._there = set(self.data.names())
+
+    def check(self, signatures: Signatures) -> None:
+        self._metadata()
+        self._papers()
+        sealed = EVIDENCE + PACKAGE
+        report = unzipped(self.data.read(sealed)) if sealed in self._there else None
+        self._reports(report)
+        self._documents(report, signatures)
+        self._destroyed_lines()
+        for name in sorted(self._left):
+            self.findings.unchecked(f"Tệp {name} không thuộc mẫu hồ sơ nên không kiểm được.")
+
+    def _has(self, part: str, what: str) -> bool:
+        """What is not there is a gap if the seal says why, and else was taken away."""
+        self._left.discard(part)
+        if part in self._there:
+            return True
+        reason = self.absent.get(part, {}).get("reason", "")
+        if reason in _ABSENT:
+            self.findings.gap(f"Hồ sơ không kèm {what}: {_ABSENT[reason]}.")
+        elif not self._destroyed(part, what):
+            self.findings.broken(f"Hồ sơ thiếu {what} ({part}) mà không nêu lý do.")
+        return False
+
+    def _destroyed(self, part: str, what: str) -> bool:
+        told = self.absent.get(part, {})
+        if told.get("reason") != "destroyed" or not told.get("rule"):
+            return False
+        self.findings.erased(
+            f"Nơi lập hồ sơ khai đã hủy {what} theo {told['rule']}; cần đối chiếu văn bản đó."
+        )
+        return True
+
+    def _destroyed_lines(self) -> None:
+        for line in self.log:
+            what = f"nội dung dòng {line.seq} của nhật ký"
+            if line.data is None and not self._destroyed(f"line/{line.seq}", what):
+                self.findings.unchecked(f"Không còn {what}, mà hồ sơ không nêu quy định cho hủy.")
+
+    def _metadata(self) -> None:
+        if self._has(METADATA, "phiếu thông tin"):
+            told = read_json(self.data, METADATA)
+            wrong = [name for name, true in described(self.log).items() if told.get(name) != true]
+            faults = [f"Phiếu thông tin ghi mục “{name}” khác với nhật ký." for name in wrong]
+            self.findings.verdict(faults, "Phiếu thông tin của hồ sơ khớp với nhật ký.")
+
+    def _papers(self) -> None:
+        for part, paper in papers_of(self.log).items():
+            if not self._has(part, f"tài liệu “{paper['name']}”"):
+                continue
+            if self.data.sha256(part) == paper["sha256"]:
+                self.findings.ok(f"Tài liệu “{paper['name']}” đúng là bản đã gửi cho buổi họp.")
+            else:
+                self.findings.broken(f"Tài liệu “{paper['name']}” khác với bản ghi trong nhật ký.")
+
+    def _reports(self, report: Source | None) -> None:
+        if report is None:
+            self.findings.gap("Hồ sơ chưa có biên bản và báo cáo đã niêm phong.")
+            return
+        for part, name in readable_copies(report):
+            if self._has(part, "bản để đọc") and self.data.sha256(part) != report.sha256(name):
+                self.findings.broken(f"Tệp {part} khác với bản trong báo cáo đã niêm phong.")
+        manifest = read_json(report, MANIFEST)
+        if manifest.get("version", 1) < max(sealed_reports(self.log), default=1):
+            self.findings.broken("Báo cáo trong hồ sơ là bản cũ, không phải bản đã bổ sung.")
+        for correction in said(self.log, "report-corrected"):
+            self._former(correction["version"] - 1, correction["corrects"])
+        self._receipts(statement_hash(manifest))
+
+    def _former(self, version: int, digest: str) -> None:
+        part, what = former_report(version), f"báo cáo bản {version} bị trả lại"
+        if not self._has(part, what):
+            return
+        former, found = unzipped(self.data.read(part)), Findings()
+        later = [key.key_id for key in self.evidence.cell]
+        check_report(former, self.log, self.evidence.account, found, later)
+        same = statement_hash(read_json(former, MANIFEST)) == digest
+        if same and found.first_break is None and PACKAGE not in former.names():
+            self.findings.ok(f"Có {what}, còn nguyên niêm phong.")
+        else:
+            self.findings.broken(f"Tệp {part} không phải {what}.")
+
+    def _receipts(self, digest: str) -> None:
+        """The committee's log ends before its receipt and decision, which stand beside it."""
+        self._left.discard(RECEIPTS)
+        received = any(one["sha256"] == digest for one in said(self.log, "report-received"))
+        for one in read_json(self.data, RECEIPTS) or ():
+            told = one["record"]
+            if not any(key.verify(told, one["signature"]) for key in self.evidence.committee):
+                self.findings.broken("Biên nhận hoặc ý kiến của cấp trên có chữ ký không đúng.")
+            elif (told["session"], told["sha256"]) != (self.log[0].session, digest):
+                self.findings.broken("Biên nhận hoặc ý kiến của cấp trên là về một báo cáo khác.")
+            elif told["purpose"] == "report-receipt":
+                self.findings.ok(f"Cấp trên đã ký nhận báo cáo số {told['number']}.")
+                received = True
+            else:
+                what = "chấp nhận" if told["state"] == "accepted" else "trả lại"
+                self.findings.ok(f"Cấp trên đã ký ý kiến {what} báo cáo.")
+        if not received:
+            self.findings.gap("Hồ sơ chưa có biên nhận của cấp trên cho báo cáo này.")
+
+    def _documents(self, report: Source | None, signatures: Signatures) -> None:
+        newest: dict[str, Mapping[str, Any]] = {}
+        for part in sorted(self._left):
+            if part.startswith(DOCUMENTS) and part.endswith(".json"):
+                self._left.discard(part)
+                record = self._document(part, report, signatures)
+                if record["version"] >= newest.get(record["name"], record)["version"]:
+                    newest[record["name"]] = record
+        numbered = [
+            kind for one in said(self.log, "documents-numbered") for kind, _ in one["numbers"]
+        ]
+        added = ["addendum"] if said(self.log, "report-corrected") else []
+        for name, title in _TO_BE_SIGNED.items():
+            if name not in newest and name in ("minutes", "report", *numbered, *added):
+                self.findings.gap(f"{title}: hồ sơ chưa có bản ký số.")
+        for one in newest.values():
+            if one["signed"] < len(one["signers"]):
+                so_far = f"{one['signed']}/{len(one['signers'])}"
+                self.findings.gap(f"{one['title']}, bản {one['version']}: mới có {so_far} chữ ký.")
+
+    def _document(
+        self, part: str, report: Source | None, signatures: Signatures
+    ) -> Mapping[str, Any]:
+        sealed, file = read_json(self.data, part, ISSUED), part.removesuffix("json") + "pdf"
+        record: Mapping[str, Any] = sealed["record"]
+        what = f"{record['title']}, bản {record['version']}"
+        pdf = self.data.read(file) if self._has(file, f"tệp PDF của {what}") else None
+        fault = self._record_fault(part, record, sealed["signature"])
+        if fault := fault or ("" if pdf is None else _pdf_fault(record, pdf, report)):
+            self.findings.broken(f"{what} ({part}) {fault}.")
+        elif pdf is not None:
+            self.findings.ok(f"{what} đúng là tệp mà máy chủ của chi bộ đã niêm phong.")
+            if record["signed"]:
+                self.findings.found += signatures(self.data.read(part), pdf)
+        return record
+
+    def _record_fault(self, part: str, record: Mapping[str, Any], signature: str) -> str:
+        sealed = any(key.verify(record, signature) for key in self.evidence.cell)
+        if not sealed or record["purpose"] != "issued-document":
+            return "không có niêm phong của chi bộ"
+        if part != f"{DOCUMENTS}{record['name']}-v{record['version']}.json":
+            return "bị đặt vào chỗ của văn bản khác"
+        line = self.log[record["seq"] - 1] if 0 < record["seq"] <= len(self.log) else None
+        if line is None or (line.session, line.hash) != (record["session"], record["head"]):
+            return "lập từ một nhật ký khác"
+        # Minutes and report bear the hour of the close, and are numbered after it.
+        ended = next((one for one in self.log[: line.seq] if one.type in ENDS), line)
+        if datetime.fromisoformat(record["issued_at"]) < ended.time - CLOCKS_DIFFER:
+            return "đề ngày giờ trước cả việc mà nó ghi"
+        return ""
+
+
+def _pdf_fault(record: Mapping[str, Any], pdf: bytes, report: Source | None) -> str:
+    if hashlib.sha256(pdf).hexdigest() != record["sha256"]:
+        return "có tệp PDF khác với lúc niêm phong"
+    if report is None or record["name"] not in ("minutes", "report"):
+        return ""
+    unsigned = pdf[: record["unsigned_size"]] if record["signed"] else pdf
+    same = unsigned == report.read(f"{record['name']}.pdf")
+    return "" if same else "không phải bản trong báo cáo đã niêm phong"

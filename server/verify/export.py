@@ -1,0 +1,171 @@
+"""An export: its log, keys, signed head, recording and report (docs/evidence.md)."""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from posixpath import normpath
+from typing import Any
+
+from server.verify.chain import Line, read_log
+from server.verify.findings import Finding, Findings, fingerprint
+from server.verify.recordings import FOLDER, STATEMENTS, check_recording, check_unlisted
+from server.verify.reports import PACKAGE, SIGNATURE, check_report, sealed_seq
+from server.verify.session import Account, check_witness, read_session
+from server.verify.shape import FORMAT
+from server.verify.source import LOG, Source, Unreadable, read_json, read_lines
+from voting.errors import BrokenSuccession, VotingError
+from voting.signing import PublicKey
+from voting.succession import Rotation, successors
+
+EXPORT, KEYS = "export.json", "keys.json"
+COVERED = (EXPORT, KEYS, LOG, STATEMENTS, PACKAGE)
+
+
+Judge = Callable[[bytes], Iterable[Finding]]  # of a log's lines
+
+
+@dataclass(frozen=True, slots=True)
+class Evidence:
+    """What was read of an export, for checking what lies beside it."""
+
+    log: Sequence[Line]
+    account: Account | None
+    cell: Sequence[PublicKey]  # the key that the first line names, and those that followed it
+    committee: Sequence[PublicKey]  # as the export lists them
+
+
+def check_export(source: Source, findings: Findings) -> Evidence | None:
+    """None if no line of the log holds. Raises Unreadable."""
+    data = source.read(LOG) if LOG in source.names() else b""
+    if not data:
+        findings.broken("Không có nhật ký (log.jsonl) trong bản xuất.")
+        return None
+    if not data.endswith(b"\n"):
+        findings.broken("Dòng cuối của nhật ký bị cắt dở.")
+        return None
+    log = read_log(read_lines(source, LOG), findings)
+    if not log:
+        return None
+    account = read_session(log, findings)
+    _check_names(source, findings)
+    keys = read_json(source, KEYS) or {}
+    later = _later_keys(log, _rotations(source, keys), findings)
+    _check_head(source, log, keys, later, findings)
+    committees = [_key(row["spki"]) for row in keys.get("committees", ())]
+    if keys:
+        check_witness(log, committees, findings, unknown="unchecked")
+        recorder = keys["recorder"]
+        key = _key(recorder["spki"]) if recorder else None
+        part = EXPORT not in source.names()  # the upper committee's: the cell kept some files
+        check_unlisted(source, check_recording(source, log, key, findings, part), findings)
+    elif _exported(source):
+        findings.broken(f"Bản xuất thiếu khóa ({KEYS}) nên không kiểm được chữ ký trong nhật ký.")
+    check_report(source, log, account, findings, {key.key_id for key in later}, words=True)
+    first = log[0].data
+    return Evidence(log, account, (_key(first["seal_spki"]), *later) if first else (), committees)
+
+
+def _exported(source: Source) -> bool:
+    """By the cell's server or the upper committee's, and no sealed report or log by itself."""
+    return bool({EXPORT, PACKAGE} & set(source.names()))
+
+
+def _check_names(source: Source, findings: Findings) -> None:
+    """Whoever unpacks an export sees these beside what was checked, or in its place."""
+    if not _exported(source):
+        return
+    for name in source.names():
+        if name in COVERED or name.startswith(FOLDER):
+            continue
+        unpacked = normpath(name.replace("\\", "/")).lstrip("/").casefold()
+        if unpacked in COVERED or unpacked.startswith(FOLDER):
+            findings.broken(f"Tệp {name} sẽ đè lên tệp đã kiểm khi giải nén.")
+        else:
+            findings.note(f"Tệp {name} không thuộc bản xuất nên không được kiểm.")
+
+
+def _signed(source: Source, log: Sequence[Line]) -> bool:
+    """Whether something here, which is then checked, is signed over the log to its end: its head,
+    or the seal of the report that this evidence is, or that was made from just this log."""
+    names = source.names()
+    if EXPORT in names or PACKAGE not in names:
+        return EXPORT in names or SIGNATURE in names
+    return sealed_seq(source) == len(log)
+
+
+def _key(spki: str) -> PublicKey:
+    try:
+        return PublicKey.from_text(spki)
+    except VotingError:
+        raise Unreadable("Khóa trong bản xuất không dùng được.") from None
+
+
+def _rotations(source: Source, keys: dict[str, Any]) -> Sequence[dict[str, str]]:
+    """A sealed report by itself has its sender's beside the seal."""
+    told = keys["installation"] if keys else read_json(source, SIGNATURE) or {}
+    return tuple(told.get("rotations", ()))
+
+
+def _later_keys(
+    log: Sequence[Line], rotations: Sequence[dict[str, str]], findings: Findings
+) -> tuple[PublicKey, ...]:
+    """The keys that followed the one named by the first line, each signed for by the one before."""
+    first = log[0].data
+    if first is None:
+        return ()
+    changes = [Rotation(**row) for row in rotations]
+    try:
+        later = successors(_key(first["seal_spki"]), first["installation"], changes)
+    except BrokenSuccession:
+        findings.broken("Việc đổi khóa của máy chủ không có chữ ký của khóa trước.")
+        return ()
+    if later:
+        findings.ok(f"Máy chủ đã đổi khóa {len(later)} lần, mỗi lần khóa trước ký cho khóa sau.")
+    return later
+
+
+def _check_head(
+    source: Source,
+    log: Sequence[Line],
+    keys: dict[str, Any],
+    later: Sequence[PublicKey],
+    findings: Findings,
+) -> None:
+    """The installation's signature over the head, by the key that the first line names, or one
+    that followed it."""
+    export, first = read_json(source, EXPORT), log[0].data
+    if not _signed(source, log):
+        unsigned = "không có chữ ký của máy chủ trên dòng cuối của nhật ký."
+        if source.names() == [LOG]:
+            findings.note(f"Nhật ký đứng riêng, {unsigned}")
+            findings.unsigned = True
+        else:
+            findings.broken(f"Bản xuất {unsigned}")
+    if export is None:
+        return
+    if export["format"] != FORMAT:
+        findings.unchecked(
+            f"Bản xuất theo mẫu “{export['format']}”; chương trình này chỉ biết mẫu {FORMAT}."
+        )
+    if export["session"] != log[0].session:
+        findings.broken(f"Tệp {EXPORT} là của buổi họp khác, không phải buổi họp trong nhật ký.")
+        return
+    spki = keys["installation"]["spki"] if keys else (first or {}).get("seal_spki")
+    if spki is None:
+        return  # the missing keys are named, and so is the destroyed first line
+    key = _key(spki)
+    if first is not None:
+        named = _key(first["seal_spki"])
+        if named.key_id != first["seal_key"] or key not in (named, *later):
+            findings.broken("Khóa của máy chủ trong bản xuất khác với khóa ghi khi triệu tập.")
+            return
+    head = export["head"]
+    if (head["seq"], head["hash"]) != (log[-1].seq, log[-1].hash):
+        findings.broken(
+            f"Nhật ký có {len(log)} dòng, không phải {head['seq']} dòng như máy chủ đã ký."
+        )
+        return
+    signed = {"session": log[0].session} | {name: head[name] for name in ("seq", "hash", "time")}
+    if not key.verify(signed, head["signature"]):
+        findings.broken("Chữ ký của máy chủ trên dòng cuối của nhật ký không đúng.")
+        return
+    findings.ok(f"Máy chủ đã ký dòng cuối của nhật ký. Mã đối chiếu: {fingerprint(key)}.")
