@@ -189,7 +189,7 @@ web/node_modules/.installed: web/package-lock.json
 
 web/dist/index.html: web/node_modules/.installed web/package.json $(WEB_SOURCES)
 	echo 'Dựng giao diện...'
-	cd web && npm run --silent build -- --logLevel warn
+	cd web && npm run --silent build
 	touch dist/index.html
 
 # The real LiveKit server that the interoperability tests compare with.

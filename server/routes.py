@@ -6,6 +6,7 @@ from itertools import starmap
 
 from starlette.responses import Response
 
+from server.archive import api as archive
 from server.aside import aside
 from server.convening import api as convening
 from server.convening import changes, copying
@@ -192,6 +193,19 @@ ROUTES: list[Route] = [
     Route("GET", "/api/sessions/{session_id}/recording/{file}", None, None, Who.SESSION_LEADER_WATCHING, recordings.read_file, rate=WATCH),
     Route("GET", "/api/sessions/{session_id}/access", None, r.SessionAccess, Who.PARTICIPANT, submission.show_access, rate=HEAVY),
     Route("GET", "/api/sessions/{session_id}/verdict", None, r.Verdict, Who.SESSION_LEADER, recordings.show_verdict, rate=HEAVY),
+    # the archive
+    Route("GET", "/api/verifier", None, None, Who.ANYONE, archive.show_verifier, rate=HEAVY),
+    Route("GET", "/api/sessions/{session_id}/dossier", None, None, Who.SESSION_LEADER, archive.take_dossier, rate=HEAVY),
+    Route("GET", "/api/sessions/{session_id}/archive", None, archive.Archived, Who.SESSION_LEADER, archive.show),
+    Route("POST", "/api/sessions/{session_id}/filings", archive.FilingBody, archive.Archived, Who.SESSION_LEADER, archive.note_filing),
+    Route("GET", "/api/sessions/{session_id}/package", None, None, Who.SESSION_LEADER, archive.take_package, rate=HEAVY),
+    Route("GET", "/api/cells/{cell_id}/transfer-list", None, None, Who.CELL_LEADER, archive.take_transfer_list, rate=HEAVY),
+    Route("GET", "/api/officer/sessions/{session_id}/dossier", None, None, Who.READER, archive.take_dossier, rate=HEAVY),
+    Route("GET", "/api/officer/sessions/{session_id}/archive", None, archive.Archived, Who.READER, archive.show),
+    Route("POST", "/api/officer/sessions/{session_id}/filings", archive.FilingBody, archive.Archived, Who.READER, archive.note_filing),
+    Route("GET", "/api/officer/transfer-list", None, None, Who.OFFICER, archive.take_transfer_list, rate=HEAVY),
+    Route("GET", "/api/admin/archive", None, archive.StoreChecked, Who.ADMINISTRATOR, archive.show_checks),
+    Route("POST", "/api/admin/archive", None, archive.StoreChecked, Who.ADMINISTRATOR, archive.check_now),
     # films
     Route("GET", "/api/sessions/{session_id}/films", None, films.Films, Who.SESSION_LEADER, films.show),
     Route("POST", "/api/sessions/{session_id}/films/{kind}", None, films.Films, Who.SESSION_LEADER_WATCHING, films.ask, rate=HEAVY),

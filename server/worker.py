@@ -14,6 +14,7 @@ from datetime import timedelta
 
 import structlog
 
+from server.archive.rounds import check_due
 from server.blobs import BlobMissing
 from server.composition import build_core
 from server.config import Config
@@ -110,6 +111,7 @@ class Worker:
             (self.tending.remind, REVIEWS),
             (self._announce, REVIEWS),
             (self.keeper.look, REVIEWS),
+            (self._check_archive, REVIEWS),
             (self._film, PEOPLE),
             (self._email, PEOPLE),
             (self._sms, PEOPLE),
@@ -188,6 +190,9 @@ class Worker:
     async def _send(self) -> None:
         if await self.deliverer.send_due():
             self._something_taken.set()
+
+    async def _check_archive(self) -> None:
+        await check_due(self.services)
 
     async def _film(self) -> None:
         await make_next(self.services)

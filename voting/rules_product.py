@@ -2,6 +2,7 @@
 
 from datetime import date
 
+from voting.rules_archive import ARCHIVE
 from voting.ruleset import Confidence, Rule, dated
 
 _SOURCE = "thiết kế của hệ thống"
@@ -28,6 +29,7 @@ ONCE_FIXED: tuple[Rule, ...] = (
 
 # By these committees and administrators work, and no session: no log misses them.
 OUTSIDE_SESSIONS: tuple[Rule, ...] = (
+    *ARCHIVE,
     _choice(
         "recording.handed_over_whole",
         False,

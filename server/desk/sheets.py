@@ -13,6 +13,7 @@ from server.written import one_line
 Value = str | int | date | None
 Rows = Sequence[Sequence[Value]]
 FIGURES = tuple(SessionFigures.model_fields)
+WIDTHS = (30, 12, 40, *(13 for _ in FIGURES), 90)
 FORMULA = tuple("=+-@＝＋－＠")
 
 
@@ -46,7 +47,7 @@ def _inert(value: Value) -> Value:
     return ";".join(f"'{part}" if part.lstrip(' "').startswith(FORMULA) else part for part in parts)
 
 
-def as_xlsx(rows: Rows) -> bytes:
+def as_xlsx(rows: Rows, widths: Sequence[int] = WIDTHS) -> bytes:
     import xlsxwriter  # few requests need it
 
     out, last = io.BytesIO(), len(rows[0]) - 1
@@ -54,7 +55,7 @@ def as_xlsx(rows: Rows) -> bytes:
     with xlsxwriter.Workbook(out, options) as book:
         sheet = book.add_worksheet(say("desk.sheet"))
         sheet.set_row(0, 48, book.add_format({"bold": True, "text_wrap": True, "valign": "top"}))
-        for column, width in enumerate((30, 12, 40, *(13 for _ in FIGURES), 90)):
+        for column, width in enumerate(widths):
             sheet.set_column(column, column, width)
         for number, row in enumerate(rows):
             for column, value in enumerate(row):

@@ -32,16 +32,21 @@ def kinds_of(state: State) -> tuple[str, ...]:
     return ("minutes", "resolution", "report") if passed else ("minutes", "report")
 
 
+def term_began(rules: RuleSet, at: datetime) -> int:
+    """The first month of the committee's term at that time, counted from the year 0."""
+    local = at.astimezone(VIETNAM)
+    first = rules.number("numbers.term_year") * 12 + rules.number("numbers.term_month") - 1
+    month = local.year * 12 + local.month - 1
+    return month - (month - first) % rules.number("numbers.term_months")
+
+
 def register_years(rules: RuleSet, at: datetime) -> range:
     """The years so far of the register that runs at that time: it begins with the committee's
     term, or with the year where a body has ruled so."""
     local = at.astimezone(VIETNAM)
     if not rules.flag("numbers.by_term"):
         return range(local.year, local.year + 1)
-    first = rules.number("numbers.term_year") * 12 + rules.number("numbers.term_month") - 1
-    month = local.year * 12 + local.month - 1
-    began = month - (month - first) % rules.number("numbers.term_months")
-    return range(began // 12, local.year + 1)
+    return range(term_began(rules, at) // 12, local.year + 1)
 
 
 def shown(kind: str, numbers: Sequence[tuple[str, int]]) -> str:

@@ -46,6 +46,7 @@ class Condition:
     certificate_ends: datetime | None = None  # of the first that ends
     certificate_faults: Mapping[str, str] = field(default_factory=dict)  # sentences by alarm
     backups: Backups | None = None  # None: of a trial, nobody keeps any
+    damaged: int = 0  # sessions of which something that is kept was found damaged
     waiting_since: datetime | None = None  # the oldest delivery that was not taken
     committee_away: datetime | None = None  # since when it countersigns nothing of a session
     unsent: Mapping[str, datetime] = field(default_factory=dict)  # alarms, by who did not get them
@@ -120,6 +121,8 @@ def _soon(seen: Condition, now: datetime) -> list[Alarm]:
         found.append(Alarm("committee_away", params={"since": seen.committee_away}))
     if seen.clock_jumped and now - seen.clock_jumped[0] < CLOCK_REMEMBERED:
         found.append(Alarm("clock_jumped", params={"seconds": round(seen.clock_jumped[1])}))
+    if seen.damaged:
+        found.append(Alarm("archive_damaged", params={"n": seen.damaged}))
     if seen.unsent:
         told = {"receivers": ", ".join(seen.unsent), "since": min(seen.unsent.values())}
         found.append(Alarm("alarm_unsent", params=told))

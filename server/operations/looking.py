@@ -20,7 +20,7 @@ from server.operations.certificates import Examined, examine, met
 from server.operations.condition import Backups, Condition
 from server.operations.receivers import receivers
 from server.setup.machine import free_bytes
-from server.store import heartbeats, leases, upkeep
+from server.store import archive, heartbeats, leases, upkeep
 from server.store.database import FULL, Connection
 from server.store.schema import SchemaBehind, require_current
 from server.vault import space
@@ -99,6 +99,7 @@ async def look(services: CoreServices, senses: Senses, now: datetime) -> Conditi
         certificate_ends=min((one.ends for one in certificates if one.ends), default=None),
         certificate_faults=dict(fault for one in certificates for fault in one.faults(now)),
         backups=None if config.demo else kept.backups,
+        damaged=kept.damaged,
         waiting_since=kept.waiting_since,
         committee_away=kept.committee_away,
         unsent={name: kept.unsent[name] for name in told if name in kept.unsent},
@@ -113,6 +114,7 @@ class _Kept:
     worker: str = "unknown"
     recorder_at: datetime | None = None
     recorder_problem: str = ""
+    damaged: int = 0
     waiting_since: datetime | None = None
     committee_away: datetime | None = None
     disk_needed: int = 0
@@ -132,6 +134,7 @@ def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
         worker=worker,
         recorder_at=recorder[1] if recorder else None,
         recorder_problem=recorder[0]["problem"] if recorder else "",
+        damaged=archive.count_damaged(conn),
         waiting_since=min(waiting, default=None),
         committee_away=committee[1] if committee else None,
         disk_needed=space.needed(conn, bool(config.recording_url), now),

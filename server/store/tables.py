@@ -18,6 +18,7 @@ from sqlalchemy import (
     UniqueConstraint,
 )
 
+from server.store import archive_tables as archive_tables
 from server.store import film_tables as film_tables
 from server.store import issuing_tables as issuing_tables
 from server.store import need_tables

@@ -54,6 +54,7 @@ SCREENS = {
     "thu-ky": ("/phien/thao-luan/thu-ky",),
     "sau-hop": ("/phien/da-be-mac/sau-hop",),
     "ky": ("/phien/da-be-mac/van-ban/minutes", "Ký văn bản"),
+    "luu-tru": ("/phien/da-be-mac/sau-hop", "Lưu trữ"),
     "ban-ghi": ("/phien/da-be-mac/ban-ghi",),
     "soan-thao": ("/phien/soan-thao/chuan-bi",),
     "trieu-tap": ("/phien/da-trieu-tap/chuan-bi",),

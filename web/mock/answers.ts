@@ -4,7 +4,7 @@ import { alarms, audit, followers, grants, health, peers, readings, resets } fro
 import { cells, detail, eligibility, listed, members, permits } from './convene.ts';
 import { demo, installation, me, notices, signIns } from './me.ts';
 import { issued } from './issued.ts';
-import { films } from './archive.ts';
+import { archive, checks, films } from './archive.ts';
 import * as desk from './desk.ts';
 import { keeping, keepings } from './keeping.ts';
 import { board, brokenVerdict, copy, dossier, openVerdict, rules, verdict } from './officer.ts';
@@ -132,6 +132,7 @@ const plain: Record<string, () => unknown> = {
   '/api/officer/grants': grants,
   '/api/admin/grants': grants,
   '/api/admin/followers': followers,
+  '/api/admin/archive': checks,
   '/api/admin/readings': readings,
   '/api/admin/recordings': keepings,
 };
@@ -146,6 +147,7 @@ const bySession: Record<string, (id: string) => unknown> = {
   view: (id) => scenes[id]?.(),
   recording: (id) => (id in verdicts ? { ...recording(), marks: [] } : recording()),
   films,
+  archive,
   verdict: (id) => (verdicts[id] ?? verdict)(),
   copy,
   figures: () => desk.history(1),

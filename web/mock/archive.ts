@@ -1,5 +1,5 @@
 /** What is made of a session to be taken away and kept. */
-import type { Films } from '../src/lib/api/types.ts';
+import type { Archived, Films, StoreChecked } from '../src/lib/api/types.ts';
 
 export function films(): Films {
   const made = {
@@ -15,4 +15,26 @@ export function films(): Films {
       { ...made, kind: 'audio', state: 'stopped', percent: 40 },
     ],
   };
+}
+
+const AT = '2026-12-05T02:00:00Z';
+
+export function archive(): Archived {
+  const kept = { until: null, source: '', uncertain: true };
+  return {
+    retention: [
+      { ...kept, kind: 'record', label: 'Nhật ký, biên bản, nghị quyết', words: 'Vĩnh viễn' },
+      { ...kept, kind: 'papers', label: 'Tài liệu họp', words: '10 năm, đến hết năm 2036' },
+    ],
+    filings: [{ place: 'handbook', reference: 'Số 118', by: 'Lò Văn Chung', at: AT }],
+    checked_at: AT,
+    faults: [],
+    transfer_list: '/api/officer/transfer-list',
+  };
+}
+
+export function checks(): StoreChecked {
+  const lost = { session_id: 's1', cell_name: 'Chi bộ bản Nà Lúa', starts_at: AT };
+  const damaged = [{ ...lost, faults: ['Mất: report/s1.zip.'] }];
+  return { every_days: 30, sessions: 12, waiting: 1, files: 4210, last_at: AT, damaged };
 }

@@ -15,7 +15,7 @@ from tests.server.films.watching import beeps, probed
 from tests.server.portal.test_handover import OFFICER, Pair, handed_over, reported
 from tests.server.recordings.conftest import Recorded
 from tests.server.submission.installations import SESSION, ok, until
-from tests.server.submission.leaders import leader
+from tests.server.vault.conftest import leader
 from voting.signing import PublicKey
 
 

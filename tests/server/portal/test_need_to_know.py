@@ -80,6 +80,7 @@ async def urls(committee: Installation) -> list[tuple[str, str]]:
 
 BODIES: dict[str, Any] = {
     "review": {"sha256": "", "accept": True, "note": ""},
+    "filings": {"place": "other", "reference": "Thử việc"},
     "purpose": {"purpose": "Thử việc"},
     "dispatches": {"kind": "finding", "text": "Thử việc"},
     "keeping": {"act": "ask", "reason": "Thử việc"},

@@ -55,6 +55,7 @@ class Installation:
             "CHIBO_NAME": name,
             "CHIBO_PORT": str(port),
             "CHIBO_PUBLIC_URL": f"http://127.0.0.1:{port}",
+            "CHIBO_MEDIA_PORT": str(port + 1),  # nobody's: not an engine that runs on this machine
             "LIVEKIT_API_KEY": "key",
             "LIVEKIT_API_SECRET": "s" * 40,
             "CHIBO_SERVICE_KEY": "r" * 40,

@@ -7,6 +7,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import { admin } from '$texts/vi/admin';
+  import Checks from '../archive/Checks.svelte';
 
   interface Health {
     status: string;
@@ -68,6 +69,7 @@
   <p class="second">{t('loading')}</p>
 {/if}
 <div><Button small kind="quiet" onclick={look}>{t('health.again')}</Button></div>
+<Checks />
 
 <style>
   .word,

@@ -25,6 +25,7 @@
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import Paper from '$lib/ui/Paper.svelte';
   import { desk } from '$texts/vi/desk';
+  import Archive from '../archive/Archive.svelte';
   import Correction from './Correction.svelte';
   import { numbered, pathOf, symbols, timeLeft } from './path';
   import { t as course } from '$texts/vi/course';
@@ -166,6 +167,7 @@
             {#snippet icon()}<Download size={20} />{/snippet}
             {t('after.export')}
           </Button>
+          <Archive base="/api/sessions/{id}" cell recording={view.mode !== 'in_room'} />
         </div>
       </section>
       <!-- Paper scrolls by keyboard. -->

@@ -27,6 +27,7 @@
   import { joined, type Section } from '../issuing/sections';
   import Sections from '../issuing/Sections.svelte';
   import Signed from '../issuing/Signed.svelte';
+  import Archive from '../archive/Archive.svelte';
   import Asking from '../officer/Asking.svelte';
   import Findings from '../officer/Findings.svelte';
   import type { Player } from './player.svelte';
@@ -220,6 +221,7 @@
     <Findings {base} {player} />
     <Signed {base} bind:lacking />
     {#if !unrecorded}<Copy {base} recording={player?.recording ?? null} />{/if}
+    <div class="archive"><Archive {base} recording={!!player} /></div>
     {#key dossier.state}<Keeping {base} />{/key}
     {#if dossier.access}<Access title={t('access.title')} record={dossier.access} />{/if}
   </main>
@@ -331,6 +333,9 @@
 {/if}
 
 <style>
+  .archive {
+    padding: 0 20px;
+  }
   main {
     flex: 1;
     min-width: 0;

@@ -8,6 +8,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Trouble from '$lib/ui/Trouble.svelte';
   import { film as words } from '$texts/vi/film';
+  import { save } from '../archive/save';
   import FactorPrompt from '../member/FactorPrompt.svelte';
 
   let { base, onplay }: { base: string; onplay: () => void } = $props();
@@ -32,8 +33,6 @@
   /** A player or a download would not say why it is refused. */
   const use = (url: string, then: () => void) =>
     acting.run(() => reach(url).then(then).finally(look));
-  const save = (href: string) =>
-    Object.assign(document.createElement('a'), { href, download: '' }).click();
 </script>
 
 <section id="films" aria-label={t('title')} tabindex="-1">

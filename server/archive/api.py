@@ -1,0 +1,200 @@
+"""Handlers of the archive's routes, at the cell and at the committee."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Literal
+
+from pydantic import Field
+from starlette.responses import HTMLResponse, Response
+
+from server.archive.describing import KINDS, Retention, retention
+from server.archive.dossier import holdings_of, write_dossier
+from server.archive.package import package_of
+from server.archive.page import verifier_page
+from server.archive.rounds import ASKED, EVERY
+from server.aside import aside
+from server.desk.sheets import FORMS, Value, as_xlsx
+from server.http.authorise import stepped_up
+from server.http.call import Call
+from server.http.errors import BadInput, Conflict
+from server.http.model import Model
+from server.portal.dossiers import received
+from server.portal.follows import purpose_of
+from server.recordings import accesses
+from server.reports.api import zip_response
+from server.session.log.times import VIETNAM, date_vi
+from server.store import archive as store
+from server.store import need_to_know, upkeep
+from server.store.accesses import name_of
+from server.store.database import Connection, RowMapping
+from server.store.rulings import rules_on
+from server.texts import say
+from server.vault.keys import is_cell
+from server.written import one_line
+from voting.ruleset import RuleSet
+
+MOST_ENTRIES = 50  # of one session
+Place = Literal["handbook", "office", "archive", "other"]
+
+
+class FilingBody(Model):
+    place: Place
+    reference: str = Field(max_length=300)  # the number that the other side gave, or a note
+
+
+class Filing(Model):
+    place: Place
+    reference: str
+    by: str
+    at: datetime
+
+
+class Archived(Model):
+    retention: list[Retention]
+    filings: list[Filing]
+    checked_at: datetime | None
+    faults: list[str]
+    transfer_list: str  # its address
+
+
+class Damaged(Model):
+    session_id: str
+    cell_name: str
+    starts_at: datetime
+    faults: list[str]
+
+
+class StoreChecked(Model):
+    every_days: int
+    sessions: int
+    waiting: int
+    files: int
+    last_at: datetime | None
+    damaged: list[Damaged]
+
+
+async def show_verifier(call: Call) -> Response:
+    """The page bears its own policy, which then holds for a saved copy too."""
+    page = await aside(verifier_page, call.services.config.web_dist)
+    return HTMLResponse(page, headers={"Content-Security-Policy": "frame-ancestors 'none'"})
+
+
+async def take_dossier(call: Call) -> Response:
+    """`?recording=1` puts the media in, which is opening the recording."""
+    row, with_recording = await _received(call), call.request.query_params.get("recording") == "1"
+    if with_recording:
+        await stepped_up(call.services, call.principal, call.now)
+    held = await holdings_of(call.services, call.path["session_id"], row, call.now)
+    if with_recording and row:
+        await accesses.record(call, "opened", purpose=await purpose_of(call))
+    else:
+        await accesses.record(call, "opened" if with_recording else "exported")
+    return zip_response(await write_dossier(held, with_recording), f"ho-so-{held.session}")
+
+
+async def take_package(call: Call) -> Response:
+    session_id = call.path["session_id"]
+    data = await package_of(call.services, session_id, call.now)
+    await accesses.record(call, "exported")
+    return _download(data, f"van-ban-{session_id}.zip", "application/zip")
+
+
+async def show(call: Call) -> Archived:
+    """`?recording=1` asks beforehand whether a dossier with the recording would be given: a
+    download cannot ask for the second factor."""
+    row, read = await _received(call), call.services.database.read
+    if call.request.query_params.get("recording") == "1":
+        await stepped_up(call.services, call.principal, call.now)
+    kept = await read(store.of_session, call.path["session_id"])
+    if kept is None:
+        raise Conflict("archive_not_ended")
+    filings = await read(store.filings, kept["session_id"])
+    owner = "officer" if row else f"cells/{kept['cell_id']}"
+    return Archived(
+        retention=retention(await read(_rules, call.now), kept["starts_at"]),
+        filings=[Filing(**{name: one[name] for name in Filing.model_fields}) for one in filings],
+        checked_at=kept["checked_at"],
+        faults=kept["faults"] or [],
+        transfer_list=f"/api/{owner}/transfer-list",
+    )
+
+
+async def note_filing(call: Call) -> Archived:
+    """Entries are only added; the same one twice is one."""
+    before, reference = await show(call), one_line(call.body.reference)
+    if not reference:
+        raise BadInput("filing_without_reference")
+    if len(before.filings) >= MOST_ENTRIES:
+        raise Conflict("filings_too_many", most=MOST_ENTRIES)
+    by = await call.services.database.read(name_of, call.principal.account_id or "")
+    told = {"place": call.body.place, "reference": reference[:300], "by": by, "at": call.now}
+    await call.services.database.write(store.add_filing, call.path["session_id"], told)
+    return await show(call)
+
+
+async def take_transfer_list(call: Call) -> Response:
+    """Of the cell in the path, or of all that the officer may see."""
+
+    def rows(conn: Connection) -> list[list[Value]]:
+        kept = store.sessions(conn, call.path.get("cell_id"))
+        if "cell_id" not in call.path:
+            today = call.now.astimezone(VIETNAM).date()
+            sees = need_to_know.sight(conn, call.principal.account_id or "", today).sees
+            kept = [
+                s
+                for s in kept
+                if s["peer_id"] and sees((s["peer_id"], s["cell_id"]), s["session_id"])
+            ]
+        rules, gone = _rules(conn, call.now), store.transferred(conn)
+        return [[n, *_listed(s, rules, gone.get(s["session_id"]))] for n, s in enumerate(kept, 1)]
+
+    head = [
+        say(f"archive.field.{name}") for name in ("order", "identifier", "creator", "title", "day")
+    ]
+    head += [say("archive.field.kept", label=say(f"archive.kind.{kind}")) for kind in KINDS]
+    head += [say(f"archive.field.{name}") for name in ("checked", "transferred")]
+    listed: list[Sequence[Value]] = [head, *await call.services.database.read(rows)]
+    data = await aside(as_xlsx, listed, (7, 28, 30, 40, 12, 26, 26, 26, 30, 40))
+    return _download(data, "muc-luc-ho-so-nop-luu.xlsx", FORMS["xlsx"][0])
+
+
+def _listed(kept: RowMapping, rules: RuleSet, gone: RowMapping | None) -> list[Value]:
+    found = "archive.damaged" if kept["faults"] else "archive.sound"
+    return [
+        *(one_line(kept[name]) for name in ("session_id", "cell_name", "title")),
+        kept["starts_at"].astimezone(VIETNAM).date(),
+        *(one.words for one in retention(rules, kept["starts_at"]) if one.kind in KINDS),
+        say(found, day=date_vi(kept["checked_at"])) if kept["checked_at"] else None,
+        f"{date_vi(gone['at'])}, {gone['by']}: {gone['reference']}" if gone else None,
+    ]
+
+
+async def show_checks(call: Call) -> StoreChecked:
+    def read(conn: Connection) -> StoreChecked:
+        asked = upkeep.get(conn, ASKED)
+        damaged = [Damaged(**{n: s[n] for n in Damaged.model_fields}) for s in store.damaged(conn)]
+        sums = store.sums(conn, asked[1] if asked else None)
+        return StoreChecked(
+            every_days=_rules(conn, call.now).number(EVERY), damaged=damaged, **sums
+        )
+
+    return await call.services.database.read(read)
+
+
+async def check_now(call: Call) -> StoreChecked:
+    await call.services.database.write(upkeep.put, ASKED, {}, call.now)
+    return await show_checks(call)
+
+
+def _rules(conn: Connection, now: datetime) -> RuleSet:
+    return rules_on(conn, now.astimezone(VIETNAM).date())
+
+
+async def _received(call: Call) -> RowMapping | None:
+    return None if is_cell(call.services) else await received(call)
+
+
+def _download(data: bytes, name: str, media_type: str) -> Response:
+    return Response(
+        data, 200, {"Content-Disposition": f'attachment; filename="{name}"'}, media_type
+    )

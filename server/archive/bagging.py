@@ -1,0 +1,52 @@
+"""Writes a sealed BagIt bag into a ZIP file, one file at a time (docs/dossier-format.md)."""
+
+import hashlib
+import zipfile
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict
+from typing import Any
+
+from server.verify.bag import DECLARATION, INFO, PAYLOAD, PAYLOAD_LIST, SEAL, TAG_LIST
+from voting.signing import PrivateKey, canonical_bytes, to_base64url
+from voting.succession import Rotation
+
+
+class Bag:
+    def __init__(self, archive: zipfile.ZipFile, folder: str) -> None:
+        self._archive, self._folder = archive, folder
+        self._payload, self._bytes = list[str](), 0
+        # First, so that a download that broke off is still known for a dossier.
+        declared = b"BagIt-Version: 1.0\nTag-File-Character-Encoding: UTF-8\n"
+        self._tags = [self._write(DECLARATION, declared)]
+
+    def add(self, name: str, data: bytes) -> None:
+        self._payload.append(self._write(PAYLOAD + name, data))
+        self._bytes += len(data)
+
+    def seal(
+        self,
+        info: Mapping[str, str],
+        record: Mapping[str, Any],
+        key: PrivateKey,
+        rotations: Sequence[Rotation] = (),
+    ) -> None:
+        info = {**info, "Payload-Oxum": f"{self._bytes}.{len(self._payload)}"}
+        lines = "".join(f"{label}: {' '.join(value.split())}\n" for label, value in info.items())
+        self._tags.append(self._write(INFO, lines.encode()))
+        self._tags.append(self._write(PAYLOAD_LIST, "".join(self._payload).encode()))
+        tags = "".join(self._tags).encode()
+        self._write(TAG_LIST, tags)
+        record = {**record, "tagmanifest": hashlib.sha256(tags).hexdigest()}
+        seal = {
+            "record": record,
+            "spki": to_base64url(key.public.spki),
+            "signature": key.sign(record),
+            "rotations": [asdict(one) for one in rotations],
+        }
+        self._write(SEAL, canonical_bytes(seal))
+
+    def _write(self, name: str, data: bytes) -> str:
+        """Gives its line in a list of files."""
+        how = zipfile.ZIP_STORED if ".webm" in name else zipfile.ZIP_DEFLATED
+        self._archive.writestr(zipfile.ZipInfo(f"{self._folder}/{name}"), data, how)
+        return f"{hashlib.sha256(data).hexdigest()}  {name}\n"

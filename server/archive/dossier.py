@@ -1,0 +1,172 @@
+"""Gathers a session's dossier from what this installation has, and says what it has not."""
+
+import asyncio
+import tempfile
+import zipfile
+from collections.abc import AsyncIterator, Sequence
+from contextlib import suppress
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from server.archive.bagging import Bag
+from server.archive.describing import metadata_of, times_of
+from server.aside import aside
+from server.blobs import BlobMissing, local_faults
+from server.convening.documents import file_blob
+from server.http.errors import Unavailable
+from server.issuing.files import files_of
+from server.portal import export as of_committee
+from server.reports import export as of_cell
+from server.services import Services
+from server.session.log.times import VIETNAM, to_text
+from server.store import submission
+from server.store.database import RowMapping
+from server.store.rulings import rules_on
+from server.submission import statements
+from server.submission.delivery import package_blob
+from server.submission.inbox import report_status
+from server.submission.models import ReportReceipt
+from server.vault.exported import recording_files
+from server.verify import enclosed as parts
+from server.verify.chain import Line, read_log
+from server.verify.dossier import FORMAT
+from server.verify.findings import Findings
+from server.verify.recordings import FOLDER
+from server.verify.reports import PACKAGE
+from server.verify.source import DAMAGE, LOG
+from voting.signing import canonical_bytes
+
+Part = tuple[str, bytes | str]  # its name, and its content or why it is absent
+
+
+class Holdings:
+    """Of one session. `row` is its report as a committee received it; None at the cell."""
+
+    def __init__(
+        self, services: Services, row: RowMapping | None, export: dict[str, bytes], now: datetime
+    ) -> None:
+        self.services, self.row, self.export, self.now = services, row, export, now
+        self.log: Sequence[Line] = read_log(export[LOG].split(b"\n")[:-1], Findings())
+        if not self.log:
+            raise Unavailable("archive_log_damaged")
+        self.session = self.log[0].session
+
+    async def metadata(self) -> dict[str, Any]:
+        days = times_of(parts.described(self.log))[1], self.now
+        read = self.services.database.read
+        then, now = [await read(rules_on, day.astimezone(VIETNAM).date()) for day in days]
+        return metadata_of(self.log, self.services.config.name, then, now)
+
+    async def parts(self, with_recording: bool) -> AsyncIterator[Part]:
+        if self.row is None and (sealed := parts.sealed_reports(self.log)):
+            # An export has the first that was sent; a dossier the last that was sealed.
+            self.export.pop(PACKAGE, None)
+            with suppress(BlobMissing):
+                last = package_blob(self.session, max(sealed))
+                self.export[PACKAGE] = await self.services.blobs.get(last)
+        for name, data in self.export.items():
+            yield parts.EVIDENCE + name, data
+        for part in await self._reports():
+            yield part
+        issued = await files_of(self.services, self.session)
+        for stem in (name.removesuffix("json") for name in issued if name.endswith(".json")):
+            for name in (f"{stem}json", f"{stem}pdf"):
+                yield parts.DOCUMENTS + name, issued.get(name, "lost")
+        for name, paper in parts.papers_of(self.log).items():
+            yield name, "at-the-cell" if self.row else await self._stored(file_blob(paper["id"]))
+        if self.row:
+            yield parts.RECEIPTS, canonical_bytes(await self._receipts(self.row))
+        async for name, data in recording_files(self.services, self.session, with_recording):
+            yield parts.EVIDENCE + name, data
+
+    async def _reports(self) -> list[Part]:
+        """A report that is damaged goes as it lies, and the verifier says what it is."""
+        try:
+            report = parts.unzipped(self.export.get(PACKAGE, b""))
+            found: list[Part] = [(a, report.read(b)) for a, b in parts.readable_copies(report)]
+        except DAMAGE:
+            return []
+        received = {}
+        if self.row:
+            of = self.row["peer_id"], self.session
+            rows = await self.services.database.read(submission.former, *of)
+            received = {one["sha256"]: one["blob"] for one in rows}
+        for correction in parts.said(self.log, "report-corrected"):
+            version = correction["version"] - 1
+            blob = received.get(correction["corrects"], package_blob(self.session, version))
+            found.append((parts.former_report(version), await self._stored(blob)))
+        return found
+
+    async def _stored(self, blob: str) -> bytes | str:
+        try:
+            return await self.services.blobs.get(blob)
+        except BlobMissing:
+            return "lost"
+
+    async def _receipts(self, row: RowMapping) -> list[dict[str, Any]]:
+        given, of = ReportReceipt.model_validate_json(row["receipt"]), (self.session, row["sha256"])
+        receipt = statements.receipt(*of, given.number, given.committee, given.received_at)
+        signed: list[dict[str, Any]] = [{"record": receipt, "signature": given.signature}]
+        status = await report_status(self.services, row["peer_id"], self.session)
+        if status.signature and status.reviewed_at and status.sha256 == row["sha256"]:
+            review = statements.review(*of, status.state, status.note, status.reviewed_at)
+            signed.append({"record": review, "signature": status.signature})
+        return signed
+
+
+async def holdings_of(
+    services: Services, session_id: str, row: RowMapping | None, now: datetime
+) -> Holdings:
+    """Raises NotFound or Unavailable."""
+    if row is None:
+        path = await of_cell.export(services, session_id, now, with_recording=False)
+    else:
+        path = await of_committee.export(services, row, with_recording=False)
+    return await aside(lambda: Holdings(services, row, _taken_from(path), now))
+
+
+def _taken_from(path: Path) -> dict[str, bytes]:
+    try:
+        with zipfile.ZipFile(path) as file:
+            return {n: file.read(n) for n in file.namelist() if not n.startswith(FOLDER)}
+    finally:
+        path.unlink()
+
+
+async def write_dossier(held: Holdings, with_recording: bool) -> Path:
+    """To a temporary file, which the caller removes. Raises Unavailable."""
+    with local_faults(), tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target:
+        try:
+            with zipfile.ZipFile(target, "w") as archive:
+                await _fill(Bag(archive, f"ho-so-{held.session}"), held, with_recording)
+        except BaseException:
+            await asyncio.to_thread(Path(target.name).unlink)
+            raise
+    return Path(target.name)
+
+
+async def _fill(bag: Bag, held: Holdings, with_recording: bool) -> None:
+    metadata, keys, absent = await held.metadata(), held.services.keys, []
+    bag.add(parts.METADATA, canonical_bytes(metadata))
+    async for name, content in held.parts(with_recording):
+        if isinstance(content, str):
+            absent.append({"part": name, "reason": content})
+        else:
+            await asyncio.to_thread(bag.add, name, content)
+    info = {
+        "Source-Organization": metadata["publisher"],
+        "External-Identifier": held.session,
+        "External-Description": f"{metadata['creator']}: {metadata['title']}",
+        "Bagging-Date": held.now.astimezone(VIETNAM).date().isoformat(),
+    }
+    record = {
+        "purpose": "dossier",
+        "format": FORMAT,
+        "session": held.session,
+        "keeper": "committee" if held.row else "cell",
+        "installation": keys.installation_id,
+        "made_at": to_text(held.now),
+        "absent": absent,
+    }
+    bag.seal(info, record, keys.seal, keys.rotations)

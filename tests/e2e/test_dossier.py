@@ -1,0 +1,153 @@
+"""The table of docs/dossier-format.md: the command, and the saved page without a network."""
+
+import asyncio
+import re
+from collections.abc import AsyncIterator, Iterator
+from datetime import UTC, datetime
+from functools import cache
+from pathlib import Path
+
+import pytest
+import pytest_asyncio
+from playwright.async_api import Page, async_playwright
+
+from server import cli
+from server.issuing import offline
+from server.session.law.replay import findings
+from server.signatures import apart
+from server.signatures.process import TASKS
+from server.verify.command import verify_dossier
+from server.verify.dossier import WORDS, Means
+from server.verify.findings import fingerprint
+from tests.server.archive.forger import DEEDS, Forger, Truth, files_in, flipped, zipped
+from tests.server.archive.kept import destroy_recording, held, recorder_of
+from tests.server.issuing.office import tended
+from tests.server.submission.installations import (
+    SESSION,
+    Installation,
+    introduce,
+    ok,
+    review,
+    until,
+)
+from tests.server.submission.test_corrections import corrected
+
+pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
+TABLE = (Path(__file__).parents[2] / "docs/dossier-format.md").read_text().partition("| row |")[2]
+ROWS = re.findall(r"^\| `(.+?)` \| (.+?) \| .+? \| (\w+)(;.*?)? \| (.+) \|$", TABLE, re.M)
+signatures = cache(lambda record, pdf: offline.findings(record, pdf, datetime.now(UTC)))
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _signing_in_this_process() -> Iterator[None]:
+    """A process of its own for each signature and check would be most of this file's time."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(apart, "_run", lambda task, *given: asyncio.run(TASKS[task](*given)))
+        yield
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("dossiers")
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="module")
+async def truth(folder: Path) -> Truth:
+    """Reported, returned, corrected, signed and accepted. Both servers are off afterwards."""
+    cell = Installation.prepare(folder / "cell", "cell", "Chi bộ bản Thử", "installation1")
+    committee = Installation.prepare(folder / "committee", "committee", "Đảng ủy xã Thử")
+    await cell.start()
+    await committee.start()
+    await introduce(cell, committee)
+    meeting, (chair, _, scribe, _) = await held(cell)
+
+    async def second_receipt() -> list:
+        return (await cell.events("report-received"))[1:]
+
+    async with await committee.officer() as officer:
+        ok(await review(officer, False, "Xin bổ sung số liệu"))
+        async with cell.worker():
+            await until(lambda: cell.events("report-reviewed"))
+            await corrected(cell)
+            await until(second_receipt)
+        ok(await scribe.issue("resolution", plan="Làm 300 m mương."))
+        for name in ("minutes", "addendum"):
+            ok(await scribe.sign(name))
+        for name in ("minutes", "resolution", "report", "addendum"):
+            ok(await chair.sign(name))
+        await tended(cell.services)
+        ok(await review(officer, True))
+        path = f"sessions/{SESSION}/dossier?recording=1"
+        ours, theirs = await chair("GET", f"/api/{path}"), await officer.get(f"/api/officer/{path}")
+        (folder / "page.html").write_bytes((await officer.get("/api/verifier")).content)
+    await destroy_recording(cell, committee, chair)
+    after = await chair("GET", f"/api/{path}")
+    await cell.stop()
+    await committee.stop()
+    keys = {"cell": cell.services.keys.seal, "committee": committee.services.keys.seal}
+    dossiers = {"cell": ours.content, "committee": theirs.content, "destroyed": after.content}
+    return Truth(dossiers, keys, meeting.keys["p04"], recorder_of(cell))
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="module")
+async def page(truth: Truth, folder: Path) -> AsyncIterator[Page]:
+    async with async_playwright() as playwright:
+        browser = await playwright.chromium.launch(executable_path="/usr/bin/chromium")
+        page = await browser.new_page(offline=True)
+        await page.goto((folder / "page.html").as_uri())
+        yield page
+        await browser.close()
+
+
+async def test_the_table_has_every_deed():
+    assert [row[0] for row in ROWS] == list(DEEDS)
+
+
+@pytest.mark.parametrize(("row", "who", "word", "but", "says"), ROWS, ids=[r[0] for r in ROWS])
+async def test_command_and_page_give_the_verdict_of_the_table(
+    truth: Truth, page: Page, folder: Path, row: str, who: str, word: str, but: str, says: str
+):
+    forger, path = Forger(truth, who if who == "committee" else "cell"), folder / f"{row}.zip"
+    known = [forger.rows[-1]["hash"]] if row.endswith("-known") else []
+    made = DEEDS[row](forger)
+    path.write_bytes(made if isinstance(made, bytes) else made.sealed())
+    verdict = await asyncio.to_thread(verify_dossier, path, Means(findings, signatures, known))
+    named = [
+        one.sentence for one in verdict.findings.found if one.level != "ok" or word == "complete"
+    ]
+    assert (verdict.word, verdict.headline) == (word, WORDS[word]), verdict.reasons
+    assert says in " ".join(named + verdict.reasons)
+
+    await page.fill("#known", "".join(known))
+    await page.set_input_files("#files", path)
+    card = page.locator("article[data-word]", has_text=path.name)
+    shown = await card.text_content(timeout=200_000)
+    if not but:
+        assert await card.get_attribute("data-word") == word, shown
+        assert await card.locator("h2 + ul li").all_text_contents() == verdict.reasons
+    if but or word in ("complete", "gaps"):
+        assert "Trang này không kiểmChữ ký số của từng người" in shown
+        assert (await card.locator("h2").text_content()).startswith("Những phần đã kiểm")
+
+
+async def test_no_file_can_be_changed_or_removed(truth: Truth, tmp_path: Path):
+    files, path = files_in(truth.dossiers["cell"]), tmp_path / "changed.zip"
+    for name, data in files.items():
+        for other in (flipped(data), None):
+            path.write_bytes(zipped(files | {name: other}))
+            verdict = verify_dossier(path, Means())
+            assert (verdict.word, verdict.sealed_by) == ("altered", ""), name
+
+
+async def test_the_command_says_it(truth: Truth, tmp_path: Path, capsys):
+    path = tmp_path / "ho-so.zip"
+    forger = Forger(truth, "cell")
+    path.write_bytes(
+        forger.drop(*(n for n in forger.data if re.match("documents/(?!res)", n))).sealed()
+    )
+    known = fingerprint(truth.keys["committee"].public)
+    assert await asyncio.to_thread(cli.main, ["verify", str(path), "--known", known]) == 0
+    told = capsys.readouterr().out
+    assert f"Kết luận: {WORDS['gaps']}.\n  - Biên bản: hồ sơ chưa có bản ký số." in told
+    assert "mà đồng chí có khớp với hồ sơ" in told
+    assert "Không kiểm" not in told

@@ -1,0 +1,277 @@
+"""Every row of the table in docs/dossier-format.md, done to a true dossier."""
+
+import hashlib
+import io
+import json
+import zipfile
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from typing import Any, Self
+
+from recording.manifest import Chain
+from recording.signing import Signer
+from server.archive.bagging import Bag
+from server.reports.bundle import packed, unpacked
+from voting.rules import rules_of_log
+from voting.signing import PrivateKey, canonical_bytes, statement_hash, to_base64url
+
+Files = dict[str, bytes]
+Data = dict[str, Any]
+LOG, REPORT, PAPER = "evidence/log.jsonl", "evidence/report.zip", "papers/01.pdf"
+MANIFEST = "evidence/recording/manifest.jsonl"
+VOICE = "evidence/recording/segments/TR_mic1-00000.webm"
+RESOLUTION, MINUTES = "documents/resolution-v1", "documents/minutes-v1"
+RETURNED, LONG_AGO = "report/returned-v1.zip", "2020-01-01T00:00:00.000Z"
+STRANGER = PrivateKey.generate()
+STRANGERS = {"spki": to_base64url(STRANGER.public.spki)}
+
+
+@dataclass(frozen=True)
+class Truth:
+    """Dossiers and keys by keeper; the key of the last who voted, and the recorder's."""
+
+    dossiers: dict[str, bytes]
+    keys: dict[str, PrivateKey]
+    device: PrivateKey
+    recorder: Signer
+
+
+def files_in(dossier: bytes) -> Files:
+    with zipfile.ZipFile(io.BytesIO(dossier)) as file:
+        return {name.partition("/")[2]: file.read(name) for name in file.namelist()}
+
+
+def zipped(files: dict[str, bytes | None]) -> bytes:
+    out = io.BytesIO()
+    with zipfile.ZipFile(out, "w") as file:
+        for name, data in files.items():
+            if data is not None:
+                file.writestr(name, data)
+    return out.getvalue()
+
+
+def flipped(data: bytes, at: int | None = None) -> bytes:
+    at = len(data) // 2 if at is None else at
+    return data[:at] + bytes([data[at] ^ 1]) + data[at + 1 :]
+
+
+def sha256(data: bytes) -> str:
+    return hashlib.sha256(data).hexdigest()
+
+
+class Forger:
+    """With that keeper's dossier and key. Paths are those under `data/`."""
+
+    def __init__(self, truth: Truth, keeper: str) -> None:
+        self.truth, self.key, self.whole = truth, truth.keys[keeper], truth.dossiers[keeper]
+        self.bag = files_in(self.whole)
+        self.data = {name[5:]: one for name, one in self.bag.items() if name.startswith("data/")}
+        self.rows = [json.loads(line) for line in self.data[LOG].splitlines()]
+        self.seal = json.loads(self.bag["seal.json"])
+
+    def sealed(self, key: PrivateKey | None = None, **record: Any) -> bytes:
+        out = io.BytesIO()
+        with zipfile.ZipFile(out, "w") as file:
+            bag = Bag(file, "ho-so")
+            for name, data in self.data.items():
+                bag.add(name, data)
+            bag.seal({}, self.seal["record"] | record, key or self.key)
+        return out.getvalue()
+
+    def put(self, name: str, data: bytes) -> Self:
+        self.data[name] = data
+        return self
+
+    def flip(self, name: str) -> Self:
+        return self.put(name, flipped(self.data[name]))
+
+    def drop(self, *names: str) -> Self:
+        for name in names:
+            del self.data[name]
+        return self
+
+    def json(self, name: str) -> Any:
+        return json.loads(self.data[name])
+
+    def edit(self, name: str, **fields: Any) -> Self:
+        return self.put(name, canonical_bytes(self.json(name) | fields))
+
+    def at(self, kind: str) -> int:
+        """The place of the last such line."""
+        return max(n for n, row in enumerate(self.rows) if row["type"] == kind)
+
+    def said(self, kind: str) -> Data:
+        return json.loads(self.rows[self.at(kind)]["body"])["data"]
+
+    def line(self, kind: str, **fields: Any) -> Self:
+        row = self.rows[self.at(kind)]
+        body = canonical_bytes(json.loads(row["body"]) | {"data": self.said(kind) | fields})
+        row |= {"body": body.decode(), "payload_hash": sha256(bytes.fromhex(row["salt"]) + body)}
+        return self.chained()
+
+    def times(self, kind: str, times: int) -> Self:
+        at = self.at(kind)
+        self.rows[at : at + 1] = [dict(self.rows[at]) for _ in range(times)]
+        return self.chained()
+
+    def cut(self, kind: str) -> Self:
+        del self.rows[self.at(kind) :]
+        return self.chained()
+
+    def emptied(self, kind: str) -> Self:
+        self.rows[self.at(kind)] |= {"salt": "", "body": ""}
+        return self.chained()
+
+    def chained(self) -> Self:
+        prev = "0" * 64
+        for seq, row in enumerate(self.rows, 1):
+            row |= {"seq": seq, "prev": prev}
+            header = {name: row[name] for name in row.keys() - {"hash", "salt", "body"}}
+            prev = row["hash"] = statement_hash(header)
+        if "evidence/export.json" in self.data:
+            head = {name: self.rows[-1][name] for name in ("session", "seq", "hash", "time")}
+            self.edit("evidence/export.json", head=head | {"signature": self.key.sign(head)})
+        return self.put(LOG, b"".join(canonical_bytes(row) + b"\n" for row in self.rows))
+
+    def ballot(self, key: PrivateKey, **fields: Any) -> Self:
+        new = self.said("ballot-cast")["ballot"] | fields
+        return self.line(
+            "ballot-cast", ballot=new, hash=statement_hash(new), signature=key.sign(new)
+        )
+
+    def record(self, stem: str, **fields: Any) -> Self:
+        """Sealed anew, for the PDF as it now is."""
+        record, pdf = self.json(f"{stem}.json")["record"] | fields, self.data[f"{stem}.pdf"]
+        record |= {"sha256": sha256(pdf), "unsigned_sha256": sha256(pdf[: record["unsigned_size"]])}
+        return self.edit(f"{stem}.json", record=record, signature=self.key.sign(record))
+
+
+def repacked(f: Forger) -> bytes:
+    moved = {"Hồ sơ\\2026\\" + name.replace("/", "\\"): data for name, data in f.bag.items()}
+    return zipped(moved | {"__MACOSX/._bagit.txt": b"x", "Hồ sơ\\2026\\data\\Thumbs.db": b"x"})
+
+
+def seal_dated(f: Forger) -> bytes:
+    f.seal["record"]["made_at"] = LONG_AGO
+    return zipped(f.bag | {"seal.json": canonical_bytes(f.seal)})
+
+
+def own_committee(f: Forger) -> bytes:
+    f = Forger(f.truth, "committee")
+    listed = [*f.json("evidence/keys.json")["committees"], STRANGERS]
+    return f.edit("evidence/keys.json", committees=listed).sealed(STRANGER)
+
+
+def other_rules(f: Forger) -> Forger:
+    rules = rules_of_log(f.said("convened")["rules"]).adjusted({"floor.seconds": 1}, "cấp ủy")
+    return f.line("convened", rules=rules.to_data(), rule_version=rules.version)
+
+
+def redacted(f: Forger) -> bytes:
+    gone = {"part": f"line/{f.at('concluded') + 1}", "reason": "destroyed", "rule": "7-QĐ/ĐU"}
+    return f.emptied("concluded").sealed(absent=[gone])
+
+
+def report_resealed(f: Forger) -> Forger:
+    package = unpacked(f.data[REPORT])
+    package.files["minutes.pdf"] = f.flip("report/minutes.pdf").data["report/minutes.pdf"]
+    for file in package.manifest["files"]:
+        file["sha256"] = sha256(package.files[file["name"]])
+    package = replace(package, signature=f.key.sign(package.manifest))
+    return f.put(REPORT, packed(package, f.key.public.spki))
+
+
+def document_resealed(f: Forger) -> Forger:
+    pdf = f.data[f"{RESOLUTION}.pdf"]
+    return f.put(f"{RESOLUTION}.pdf", flipped(pdf, pdf.index(b"\nendstream") - 1)).record(
+        RESOLUTION
+    )
+
+
+def document_replayed(f: Forger) -> Forger:
+    for form in ("json", "pdf"):
+        f.put(f"documents/resolution-v2.{form}", f.data[f"{RESOLUTION}.{form}"])
+    return f
+
+
+def manifest_resigned(f: Forger) -> Forger:
+    chain, lines = Chain(), b""
+    for raw in f.data[MANIFEST].replace(b"p04", b"p02").splitlines():
+        line, chain = chain.line(json.loads(raw))
+        lines += line
+    body, name = json.dumps({"session_id": "s1", "head": chain.head}), "evidence/statements.jsonl"
+    f.edit(name, body=body, signature=f.truth.recorder.headers(body.encode())["X-Signature"])
+    return f.put(name, f.data[name] + b"\n").put(MANIFEST, lines)
+
+
+def unconsented(f: Forger) -> Forger:
+    name = "evidence/recording/destruction.json"
+    (certificate,) = json.loads(files_in(f.truth.dossiers["destroyed"])[f"data/{name}"])
+    return f.drop(VOICE).put(name, canonical_bytes([certificate | {"consent": None}]))
+
+
+def upper_receipt(f: Forger) -> Forger:
+    other = f.json("receipts.json")[0]["record"] | {"session": "s2"}
+    signed = [{"record": other, "signature": f.key.sign(other)}]
+    return f.put("receipts.json", canonical_bytes(signed))
+
+
+# What gives the forger back is then sealed with the keeper's key.
+DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
+    "untouched": lambda f: f.whole,
+    "of-committee": lambda f: f.truth.dossiers["committee"],
+    "destroyed": lambda f: f.truth.dossiers["destroyed"],
+    "repacked": repacked,
+    "byte": lambda f: zipped(f.bag | {f"data/{LOG}": flipped(f.data[LOG])}),
+    "removed": lambda f: zipped(f.bag | {f"data/{PAPER}": None}),
+    "added": lambda f: zipped(f.bag | {"data/nghi-quyet.pdf": b"%PDF"}),
+    "torn": lambda f: f.whole[: len(f.whole) // 2],
+    "rehashed": lambda f: zipped(
+        files_in(f.flip(PAPER).sealed()) | {"seal.json": f.bag["seal.json"]}
+    ),
+    "own-seal": lambda f: f.sealed(STRANGER),
+    "own-committee": own_committee,
+    "seal-dated": seal_dated,
+    "line-changed": lambda f: f.put(LOG, f.data[LOG].replace(b"disapprove", b"approve")),
+    "ballot-changed": lambda f: f.ballot(f.key, choice="approve"),
+    "ballot-removed": lambda f: f.times("ballot-cast", 0),
+    "ballot-replayed": lambda f: f.times("ballot-cast", 2),
+    "check-in-replayed": lambda f: f.times("checked-in", 2),
+    "ballot-spliced": lambda f: f.ballot(f.truth.device, session="s2"),
+    "ballot-resigned": lambda f: f.ballot(f.truth.device, choice="approve"),
+    "other-rules": other_rules,
+    "head-dated": lambda f: f.line("head-witnessed", received_at=LONG_AGO),
+    "keys-swapped": lambda f: f.edit("evidence/keys.json", committees=[STRANGERS]),
+    "log-cut": lambda f: f.cut("closed"),
+    "rolled-back": lambda f: f.cut("report-received"),
+    "rolled-back-known": lambda f: f.cut("report-received"),
+    "redacted": redacted,
+    "emptied": lambda f: f.emptied("concluded"),
+    "report-resealed": report_resealed,
+    "report-replayed": lambda f: f.put(REPORT, f.data[RETURNED]),
+    "former-replaced": lambda f: f.put(RETURNED, f.data[REPORT]),
+    "copy-changed": lambda f: f.flip("report/minutes.pdf"),
+    "paper-changed": lambda f: f.flip(PAPER),
+    "paper-removed": lambda f: f.drop(PAPER),
+    "paper-lost": lambda f: f.drop(PAPER).sealed(absent=[{"part": PAPER, "reason": "lost"}]),
+    "metadata-changed": lambda f: f.edit("metadata.json", date=LONG_AGO),
+    "document-changed": lambda f: f.flip(f"{RESOLUTION}.pdf"),
+    "document-resealed": document_resealed,
+    "document-removed": lambda f: f.drop(f"{RESOLUTION}.pdf", f"{RESOLUTION}.json"),
+    "document-unsigned": lambda f: f.put(f"{MINUTES}.pdf", f.data["report/minutes.pdf"]).record(
+        MINUTES, signed=0
+    ),
+    "document-replayed": document_replayed,
+    "document-spliced": lambda f: f.record(RESOLUTION, session="s2"),
+    "document-dated": lambda f: f.record(RESOLUTION, issued_at=LONG_AGO),
+    "dossier-dated": lambda f: f.sealed(made_at=LONG_AGO),
+    "other-format": lambda f: f.sealed(format="chibo-dossier/2"),
+    "media-changed": lambda f: f.flip(VOICE),
+    "media-removed": lambda f: f.drop(VOICE),
+    "unconsented": unconsented,
+    "manifest-resigned": manifest_resigned,
+    "upper-log": lambda f: f.line("concluded", text="Chi bộ nhận khuyết điểm."),
+    "upper-document": lambda f: f.record(RESOLUTION),
+    "upper-receipt": upper_receipt,
+    "upper-media": lambda f: f.drop(VOICE),
+}

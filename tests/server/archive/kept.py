@@ -1,0 +1,82 @@
+"""A session with a paper and a recording, reported between two real installations."""
+
+import hashlib
+import json
+from dataclasses import replace
+
+from recording.disk import SessionDisk
+from recording.signing import Signer
+from server.convening.documents import file_blob
+from server.session.log import events as e
+from server.session.log.times import to_text
+from server.store import handovers, recordings, sessions
+from server.submission.app_client import AppClient
+from server.submission.reviews import ask_reviews
+from server.vault.destroying import Destroyer
+from tests.server.issuing.office import Person, people_of
+from tests.server.recordings.conftest import Recorded
+from tests.server.session.meeting import Meeting
+from tests.server.submission.installations import SESSION, Installation, meeting_of, ok, until
+from tests.server.vault.conftest import escort_of
+from tests.server.vault.test_destruction import seconded, without_term
+
+PAPER = b"%PDF-1.7 ke hoach"
+
+
+def recorder_of(cell: Installation) -> Signer:
+    return Signer.load(cell.config.recorder_spki_file.with_suffix(".pem"))
+
+
+async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
+    m, services = meeting_of(cell), cell.services
+    file = {"pages": 1, "size": len(PAPER), "sha256": hashlib.sha256(PAPER).hexdigest()}
+    file["late_reason"] = "Cấp trên mới gửi"
+    paper = e.DocumentLine(
+        id="d1", item_id="i1", name="Kế hoạch", uploaded_at=to_text(m.now), **file
+    )
+    m = Meeting(replace(m.state.convened, documents=(paper,), title="=Sinh hoạt\ntháng 12"))
+    await services.blobs.put(file_blob("d1"), PAPER)
+    m.gather().open().roll_call().to_items()
+    disk = SessionDisk(cell.config.recording_dir, SESSION, SESSION)
+    disk.open()
+    for n in (1, 4):
+        made = Recorded(disk, m.now, {"audio": b"voice %d" % n})
+        made.segment(f"TR_mic{n}", 0, f"p0{n}", "microphone", 0)
+    said = {"session_id": SESSION, "seq": disk.seq, "head": disk.head}
+    body = json.dumps(said)
+    signed = recorder_of(cell).headers(body.encode())
+    by = {"key_id": signed["X-Key-Id"]}
+    point = {"manifest_seq": disk.seq, "manifest_head": disk.head, "nonce": "", "tracks": 2}
+    point |= {"hash": hashlib.sha256(body.encode()).hexdigest(), "segments": 2, "bytes": disk.size}
+    m.append([e.Checkpointed(**point, **by)], e.RECORDER)
+    m.to_vote().voted(p01="approve", p02="approve", p03="approve", p04="disapprove").to_close()
+    facts = disk.end(True)
+    end = {name: facts[name] for name in ("head", "segments", "duration_ms", "bytes")}
+    m.append([e.RecordingFinished(**end)], e.RECORDER)
+    people = await people_of(cell, m)
+    posted = {"received_at": m.now, "body": body, "signature": signed["X-Signature"]}
+    await services.database.write(sessions.add_checkpoint, said | by | posted)
+    await services.database.write(recordings.finish, SESSION, end, m.now)
+
+    async def handed_over() -> bool:
+        row = await services.database.read(handovers.of_session, SESSION)
+        return row["state"] == "done" and bool(await cell.events("head-witnessed"))
+
+    async with cell.worker():
+        await until(lambda: cell.events("report-received"))
+        await until(handed_over)
+    return m, people
+
+
+async def destroy_recording(cell: Installation, committee: Installation, chair: Person) -> None:
+    """At the cell, as the rules let it once the report is accepted."""
+    for side in (cell, committee):
+        await without_term(side)
+    async with escort_of(cell) as escort:
+        app = AppClient(cell.config, cell.services.keys)
+        await ask_reviews(cell.services, escort.client, app)
+        await app.close()
+        asked = {"act": "ask", "reason": "Theo 12-QĐ/ĐU"}
+        ok(await chair("POST", f"/api/sessions/{SESSION}/keeping", json=asked))
+        await seconded(cell)
+        await Destroyer(cell.services, escort).step()

@@ -1,0 +1,110 @@
+"""What is carried elsewhere, how long things are kept, and damage that is found in time."""
+
+import io
+import zipfile
+from datetime import UTC, date, datetime
+
+import pytest
+from python_calamine import CalamineWorkbook
+
+from server.archive.describing import retention
+from server.archive.rounds import check_due
+from server.convening.documents import file_blob
+from server.operations.condition import alarms_of
+from server.operations.looking import Senses, look
+from server.store import tables as t
+from server.store.need_tables import cell_officer
+from server.verify.command import verify_dossier
+from server.verify.dossier import Means
+from tests.server.archive.forger import flipped
+from tests.server.archive.kept import held
+from tests.server.issuing.office import later
+from tests.server.submission.installations import SESSION, Installation, ok
+from voting.rules import rules_at
+
+pytestmark = pytest.mark.real_time
+OURS, CHECKS = f"/api/sessions/{SESSION}", "/api/admin/archive"
+
+
+def rows_of(sheet: bytes) -> list[list]:
+    return CalamineWorkbook.from_filelike(io.BytesIO(sheet)).get_sheet_by_index(0).to_python()
+
+
+def test_all_is_kept_for_ever_until_a_body_gives_a_term():
+    ruled = {"archive.papers_permanent": False, "archive.papers_years": 5}
+    rules = rules_at(date(2026, 12, 1)).adjusted(ruled, "7-QĐ/ĐU")
+    record, _, papers, _ = retention(rules, datetime(2026, 12, 31, 18, tzinfo=UTC))
+    assert (record.words, record.until, record.uncertain) == ("Vĩnh viễn", None, True)
+    assert (papers.until, papers.source) == (date(2032, 12, 31), "7-QĐ/ĐU")  # 2027 in Vietnam
+
+
+async def test_documents_are_carried_elsewhere_and_that_is_written_down(pair):
+    _, (chair, *_) = await held(pair[0])
+    package = zipfile.ZipFile(io.BytesIO((await chair("GET", f"{OURS}/package")).content))
+    minutes = await chair("GET", f"{OURS}/reports/minutes.pdf")
+    assert package.read("01-bien-ban.pdf") == minutes.content
+    assert {"01-bien-ban.docx", "02-bao-cao.pdf", "02-bao-cao.docx"} < set(package.namelist())
+    assert "chưa đủ chữ ký: 01-bien-ban.pdf" in package.read("viec-can-lam.txt").decode()
+    assert ["Số, ký hiệu", "Số 01-BB/CB"] in rows_of(package.read("phieu-thong-tin.xlsx"))
+
+    empty = await chair("POST", f"{OURS}/filings", json={"place": "archive", "reference": " "})
+    assert empty.json()["code"] == "filing_without_reference"
+    for _ in range(2):
+        told = {"place": "archive", "reference": "Hộp 3"}
+        kept = ok(await chair("POST", f"{OURS}/filings", json=told))
+    assert [one["by"] for one in kept["filings"]] == ["Đảng viên 01"]
+    _, listed = rows_of((await chair("GET", kept["transfer_list"])).content)
+    assert (listed[3], listed[5]) == ("=Sinh hoạt tháng 12", "Vĩnh viễn")
+    assert listed[-1].endswith("Đảng viên 01: Hộp 3")
+
+    async with await pair[1].officer() as officer, await pair[1].officer() as other:
+        url = ok(await officer.get(f"/api/officer/sessions/{SESSION}/archive"))["transfer_list"]
+        assert len(rows_of((await other.get(url)).content)) == 2
+        of = {"peer_id": "installation1", "cell_id": "cell1", "assigned_at": datetime.now(UTC)}
+        of["account_id"] = ok(await officer.get("/api/me"))["account_id"]
+        await pair[1].services.database.write(lambda conn: conn.execute(cell_officer.insert(), of))
+        assert [len(rows_of((await one.get(url)).content)) for one in (officer, other)] == [2, 1]
+
+
+async def faults(site: Installation) -> str:
+    async with await site.officer("administrator") as administrator:
+        assert ok(await administrator.post(CHECKS))["waiting"] == 1
+        await check_due(site.services)
+        damaged = ok(await administrator.get(CHECKS))["damaged"]
+    return " ".join(fault for one in damaged for fault in one["faults"])
+
+
+async def alarmed(site: Installation) -> bool:
+    now = site.services.clock()
+    alarms = alarms_of(await look(site.services, Senses(), now), now)
+    return "archive_damaged" in [one.code for one in alarms]
+
+
+async def test_damage_is_found_on_schedule_and_the_alarm_ends_with_it(pair, tmp_path):
+    cell, committee = pair
+    _, (chair, *_) = await held(cell)
+    blobs, theirs = (site.config.data_dir / "blobs" for site in pair)
+    ours = [*(blobs / "report").rglob("*.*"), *cell.config.recording_dir.rglob("*.webm")]
+    copies, inbox = [*(theirs / "recording").glob("*/*")], [*(theirs / "inbox").iterdir()]
+    assert (len(ours), len(copies), len(inbox)) == (9, 2, 1)
+    for site, files in ((cell, ours), (committee, copies), (committee, inbox)):
+        for file in files:
+            file.write_bytes(flipped(file.read_bytes()))
+        found = await faults(site)
+        assert [file.name for file in files if file.name not in found] == []
+        assert await alarmed(site)
+        for file in files:
+            file.write_bytes(flipped(file.read_bytes()))
+        assert await faults(site) == ""
+
+    (blobs / file_blob("d1")).unlink()
+    (tmp_path / "dossier.zip").write_bytes((await chair("GET", f"{OURS}/dossier")).content)
+    verdict = verify_dossier(tmp_path / "dossier.zip", Means())
+    assert (verdict.word, "không còn tệp này" in verdict.reasons[0]) == ("gaps", True)
+    salted = t.event_payload.update().where(t.event_payload.c.seq == 9).values(salt="00")
+    await cell.services.database.write(lambda conn: conn.execute(salted))
+    await check_due(later(cell, days=29))
+    assert not await alarmed(cell)
+    await check_due(later(cell, days=31))
+    log, paper = ok(await chair("GET", f"{OURS}/archive"))["faults"]
+    assert ("nhật ký buổi họp" in log, file_blob("d1") in paper) == (True, True)

@@ -1,0 +1,39 @@
+// Makes the page that verifies dossiers one file, with Python in it. The server adds the verifier's
+// source as it gives the page out (server/archive/page.py).
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
+import { build } from 'vite';
+
+const at = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
+const pyodide = (name) => readFileSync(at(`node_modules/pyodide/${name}`));
+
+async function script(name) {
+  const lib = { entry: at(`src/verifier/${name}.ts`), formats: ['iife'], name };
+  const [made] = await build({ configFile: false, logLevel: 'warn', build: { lib, write: false } });
+  return made.output[0].code;
+}
+
+const page = await script('page');
+const worker = [pyodide('pyodide.asm.js'), pyodide('pyodide.js'), await script('worker')];
+const parts = {
+  worker: gzipSync(worker.join('\n;\n')),
+  wasm: gzipSync(pyodide('pyodide.asm.wasm')),
+  stdlib: pyodide('python_stdlib.zip'),
+  lock: Buffer.from(JSON.stringify({ ...JSON.parse(pyodide('pyodide-lock.json')), packages: {} })),
+};
+// No connection is allowed: the browser itself sees to it that a dossier goes nowhere.
+const own = `'sha256-${createHash('sha256').update(page).digest('base64')}'`;
+const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src ${own} 'wasm-unsafe-eval'; worker-src blob:`;
+const html = [
+  '<!doctype html><html lang="vi"><meta charset="utf-8">',
+  '<!-- Holds Pyodide (MPL-2.0, source: github.com/pyodide/pyodide), Python (PSF), noble-curves (MIT), rfc8785 (Apache-2.0). -->',
+  `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
+  readFileSync(at('src/verifier/page.html')),
+  `<script>${page}</script>`,
+  ...Object.entries(parts).map(
+    ([id, bytes]) => `<script type="text/plain" id="${id}">${bytes.toString('base64')}</script>`,
+  ),
+];
+writeFileSync(at('dist/verifier.html.gz'), gzipSync(html.join('\n'), { level: 1 }));

@@ -1,0 +1,102 @@
+/** The page that verifies a dossier: one file, which asks no server for anything. */
+import { verifier as words } from '../texts/vi/verifier';
+import type { Question } from './worker';
+
+interface Verdict {
+  word: string;
+  headline: string;
+  reasons: string[];
+  skipped: string[];
+  checks: string[];
+}
+
+const find = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
+
+function make(tag: string, ...children: (Node | string)[]): HTMLElement {
+  const element = document.createElement(tag);
+  element.append(...children);
+  return element;
+}
+
+const list = (lines: string[]) => make('ul', ...lines.map((line) => make('li', line)));
+
+function carried(id: string): Blob {
+  const text = atob(find(id).textContent ?? '');
+  const bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
+  return new Blob([bytes]);
+}
+
+const unpacked = (id: string) =>
+  new Response(carried(id).stream().pipeThrough(new DecompressionStream('gzip'))).blob();
+
+async function start() {
+  const script = new Blob([await unpacked('worker')], { type: 'text/javascript' });
+  const parts: Question['parts'] = {
+    wasm: await unpacked('wasm'),
+    stdlib: carried('stdlib'),
+    lock: carried('lock'),
+    program: carried('program'),
+  };
+  return { worker: new Worker(URL.createObjectURL(script)), parts };
+}
+
+let started: ReturnType<typeof start> | undefined;
+
+async function verdictOf(file: File): Promise<Verdict> {
+  const { worker, parts } = await (started ??= start());
+  return new Promise((resolve, reject) => {
+    worker.onmessage = ({ data }) =>
+      data.told ? resolve(JSON.parse(data.told)) : reject(data.error);
+    worker.onerror = (event) => reject(event.message);
+    worker.postMessage({ parts, file, known: find<HTMLTextAreaElement>('known').value });
+  });
+}
+
+function failed(error: unknown): Verdict {
+  void started?.then(
+    ({ worker }) => worker.terminate(),
+    () => {},
+  );
+  started = undefined;
+  const told = { headline: words.unknown, reasons: [words.failed], checks: [String(error)] };
+  return { word: 'unknown', skipped: [], ...told };
+}
+
+function show(verdict: Verdict, card: HTMLElement) {
+  card.lastChild?.replaceWith(make('h2', verdict.headline), list(verdict.reasons));
+  if (verdict.skipped.length)
+    card.append(make('h3', words.skipped), list(verdict.skipped), make('p', words['skipped.how']));
+  card.append(make('details', make('summary', words.checks), list(verdict.checks)));
+  card.dataset.word = verdict.word;
+}
+
+/** One after the other, and only once all that the page carries has come. */
+let turn = new Promise<unknown>((go) => addEventListener('DOMContentLoaded', go));
+let chosen: File[] = [];
+
+function check(files: File[]) {
+  chosen = files;
+  find('verdicts').replaceChildren();
+  for (const file of files) {
+    const card = make('article', make('p', file.name), make('p', words.checking));
+    find('verdicts').append(card);
+    turn = turn.then(async () => show(await verdictOf(file).catch(failed), card));
+  }
+}
+
+for (const element of document.querySelectorAll<HTMLElement>('[data-text]'))
+  element.textContent = words[element.dataset.text as keyof typeof words];
+find('save').hidden = location.protocol === 'file:';
+find('again').onclick = () => check(chosen);
+const input = find<HTMLInputElement>('files');
+find('choose').onclick = () => input.click();
+input.onchange = () => {
+  check([...(input.files ?? [])]);
+  input.value = '';
+};
+addEventListener('dragover', (event) => event.preventDefault());
+addEventListener('drop', (event) => {
+  event.preventDefault();
+  check([...(event.dataTransfer?.files ?? [])]);
+});
