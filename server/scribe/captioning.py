@@ -18,6 +18,7 @@ from server.words.wire import MOST_TEXT, HeardLine
 AT_ONCE = 3  # speakers of a session
 LINES = 6  # that are kept for readers
 TOO_LATE_NS = 3_000_000_000  # older sound is left to the transcript
+SKIPPED = "…"
 STOPPED_NS = 600_000_000  # without a packet
 ABOVE_NOISE = 2.5
 NOISE_RISES = 1.005  # a frame; it falls at once
@@ -36,6 +37,7 @@ class _Microphone:
     def __init__(self, participant: str) -> None:
         self.participant, self.heard_ns = participant, 0
         self.line: _Line | None = None
+        self.skipped = False  # sound before the next line
         self._decoder, self._ticks = Decoder(), 0
         self._before: Samples = np.zeros(EDGE, np.float32)
         self._noise, self._speech = SILENT, 0.0
@@ -64,7 +66,8 @@ class _Microphone:
 
     def hear(self, sound: Samples, model: Callable[[], Embedded]) -> tuple[_Line, list[str]]:
         if self.line is None:
-            self.line = _Line(Stream(model()), secrets.token_hex(4))
+            self.line = _Line(Stream(model()), secrets.token_hex(4), SKIPPED * self.skipped)
+            self.skipped = False
             sound, self._before = np.concatenate([self._before, sound]), np.zeros(EDGE, np.float32)
         return self.line, self.line.stream.more(levelled(sound, self._speech))
 
@@ -81,7 +84,10 @@ class Captioning:
         """Whether there is something new to show. Raises Unusable or OSError."""
         before = dict(self.lines)
         for head, units in self._journals.news():
-            if fresh := [one for one in units if now_ns - one.arrival_ns < TOO_LATE_NS]:
+            fresh = [one for one in units if now_ns - one.arrival_ns < TOO_LATE_NS]
+            if len(fresh) < len(units) and head.track in self._microphones:
+                self._skip(self._microphones[head.track])
+            if fresh:
                 if head.track not in self._microphones:
                     self._microphones[head.track] = _Microphone(head.participant)
                 self._microphones[head.track].heard_ns = now_ns
@@ -107,6 +113,12 @@ class Captioning:
         paused = not loud and blanks >= (BREATH if seconds > LONG else PAUSE)
         if paused or blanks >= 3 * PAUSE or seconds > LONGEST:  # noise makes way for a speaker
             self._end(microphone)
+
+    def _skip(self, microphone: _Microphone) -> None:
+        """Readers must see that something is missing: two halves would read as one sentence."""
+        line, microphone.line, microphone.skipped = microphone.line, None, True
+        if line is not None and line.id in self.lines:
+            self._add(microphone, line, [SKIPPED])
 
     def _end(self, microphone: _Microphone) -> None:
         line, microphone.line = microphone.line, None

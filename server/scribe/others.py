@@ -30,6 +30,7 @@ class Sherpa:
         self._favours = vocabulary.is_file()
         tokens = Path(files["tokens"]).read_text("utf-8")
         self._capitals = sum(map(str.isupper, tokens)) > sum(map(str.islower, tokens))
+        self._pieces = {" ", *tokens.split()}
         spelling = {"modeling_unit": "bpe", "bpe_vocab": str(vocabulary)} if self._favours else {}
         try:
             self._model = sherpa_onnx.OfflineRecognizer.from_transducer(
@@ -40,7 +41,9 @@ class Sherpa:
 
     def hear(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
         plain = ("".join(c if c.isalpha() else " " for c in phrase) for phrase in phrases)
-        favoured = "/".join(one.upper() if self._capitals else one.lower() for one in plain)
+        cased = (one.upper() if self._capitals else one.lower() for one in plain)
+        # One phrase that it cannot spell makes it drop all, and write them into the log.
+        favoured = "/".join(one for one in cased if one.strip() and set(one) <= self._pieces)
         stream = self._model.create_stream(favoured if self._favours and favoured else None)
         stream.accept_waveform(RATE, levelled(sound, level(sound)) / 32768)
         self._model.decode_stream(stream)

@@ -1,9 +1,9 @@
 """A transcript as it is kept, and what screens see of it. Times are ms since 1970."""
 
 from datetime import datetime
-from typing import Literal
+from typing import Literal, Self
 
-from pydantic import Field
+from pydantic import Field, model_validator
 
 from server.http.model import Model
 from server.words.wire import MOST_TEXT, Name, Recognised
@@ -62,6 +62,12 @@ class HandedTranscript(Model):
     roster: list[Name] = Field(default=[], max_length=2000)
     utterances: list[Utterance] = Field(default=[])
     unread: int = 0
+
+    @model_validator(mode="after")
+    def _each_once(self) -> Self:
+        if len({one.id for one in self.utterances}) < len(self.utterances):
+            raise ValueError("two utterances have one id")
+        return self
 
 
 class Transcript(HandedTranscript):

@@ -88,6 +88,18 @@ def test_captions_come_while_it_is_said_and_take_nothing_back(
     assert max(seen) - ended < 1200
 
 
+def test_captions_that_fell_behind_say_so_and_join_no_halves(disk: SessionDisk, ears: Ears) -> None:
+    captioning = Captioning(disk.directory, ears.embedded)
+    speech = np.r_[silence(0.5), clip()[: 3 * RATE], silence(3), clip()[: 3 * RATE]]
+    for now in speaking(disk, "p04", speech, BEGIN):
+        if not 3400 < now - BEGIN < 9400:  # meanwhile it got no processor
+            captioning.go_on(now * 10**6)
+    captioning.close()
+    before, after = (one.text for one in captioning.lines.values())
+    assert before.endswith(" …")
+    assert after.startswith("… ")
+
+
 def test_steady_noise_is_not_listened_to_and_who_never_pauses_is_cut_without_loss() -> None:
     noise = np.random.default_rng(1).normal(0, 300, 50 * RATE).astype(np.float32)
     assert stretches(noise) == []
