@@ -1,0 +1,87 @@
+"""Somebody speaks: a phone shows captions, and afterwards a word of it is found and played."""
+
+import asyncio
+import re
+from contextlib import AsyncExitStack
+from pathlib import Path
+
+import pytest
+from playwright.async_api import expect
+
+from server.demo.headless import HeadlessMember
+from server.demo.members import fresh_token
+from signaling.client.member import SyntheticMember
+from tests.e2e.drive import press_next
+from tests.e2e.meeting import CALM, CHAIR, DEPUTY
+from tests.e2e.screens import PHONE, Screen, chromium
+from tests.e2e.stack import Stack
+from tests.server.submission.installations import until
+from tests.server.words.speaking import SAID, voice
+
+pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
+
+
+async def test_captions_appear_and_a_word_is_found_and_played(tmp_path: Path) -> None:
+    stack = Stack(tmp_path / "data", CHIBO_SCRIBE="on")
+    async with AsyncExitStack() as leaving:
+        leaving.callback(stack.stop)
+        await asyncio.to_thread(stack.start)
+        account = await stack.account(CHAIR)
+        leaving.push_async_callback(account.close)
+        session = (await account.get("/api/sessions"))["sessions"][0]["id"]
+        chair = await HeadlessMember(account, session).join()
+        leaving.push_async_callback(chair.leave)
+        url = (await account.post(f"{chair.path}/media-token"))["url"]
+        speaker = SyntheticMember(url, fresh_token(chair), audio=voice(tmp_path / "voice"))
+        leaving.push_async_callback(speaker.stop)
+        await speaker.start()
+        await press_next(chair)
+
+        phone = await Screen.open(
+            stack, await leaving.enter_async_context(chromium(CALM)), DEPUTY, PHONE
+        )
+        page, home = phone.page, phone.person.url.rstrip("/")
+        sockets: list[str] = []
+        page.on("websocket", lambda socket: sockets.append(socket.url))
+        await phone.sign_in()
+        await page.goto(f"{home}/phien/{session}")
+        await phone.sees("được máy chép thành chữ")
+        await phone.enter_as_member()
+        await phone.press(re.compile("^Phụ đề"))
+        speaker.mute(False)
+        captions = page.get_by_role("region", name="Phụ đề")
+        await expect(captions).to_contain_text(re.compile(f"{CHAIR}:.*{SAID}", re.S))
+        opened = sum(url.endswith("/captions") for url in sockets)
+        await chair.command("allow-chat", allowed=True)
+        await phone.button(re.compile("^Nhắn tin")).wait_for()
+        await phone.look("170-captions")
+        assert sum(url.endswith("/captions") for url in sockets) == opened  # whatever else changes
+        await chair.command("abandon", reason="Chỉ thử phụ đề")
+        await speaker.stop()
+
+        async def written() -> bool:
+            await asyncio.sleep(1)
+            return (await account.get(f"{chair.path}/words"))["stage"] == "made"
+
+        await until(written, 120)
+        await page.goto(f"{home}/tim-kiem")
+        await page.get_by_role("searchbox").fill("vao nguoi")
+        await page.keyboard.press("Enter")
+        found = page.get_by_role("link").filter(has=page.locator("mark", has_text=SAID)).first
+        await found.wait_for()
+        await phone.look("171-found")
+        await found.click()
+        line = page.get_by_role("region", name="do máy chép").locator("li.current")
+        await expect(line).to_contain_text(SAID)
+        async with page.expect_response(re.compile(r"/words/lines/")):
+            await line.get_by_role("button", name="Sửa chữ").click()
+            await page.keyboard.type(".\n")
+        await phone.sees(f"{DEPUTY} đã sửa")
+        await phone.look("172-transcript")
+        await line.get_by_role("button", name="Nghe lúc").click()
+        await page.wait_for_function(PLAYS)
+        assert phone.troubles + phone.complaints == []
+
+
+PLAYS = """() => [...document.querySelectorAll('audio')]
+  .some(one => !one.paused && one.played.length && one.webkitAudioDecodedByteCount > 0)"""
