@@ -5,6 +5,7 @@
 import argparse
 import sys
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 from signaling.native import build
@@ -21,6 +22,7 @@ from tests.bench import (
     pairs,
     screens,
     soak,
+    words,
 )
 from tests.bench.document import write_document
 from tests.bench.engines import ENGINES
@@ -38,11 +40,12 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
         options.line or lines.USUAL, options.engine or list(ENGINES)
     ),
     pairs.NAME: lambda _options: pairs.measure(),
-    hundred.NAME: lambda options: hundred.measure(options.minutes),
+    hundred.NAME: lambda options: hundred.measure(options.minutes, options.scribe),
     day03.NAME: lambda options: day03.measure(
         options.cells or day03.SIZES, options.burst, options.browser
     ),
     soak.NAME: lambda options: soak.measure(options.minutes, options.seed),
+    words.NAME: lambda options: words.measure(options.speech),
 }
 
 MINUTES = 2.0
@@ -66,6 +69,8 @@ def main() -> int:
         "--burst", type=float, default=day03.BURST, help="of day03: seconds of foreign load"
     )
     parser.add_argument("--browser", action="store_true", help="of day03: one member in Chromium")
+    parser.add_argument("--speech", type=Path, help="of words: a folder with sound and eval.tsv")
+    parser.add_argument("--scribe", action="store_true", help="of hundred: again with recognition")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--joins", type=int, default=join.TIMES)
     parser.add_argument("--line", action="append", choices=list(lines.SCHEDULES))
@@ -73,8 +78,10 @@ def main() -> int:
     options = parser.parse_args()
     if unknown := set(options.parts) - set(PARTS):
         parser.error(f"no such part: {', '.join(sorted(unknown))}")
+    if words.NAME in options.parts and not options.speech:
+        parser.error("words needs --speech FOLDER: the repository has no speech to judge by")
     build.main()  # an engine without it would be measured on its Python path
-    for name in options.parts or PARTS:
+    for name in options.parts or [one for one in PARTS if one != words.NAME or options.speech]:
         keep(name, PARTS[name](options))
         write_document()
     return 0

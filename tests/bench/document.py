@@ -16,6 +16,7 @@ from tests.bench import (
     pairs,
     screens,
     soak,
+    words,
 )
 from tests.bench.results import RESULTS, ROOT, kept, told
 from tests.faults import table
@@ -30,6 +31,7 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     desk.NAME: desk.as_table,
     fanout.NAME: fanout.as_table,
     soak.NAME: soak.as_table,
+    words.NAME: words.as_table,
     hundred.NAME: hundred.as_table,
     day03.NAME: day03.as_table,
     pairs.NAME: pairs.as_table,

@@ -15,8 +15,10 @@ from tests.bench.processes import memory_megabytes, processor_seconds
 from tests.bench.recorded import Record, recording
 from tests.bench.results import percentile
 from tests.bench.scenery import painted
+from tests.bench.scribing import scribing
 from tests.bench.verifier import Verifier
 from tests.recording.recorder_rig import Process, own_engine, running, token
+from tests.server.words.speaking import voice
 
 NAME = "hundred"
 MINUTES = 2.0
@@ -27,22 +29,34 @@ MEDIUM = 1  # the layer of a tile in a grid of twelve
 SETTLE = 5.0
 
 
-def measure(minutes: float = MINUTES) -> dict[str, Any]:
-    """Raises AssertionError if anybody cannot join or is cut off."""
+def measure(minutes: float = MINUTES, scribe: bool = False) -> dict[str, Any]:
+    """With `scribe` twice, the second time with captions and transcript of every microphone.
+
+    Raises AssertionError if anybody cannot join or is cut off.
+    """
+    found = _held(minutes, scribe=False)
+    if scribe:
+        found["with_scribe"] = _held(minutes, scribe=True)
+    print(as_table(found), flush=True)
+    return found
+
+
+def _held(minutes: float, scribe: bool) -> dict[str, Any]:
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="chibo-hundred-")))
         process = own_engine(folder)
         process.environment["CHIBO_MEDIA_WORKERS"] = "1"
         engine = stack.enter_context(running(process))
-        people = stack.enter_context(crowd(engine.url, MEDIUM, painted(folder)))
-        record = stack.enter_context(recording(folder, engine))
+        scenery = painted(folder)
+        voice(scenery.sound)
+        people = stack.enter_context(crowd(engine.url, MEDIUM, scenery))
+        record = stack.enter_context(recording(folder, engine, captions=scribe))
+        written = stack.enter_context(scribing(record.folder)) if scribe else dict
         for number in range(MEMBERS - VERIFIERS):
             shows, speaks = number < CAMERAS, number < MICROPHONES
             whole = CAMERAS <= number < CAMERAS + WHOLE
             people.join(f"member{number}", video=shows, audio=speaks, subscribe=True, whole=whole)
-        found = asyncio.run(_window(engine, people, record, minutes * 60))
-        print(as_table(found), flush=True)
-        return found
+        return asyncio.run(_window(engine, people, record, minutes * 60)) | written()
 
 
 async def _window(engine: Process, people: Crowd, record: Record, seconds: float) -> dict[str, Any]:
@@ -107,6 +121,18 @@ async def _latest(people: Crowd, seconds: float) -> dict[str, Any]:
 
 
 def as_table(found: Mapping[str, Any]) -> str:
+    if "with_scribe" not in found:
+        return _table(found)
+    scribe = found["with_scribe"]["scribe"]
+    return (
+        f"{_table(found)}\n\nRight after it, with captions and transcript of every microphone "
+        f"(`--scribe`). The scribe took {scribe['core']} % of a core and {scribe['memory']} MB, "
+        f"and made {scribe['captions']} captions and {scribe['utterances']} utterances meanwhile."
+        f"\n\n{_table(found['with_scribe'])}"
+    )
+
+
+def _table(found: Mapping[str, Any]) -> str:
     core, memory, recorded = found["core"], found["memory"], found["recorded"]
     return "\n".join(
         [

@@ -53,8 +53,9 @@ class Record:
 
 
 @contextmanager
-def recording(folder: Path, engine: Process) -> Iterator[Record]:
+def recording(folder: Path, engine: Process, captions: bool = False) -> Iterator[Record]:
     with application() as told:
         told.add(SESSION, engine)
+        told.jobs[0]["captions"] = captions
         with running(recorder(folder, told.url)) as process:
             yield Record(process, told, folder)

@@ -1,0 +1,52 @@
+"""The scribe in the media benches: its own loops and priority, in a process of its own. As for the
+recorder there, no application stands behind it."""
+
+import json
+import os
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+from server.priority import stand_back
+from server.scribe.ears import Ears
+from server.scribe.service import Scribe
+from server.scribe.yielding import Load
+from server.words.settings import WordsSettings
+from tests.bench.processes import memory_megabytes
+from tests.bench.results import ROOT
+from tests.server.words.notebook import Notebook
+
+
+@contextmanager
+def scribing(recording: Path) -> Iterator[Callable[[], dict[str, Any]]]:
+    """Gives what ends it and tells what it did."""
+    command = [sys.executable, "-m", __name__, str(recording)]
+    with subprocess.Popen(
+        command, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE
+    ) as child:
+        yield lambda: {"scribe": json.loads(child.communicate()[0].splitlines()[-1])}
+
+
+def main(recording: Path) -> None:
+    stand_back()
+    book, begun = Notebook(recording, captions=True), time.monotonic()
+    scribe = Scribe(recording.parent, book, Ears(WordsSettings()), Load().busy)
+    threading.Thread(target=scribe.serve, daemon=True).start()
+    sys.stdin.read()
+    found = {
+        "core": round(100 * time.process_time() / (time.monotonic() - begun), 1),
+        "memory": round(memory_megabytes(os.getpid())),
+        "captions": len(book.shown),
+        "utterances": len(book.said),
+    }
+    print(json.dumps(found), flush=True)
+    os._exit(0)  # its threads are in the middle of the model
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]))

@@ -1,0 +1,195 @@
+"""How well, how fast and in how much memory the scribe hears a folder of speech.
+
+The folder has files of sound and `eval.tsv`, with the columns `file` and `text`.
+"""
+
+import csv
+import multiprocessing
+import os
+import tempfile
+import time
+from collections.abc import Callable, Mapping, Sequence
+from concurrent.futures import ProcessPoolExecutor
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+
+from recording.disk import SessionDisk
+from recording.sound import RATE, Decoder, decoded
+from server.scribe.captioning import Captioning
+from server.scribe.ears import Ears
+from server.scribe.recogniser import Samples, level, samples_of
+from server.scribe.service import Scribe
+from server.words.settings import WordsSettings
+from server.words.spelling import syllables
+from tests.bench.processes import memory_megabytes
+from tests.server.words.notebook import Notebook
+from tests.server.words.speaking import packets, silence, speak, speaking
+
+NAME = "words"
+SPEAKERS, ROUNDS = 5, 4  # of the assembled session: each clip is said so often
+BEGIN_MS = 1_800_000_000_000
+READ_AS = {"2": "hai", "19": "mười chín", "logic": "lô gích"}  # written otherwise than said
+Clip = tuple[Samples, str]
+
+
+def measure(folder: Path) -> dict[str, Any]:
+    """In a process of its own, for the memory's sake; with the recogniser that settings name."""
+    with ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as apart:
+        found = apart.submit(_measure, folder).result()
+    print(as_table(found), flush=True)
+    return found
+
+
+def _measure(folder: Path) -> dict[str, Any]:
+    rows = csv.DictReader((folder / "eval.tsv").read_text("utf-8").splitlines(), delimiter="\t")
+    clips = [(samples_of(decoded((folder / r["file"]).read_bytes())), r["text"]) for r in rows]
+    problems: list[str] = []
+    ears = Ears(WordsSettings.read(os.environ, lambda name: os.environ.get(name, ""), problems))
+    assert not problems, problems
+    recogniser, rates, spent = ears.chosen(), {}, 0.0
+    for name, impair in IMPAIRMENTS.items():
+        sounds, begun = [impair(sound) for sound, _ in clips], time.process_time()
+        heard = [" ".join(one.text for one in recogniser.hear(sound, ())) for sound in sounds]
+        spent += time.process_time() - begun
+        rates[name] = error_rate(clips, heard)
+    seconds = sum(len(sound) for sound, _ in clips) / RATE
+    return {
+        "recogniser": recogniser.name,
+        "clips": len(clips),
+        "syllables": sum(len(_read(text)) for _, text in clips),
+        "errors": rates,
+        "real_time": round(spent / seconds / len(rates), 3),
+        "memory": round(memory_megabytes(os.getpid())),
+        "captions": _captions(clips, ears),
+        "session": _session(clips, ears),
+    }
+
+
+def _noisy(sound: Samples, decibels: float) -> Samples:
+    """Pink noise, so far below the speech."""
+    white = np.fft.rfft(np.random.default_rng(1).normal(size=len(sound)))
+    pink = np.fft.irfft(
+        white / np.sqrt(np.maximum(np.fft.rfftfreq(len(sound), 1 / RATE), 20)), len(sound)
+    )
+    return sound + pink * level(sound) / level(pink) / 10 ** (decibels / 20)
+
+
+def _echoing(sound: Samples) -> Samples:
+    """A room that dies away in half a second, as loud as the direct sound."""
+    tail = np.random.default_rng(1).normal(size=RATE // 2) * np.logspace(0, -3, RATE // 2)
+    room, length = np.r_[1, tail / np.linalg.norm(tail)], len(sound) + len(tail)
+    return np.fft.irfft(np.fft.rfft(sound, length) * np.fft.rfft(room, length)) / 2
+
+
+def _coded(sound: Samples) -> Samples:
+    decoder = Decoder()
+    return samples_of(b"".join(decoder.decode(data) for _, data in packets(sound, 16_000)))
+
+
+IMPAIRMENTS: dict[str, Callable[[Samples], Samples]] = {
+    "clean": lambda sound: sound,
+    "Opus 16 kbit/s": _coded,
+    "noise 15 dB below": lambda sound: _noisy(sound, 15),
+    "noise 5 dB below": lambda sound: _noisy(sound, 5),
+    "echoing room": _echoing,
+}
+
+
+def _session(clips: Sequence[Clip], ears: Ears) -> dict[str, Any]:
+    """Open microphones, one of them noisy; speakers follow and overlap each other."""
+    chance, turns, at = np.random.default_rng(1), [], 1.0
+    for n, which in enumerate(chance.permutation(ROUNDS * len(clips))):
+        clip = clips[which % len(clips)]
+        turns.append((f"p{n % SPEAKERS}", at, at + len(clip[0]) / RATE, clip))
+        at = turns[-1][2] + chance.uniform(-0.5, 2)
+    with tempfile.TemporaryDirectory() as folder:
+        disk = _disk(folder)
+        for person in sorted({turn[0] for turn in turns}):
+            sound = silence(at + 2)
+            sound += chance.normal(0, 60, len(sound)) * (person == "p0")
+            for _, start, _, (spoken, _) in (turn for turn in turns if turn[0] == person):
+                sound[round(start * RATE) :][: len(spoken)] += spoken
+            speak(disk, person, sound, BEGIN_MS)
+        book, begun = Notebook(disk.directory, finished=True), time.process_time()
+        scribe = Scribe(Path(folder), book, ears, lambda: False)
+        scribe.ask()
+        while scribe.write() == 0:
+            pass
+        spent = time.process_time() - begun
+    said = [(who, ((u.from_ms + u.to_ms) / 2 - BEGIN_MS) / 1000, u.text) for who, u in book.said]
+    heard = [
+        [text for who, middle, text in said if who == person and start < middle < end]
+        for person, start, end, _ in turns
+    ]
+    return {
+        "minutes": round(at / 60, 1),
+        "utterances": len(turns),
+        "lost": heard.count([]),
+        "misplaced": len(said) - sum(map(len, heard)),
+        "errors": error_rate([turn[3] for turn in turns], [" ".join(one) for one in heard]),
+        "real_time": round(spent / at, 3),
+    }
+
+
+def _captions(clips: Sequence[Clip], ears: Ears) -> dict[str, float]:
+    """From the end of each clip's speech until its last syllable is there, by the sound's clock."""
+    heard, delays = [], []
+    for sound, _ in clips:
+        ended = 1000 + 1000 * np.flatnonzero(abs(sound) > level(sound))[-1] / RATE
+        with tempfile.TemporaryDirectory() as folder:
+            disk, last = _disk(folder), 0.0
+            captioning = Captioning(disk.directory, ears.embedded)
+            for now in speaking(disk, "p0", np.r_[silence(1), sound, silence(3)], BEGIN_MS):
+                begun = time.process_time()
+                if captioning.go_on(now * 10**6):
+                    last = (now - BEGIN_MS - ended) / 1000 + time.process_time() - begun
+            captioning.close()
+        heard.append(" ".join(one.text for one in captioning.lines.values()))
+        delays.append(last)
+    median, worst = (round(float(one), 2) for one in np.percentile(delays, (50, 100)))
+    return {"errors": error_rate(clips, heard), "median": median, "worst": worst}
+
+
+def _disk(folder: str) -> SessionDisk:
+    disk = SessionDisk(Path(folder), "bench", "bench")
+    disk.open()
+    return disk
+
+
+def _read(text: str) -> tuple[str, ...]:
+    return syllables(" ".join(READ_AS.get(one, one) for one in syllables(text)))
+
+
+def error_rate(clips: Sequence[Clip], heard: Sequence[str]) -> float:
+    """Syllables changed, left out or put in, per hundred said."""
+    wrong = 0
+    for (_, text), made in zip(clips, map(_read, heard), strict=True):
+        row = list(range(len(made) + 1))
+        for said in _read(text):
+            above, row = row, [row[0] + 1]
+            for n, one in enumerate(made):
+                row.append(min(row[n] + 1, above[n + 1] + 1, above[n] + (one != said)))
+        wrong += row[-1]
+    return round(100 * wrong / sum(len(_read(text)) for _, text in clips), 1)
+
+
+def as_table(found: Mapping[str, Any]) -> str:
+    errors, session, captions = found["errors"], found["session"], found["captions"]
+    return "\n".join(
+        [
+            f"| {found['recogniser']} | {' | '.join(errors)} | whole session | captions |",
+            "|---" * (len(errors) + 3) + "|",
+            f"| syllable errors, % | {' | '.join(map(str, errors.values()))} "
+            f"| {session['errors']} | {captions['errors']} |",
+            "",
+            f"{found['clips']} clips, {found['syllables']} syllables. A second of speech takes "
+            f"{found['real_time']} s of one core; the process holds {found['memory']} MB. "
+            f"The session: {session['minutes']} minutes, {session['utterances']} utterances, "
+            f"{session['lost']} lost, {session['misplaced']} under another's name or at another "
+            f"time, {session['real_time']} s of a core for each second. A caption's last syllable "
+            f"leaves the scribe {captions['median']} s after the speech ended (median), "
+            f"{captions['worst']} s at worst.",
+        ]
+    )
