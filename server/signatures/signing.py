@@ -7,6 +7,7 @@ from tempfile import NamedTemporaryFile
 
 from asn1crypto import crl
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
+from pyhanko.pdf_utils.layout import AxisAlignment, SimpleBoxLayoutRule
 from pyhanko.sign import fields, signers
 from pyhanko.sign.general import extract_certificate_info
 from pyhanko.sign.validation import DocumentSecurityStore
@@ -19,6 +20,8 @@ from server.signatures.stamps import Stamper
 from server.signatures.terms import Checked, Expected, Key, Stamping, Token, Unsound
 from server.signatures.trust import Trust
 
+WHOLE_BOX = SimpleBoxLayoutRule(AxisAlignment.ALIGN_MID, AxisAlignment.ALIGN_MID)
+
 
 async def sign(
     pdf: bytes, expected: Expected, stamping: Stamping, turn: int, key: Key | Token
@@ -29,6 +32,8 @@ async def sign(
     about = signers.PdfSignatureMetadata(
         field, "sha256", name=who.name, subfilter=fields.SigSeedSubFilter.PADES
     )
+    if not pdf.endswith(b"\n"):
+        pdf += b"\n"  # PDF/A wants what is appended to begin on a line of its own
     with opened(key, who.name) as signer, NamedTemporaryFile(suffix=".pdf") as shown:
         shown.write(mark(who.name, expected.now))
         shown.flush()
@@ -36,7 +41,9 @@ async def sign(
             about,
             signer,
             timestamper=Stamper(stamping, expected.now),
-            stamp_style=StaticStampStyle.from_pdf_file(shown.name, border_width=0),
+            stamp_style=StaticStampStyle.from_pdf_file(
+                shown.name, border_width=0, background_layout=WHOLE_BOX
+            ),
             new_field_spec=fields.SigFieldSpec(field, -1, (left, bottom, right, top)),
         ).async_sign_pdf(IncrementalPdfFileWriter(BytesIO(pdf)))
     return await preserve(signed.getvalue(), expected, stamping, turn)

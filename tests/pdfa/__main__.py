@@ -1,6 +1,7 @@
 """`make pdfa`: every kind, unsigned and signed, before veraPDF. The files stay to be looked at."""
 
 import asyncio
+import logging
 import subprocess
 import sys
 from datetime import UTC, datetime
@@ -31,6 +32,7 @@ async def write(authority: Authority, now: datetime) -> None:
         (FOLDER / f"{document.kind}-signed.pdf").write_bytes(made)
 
 
+logging.disable()  # pyHanko tells of each path that it tries
 FOLDER.mkdir(parents=True, exist_ok=True)
 with TemporaryDirectory() as keys:
     asyncio.run(write(Authority(Keyring.open(Path(keys))), datetime.now(UTC)))

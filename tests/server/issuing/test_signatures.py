@@ -59,6 +59,7 @@ async def test_what_rests_on_the_server_itself_is_not_called_independent(desk, o
     done = await sign(unsigned, expected, own.stamping("", NOW), 0, own.personal(name, NOW))
     (one,) = (await check(done.pdf, replace(expected, now=in_years(50)))).signatures
     assert (one.name, one.independent, one.stamp_independent) == (name, False, False)
+    assert done.pdf.startswith(unsigned + b"\n")  # or it is no PDF/A any more
     assert await fault(check(done.pdf, replace(expected, authorities=()))) == "no_stamp"
 
 
