@@ -75,7 +75,7 @@ def roll(state: State) -> Table:
         standing = text("roll.official" if line.official else "roll.probationary")
         rows.append((str(number), line.name, standing, how, "; ".join(_remarks(state, member))))
     head = tuple(text(f"roll.{key}") for key in ("n", "name", "standing", "presence", "remarks"))
-    return Table((2, 9, 5, 7, 9), head, tuple(rows))
+    return Table((2, 11, 5, 7, 8), head, tuple(rows))
 
 
 def _remarks(state: State, member: Member) -> Iterator[str]:

@@ -17,6 +17,7 @@ from server.reports.glyphs import printable
 from server.texts import say
 
 WIDTH = 165  # mm between the margins
+SHORT = 300  # characters of a cell that surely fits on one page
 # Points, cut (bold, italic, underlined), alignment, points before and after; as in page.typ.
 STYLES = {
     "Normal": (14, "", Align.LEFT, 0, 0),
@@ -112,7 +113,8 @@ def _block(file: Any, block: Block) -> None:
             table.style = "Table Grid"
             _row(table, ([(cell, "Table Head")] for cell in head), "w:tblHeader")
             for row in rows:
-                _row(table, ([(cell, "Table Text")] for cell in row))
+                whole = ["w:cantSplit"] if max(map(len, row)) < SHORT else []
+                _row(table, ([(cell, "Table Text")] for cell in row), *whole)
 
 
 def _table(file: Any, weights: tuple[int, ...]) -> Any:
