@@ -69,7 +69,8 @@
   </div>
   <Paper {url} label={writing ? t('write.preview') : named(one)} />
 </div>
-{#if signing}
+<!-- It also ends when the answer was lost, and the list then tells of the signature. -->
+{#if signing && signing.sha256 === last?.sha256}
   <Signing
     title={named(one)}
     version={signing}
