@@ -19,6 +19,7 @@ REAL_TIME = (
     "recording/test_recorder_against_engines.py",
     "recording/test_service.py",
     "server/http/test_sources.py",
+    "server/issuing/test_two_installations.py",
     "server/outgoing/test_gateway.py",
     "server/outgoing/test_mail.py",
     "server/portal/test_hostile_cell.py",

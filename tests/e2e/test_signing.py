@@ -44,7 +44,7 @@ async def test_written_signed_returned_by_part_and_answered(pair, authorities):
         scribe = await opened(cell, "p03", f"/phien/{SESSION}")
         await press(scribe, "Văn bản và chữ ký", "link")
         await sees(scribe, "Hạn ký và gửi", "list")
-        await press(scribe, "Nghị quyết số 01-NQ/CB", "link")
+        await press(scribe, "Nghị quyết số 01-NQ", "link")
         await scribe.get_by_label("Nhiệm vụ, giải pháp cụ thể").fill("Làm 300 m mương.")
         await press(scribe, "Lưu và xem trước")
         await sees(scribe, "Làm 300 m mương.", "writing")
@@ -82,7 +82,8 @@ async def test_written_signed_returned_by_part_and_answered(pair, authorities):
         async with cell.worker():
             await until(lambda: cell.events("report-reviewed"))
         await chair.goto(f"{cell.url}/phien/{SESSION}/sau-hop")
-        await sees(chair, "Mời đồng chí trả lời phần “Điểm danh”.", "returned")
+        await sees(chair, "Điểm danh: trả lời", "returned")
+        await expect(chair.get_by_role("button", name="Niêm phong và gửi")).to_be_disabled()
         await chair.get_by_label("Điểm danh: trả lời").fill("Không có ai.")
         await press(chair, "Niêm phong và gửi bản số 2")
         (answer,) = await until(lambda: cell.events("report-corrected"))

@@ -4,13 +4,17 @@ import json
 import shutil
 from dataclasses import replace
 
-from server.issuing import offline
+from server.caller import Actor
+from server.issuing import offline, signing
 from server.issuing.files import files_of
+from server.issuing.folder import folder_of
 from server.issuing.judging import content
 from server.issuing.record import Record
 from server.issuing.reminders import remind_due
 from server.outgoing.sending import address, link_to
 from server.reports.bundle import unpacked
+from server.signatures.personal import key_of
+from server.store import issuing as store
 from server.store import messages
 from server.store import tables as t
 from server.submission.delivery import package_blob
@@ -211,3 +215,42 @@ async def test_a_summons_is_numbered_among_the_notices_before_anybody_meets(cell
     assert "&lt;b&gt;thẻ" in (await chair("GET", f"{ISSUED}/summons/2.html")).text
     sealed = json.loads((await files_of(cell_side.services, SESSION))["summons-v2.json"])
     assert cell_side.services.keys.seal.public.verify(sealed["record"], sealed["signature"])
+
+
+async def test_a_personal_key_opens_with_its_password_only(cell_side):
+    services, actor = cell_side.services, Actor("p01", NOW, str)
+    key = await key_of(services, actor, CHAIR, "hòa bình 1954")
+    assert key.private not in (await services.database.read(store.key_of, "p01"))["locked"]
+    assert await key_of(services, actor, CHAIR, "hoà bình 1954") == key  # another keyboard
+    assert (await key_of(services, actor, CHAIR, "mật khẩu mới")).private != key.private
+
+
+async def test_the_worker_stamps_anew_in_time_or_says_that_it_cannot(
+    pair, authorities, monkeypatch
+):
+    cell, committee = pair
+    await reported(cell)
+    config = replace(
+        cell.config, signing=replace(cell.config.signing, stamp_url=f"{authorities.url}/tsa")
+    )
+    authorities.trusted(config.signing.trust_dir)
+    folder, services = (
+        await folder_of(cell.services, SESSION),
+        replace(cell.services, config=config),
+    )
+    report = folder.version("report", "1")
+    await signing.sign(
+        services, Actor("p01", NOW, services.new_id), folder, report, authorities.key("chair")
+    )
+    async with await cell.officer("administrator") as administrator:
+        await tended(later(cell, days=365 * 9.7))  # without a time-stamping authority
+        assert "chưa gia hạn được" in (await administrator.get("/api/me/notices")).text
+    first, then = (await files_of(committee.services, SESSION))["report-v1.pdf"], in_years(9.8)
+    monkeypatch.setattr(authorities, "now", then)
+    monkeypatch.setattr(authorities, "stamper", "next")
+    authorities.trusted(config.signing.trust_dir, then)
+    for _ in ("stamped", "sent"):
+        await tended(replace(services, clock=lambda: then))
+    renewed = (await files_of(committee.services, SESSION))["report-v1.pdf"]
+    assert renewed.startswith(first)
+    assert [one.count(b"/DocTimeStamp") for one in (first, renewed)] == [1, 2]
