@@ -2032,6 +2032,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/sessions/{session_id}/commands/answer-guest": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give command */
+        post: operations["post_sessions_session_id_commands_answer_guest"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/sessions/{session_id}/commands/allow-chat": {
         parameters: {
             query?: never;
@@ -2298,6 +2315,312 @@ export interface paths {
         put?: never;
         /** give command */
         post: operations["post_sessions_session_id_commands_hand_chair"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/scribe/jobs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** list jobs */
+        post: operations["post_scribe_jobs"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/scribe/{session_id}/sound": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** give sound */
+        post: operations["post_scribe_session_id_sound"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/scribe/{session_id}/text": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** take text */
+        post: operations["post_scribe_session_id_text"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/scribe/{session_id}/captions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** take lines */
+        post: operations["post_scribe_session_id_captions"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/scribe/{session_id}/finished": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** finish */
+        post: operations["post_scribe_session_id_finished"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/recognition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show offer */
+        get: operations["get_sessions_session_id_recognition"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/captions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** live captions */
+        get: operations["ws_sessions_session_id_captions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/missed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show missed */
+        get: operations["get_sessions_session_id_missed"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/heard": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show words at the desk */
+        get: operations["get_sessions_session_id_heard"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/heard/advice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** ask advice at the desk */
+        post: operations["post_sessions_session_id_heard_advice"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/heard/lines/{line}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** mend at the desk */
+        put: operations["put_sessions_session_id_heard_lines_line"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/heard/lines/{line}/sound": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** play at the desk */
+        get: operations["get_sessions_session_id_heard_lines_line_sound"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/words": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show words */
+        get: operations["get_sessions_session_id_words"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/words/advice": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** ask advice */
+        post: operations["post_sessions_session_id_words_advice"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/words/lines/{line}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** mend */
+        put: operations["put_sessions_session_id_words_lines_line"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/search/speech": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** search speech */
+        post: operations["post_search_speech"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/words/{session_id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** take words */
+        post: operations["post_peer_words_session_id"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/words": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** show handed words */
+        get: operations["get_officer_sessions_session_id_words"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3727,6 +4050,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/officer/visits": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** announce */
+        post: operations["post_officer_visits"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/guest": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** attend */
+        post: operations["post_guest"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/officer/cells/{peer_id}/{cell_id}/figures": {
         parameters: {
             query?: never;
@@ -3923,6 +4280,23 @@ export interface paths {
         };
         /** read document */
         get: operations["get_officer_sessions_session_id_documents_name"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/tally-sheets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list sheets */
+        get: operations["get_officer_sessions_session_id_tally_sheets"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4384,6 +4758,43 @@ export interface components {
              */
             until: string;
         };
+        /** Advice */
+        Advice: {
+            /**
+             * About
+             * @enum {string}
+             */
+            about: "summary" | "petitions" | "months";
+            /** Item */
+            item: string | null;
+            /**
+             * Asked At
+             * Format: date-time
+             */
+            asked_at: string;
+            /**
+             * State
+             * @enum {string}
+             */
+            state: "waiting" | "done" | "failed";
+            /** Suggestions */
+            suggestions: components["schemas"]["Suggestion"][];
+            /** Dropped */
+            dropped: number;
+        };
+        /** AdviceBody */
+        AdviceBody: {
+            /**
+             * About
+             * @enum {string}
+             */
+            about: "summary" | "petitions" | "months";
+            /**
+             * Item
+             * @default null
+             */
+            item: string | null;
+        };
         /** AgendaItem */
         AgendaItem: {
             /** Id */
@@ -4483,6 +4894,15 @@ export interface components {
             sentence: string;
             /** At */
             at: string | null;
+        };
+        /** AnswerGuest */
+        AnswerGuest: {
+            /** Command Id */
+            command_id: string;
+            /** Guest */
+            guest: string;
+            /** Admitted */
+            admitted: boolean;
         };
         /**
          * AnswerLine
@@ -5697,7 +6117,7 @@ export interface components {
              * Topic
              * @enum {string}
              */
-            topic: "month" | "theme" | "absence" | "report";
+            topic: "month" | "theme" | "congress" | "absence" | "report";
             /**
              * Urgency
              * @enum {string}
@@ -6097,6 +6517,60 @@ export interface components {
             /** Most Days */
             most_days: number;
         };
+        /** GuestBody */
+        GuestBody: {
+            /** Key */
+            key: string;
+            /**
+             * Wish
+             * @default look
+             * @enum {string}
+             */
+            wish: "look" | "ask" | "leave";
+        };
+        /** GuestScreen */
+        GuestScreen: {
+            /** Stage */
+            stage: string;
+            /**
+             * Cell Name
+             * @default
+             */
+            cell_name: string;
+            /**
+             * Title
+             * @default
+             */
+            title: string;
+            /**
+             * Item
+             * @default
+             */
+            item: string;
+            /**
+             * Names
+             * @default {}
+             */
+            names: {
+                [key: string]: string;
+            };
+            /** @default null */
+            media: components["schemas"]["MediaToken"] | null;
+        };
+        /**
+         * GuestShown
+         * @description An officer of the upper committee who sits in, or asks to.
+         */
+        GuestShown: {
+            /** Id */
+            id: string;
+            /** Name */
+            name: string;
+            /** Committee */
+            committee: string;
+            /** Admitted */
+            admitted: boolean;
+        };
         /**
          * HandedRecording
          * @description At the upper committee; `elsewhere`: of whom some pictures were not handed over and cannot be
@@ -6129,6 +6603,49 @@ export interface components {
              * @default []
              */
             elsewhere: string[];
+        };
+        /**
+         * HandedTranscript
+         * @description What the upper committee gets.
+         */
+        HandedTranscript: {
+            /**
+             * Title
+             * @default
+             */
+            title: string;
+            /**
+             * Cell Name
+             * @default
+             */
+            cell_name: string;
+            /**
+             * Recognisers
+             * @default []
+             */
+            recognisers: string[];
+            /**
+             * Items
+             * @default {}
+             */
+            items: {
+                [key: string]: string;
+            };
+            /**
+             * Roster
+             * @default []
+             */
+            roster: string[];
+            /**
+             * Utterances
+             * @default []
+             */
+            utterances: components["schemas"]["Utterance"][];
+            /**
+             * Unread
+             * @default 0
+             */
+            unread: number;
         };
         /**
          * Handover
@@ -6167,6 +6684,23 @@ export interface components {
             key_id: string;
             /** Signature */
             signature: string;
+        };
+        /**
+         * HeardLine
+         * @description Its text only grows.
+         */
+        HeardLine: {
+            /** Id */
+            id: string;
+            /** Participant */
+            participant: string;
+            /** Text */
+            text: string;
+        };
+        /** HeardLines */
+        HeardLines: {
+            /** Lines */
+            lines: components["schemas"]["HeardLine"][];
         };
         /**
          * History
@@ -6689,6 +7223,13 @@ export interface components {
             /** Sessions Touched */
             sessions_touched?: components["schemas"]["SummonedOtherwise"][];
         };
+        /** MendBody */
+        MendBody: {
+            /** Text */
+            text: string;
+            /** Before */
+            before: string;
+        };
         /** Message */
         Message: {
             /** Person */
@@ -6700,6 +7241,13 @@ export interface components {
              * Format: date-time
              */
             at: string;
+        };
+        /** MissedWords */
+        MissedWords: {
+            /** Dropped */
+            dropped: boolean;
+            /** Lines */
+            lines: components["schemas"]["SpokenLine"][];
         };
         /** Motion */
         Motion: {
@@ -7488,6 +8036,20 @@ export interface components {
             /** Key Id */
             key_id: string;
         };
+        /**
+         * Recognised
+         * @description One utterance; `sure` has per cent for each syllable, or nothing.
+         */
+        Recognised: {
+            /** From Ms */
+            from_ms: number;
+            /** To Ms */
+            to_ms: number;
+            /** Text */
+            text: string;
+            /** Sure */
+            sure: number[];
+        };
         /** RecorderJob */
         RecorderJob: {
             /** Session Id */
@@ -7509,6 +8071,11 @@ export interface components {
             checkpoint_nonce: string;
             /** Recipient */
             recipient: string;
+            /**
+             * Captions
+             * @default false
+             */
+            captions: boolean;
         };
         /** RecorderJobs */
         RecorderJobs: {
@@ -8229,6 +8796,36 @@ export interface components {
              */
             forfeited: boolean;
         };
+        /** ScribeJob */
+        ScribeJob: {
+            /** Session Id */
+            session_id: string;
+            /** Spans */
+            spans: [
+                number,
+                number
+            ][];
+            /** Known Until */
+            known_until: number;
+            /** Finished */
+            finished: boolean;
+            /** Captions */
+            captions: boolean;
+            /** Phrases */
+            phrases: string[];
+            /** Places */
+            places: {
+                [key: string]: [
+                    number,
+                    number
+                ];
+            };
+        };
+        /** ScribeJobs */
+        ScribeJobs: {
+            /** Jobs */
+            jobs: components["schemas"]["ScribeJob"][];
+        };
         /**
          * SearchBody
          * @description In a body, because addresses stand in proxies' logs and browsers' histories.
@@ -8291,6 +8888,16 @@ export interface components {
         SeenKeyBody: {
             /** Fingerprint */
             fingerprint: string;
+        };
+        /**
+         * SegmentAsked
+         * @description As the manifest has it. The scribe follows that, so that the application need not.
+         */
+        SegmentAsked: {
+            /** File */
+            file: string;
+            /** Sha256 */
+            sha256: string;
         };
         /** SegmentListed */
         SegmentListed: {
@@ -8637,6 +9244,11 @@ export interface components {
             recorder: components["schemas"]["RecorderState"];
             /** Chat Allowed */
             chat_allowed: boolean;
+            /**
+             * Guests
+             * @default []
+             */
+            guests: components["schemas"]["GuestShown"][];
             /** Chat */
             chat: components["schemas"]["Message"][];
             /** Notes */
@@ -8694,6 +9306,29 @@ export interface components {
             device_certified: boolean;
             /** My Keys */
             my_keys: components["schemas"]["DeviceKeyShown"][];
+        };
+        /**
+         * SessionWords
+         * @description A machine's text, never evidence.
+         */
+        SessionWords: {
+            /**
+             * Stage
+             * @enum {string}
+             */
+            stage: "none" | "open" | "made";
+            /** Version */
+            version: number;
+            /** Items */
+            items: {
+                [key: string]: string;
+            };
+            /** Lines */
+            lines: components["schemas"]["SpokenLine"][];
+            /** Unread */
+            unread: number;
+            /** Advice */
+            advice: components["schemas"]["Advice"][] | null;
         };
         /** Sessions */
         Sessions: {
@@ -8763,6 +9398,72 @@ export interface components {
             /** Limit Seconds */
             limit_seconds: number;
         };
+        /** SpeechHit */
+        SpeechHit: {
+            /** Name */
+            name: string;
+            /** At Ms */
+            at_ms: number;
+            /** Pieces */
+            pieces: string[];
+            /** Link */
+            link: string;
+        };
+        /** SpeechHits */
+        SpeechHits: {
+            /** Sessions */
+            sessions: components["schemas"]["SpeechOfSession"][];
+            /** Next */
+            next: number | null;
+        };
+        /** SpeechOfSession */
+        SpeechOfSession: {
+            /** Session Id */
+            session_id: string;
+            /** Cell Name */
+            cell_name: string;
+            /** Title */
+            title: string;
+            /** Hits */
+            hits: components["schemas"]["SpeechHit"][];
+            /** Others */
+            others: number;
+        };
+        /** SpeechSearch */
+        SpeechSearch: {
+            /** Text */
+            text: string;
+            /**
+             * Skip
+             * @default 0
+             */
+            skip: number;
+        };
+        /** SpokenLine */
+        SpokenLine: {
+            /** Id */
+            id: number;
+            /** Person */
+            person: string | null;
+            /** Name */
+            name: string;
+            /** Item */
+            item: string | null;
+            /** From Ms */
+            from_ms: number;
+            /** To Ms */
+            to_ms: number;
+            /** Text */
+            text: string;
+            /** Doubtful */
+            doubtful: number[];
+            /** Heard */
+            heard: string;
+            /** Mended By */
+            mended_by: string;
+            /** Likely */
+            likely: ("opinion" | "task" | "petition") | null;
+        };
         /** StoreChecked */
         StoreChecked: {
             /** Every Days */
@@ -8777,6 +9478,18 @@ export interface components {
             last_at: string | null;
             /** Damaged */
             damaged: components["schemas"]["Damaged"][];
+        };
+        /**
+         * Suggestion
+         * @description What is left of a language model's answer when it has been checked.
+         */
+        Suggestion: {
+            /** Text */
+            text: string;
+            /** Cites */
+            cites: number[];
+            /** Topic */
+            topic: string;
         };
         /**
          * SummonedOtherwise
@@ -8821,6 +9534,22 @@ export interface components {
             reached_at: string | null;
             /** Not Reached */
             not_reached: string;
+        };
+        /** TallySheet */
+        TallySheet: {
+            /** Seq */
+            seq: number;
+            /** Text */
+            text: string;
+            /** Figures */
+            figures: string[];
+            /** Jpeg */
+            jpeg: string;
+        };
+        /** TallySheets */
+        TallySheets: {
+            /** Sheets */
+            sheets: components["schemas"]["TallySheet"][];
         };
         /** TaskCommand */
         TaskCommand: {
@@ -8963,6 +9692,35 @@ export interface components {
             muted: boolean;
         };
         /**
+         * TrackText
+         * @description Taken only if the track's text ends at `after`, so that nothing is written twice.
+         */
+        TrackText: {
+            /** Track */
+            track: string;
+            /** Participant */
+            participant: string;
+            /** Recogniser */
+            recogniser: string;
+            /** After */
+            after: [
+                number,
+                number
+            ];
+            /** Until */
+            until: [
+                number,
+                number
+            ];
+            /** Utterances */
+            utterances: components["schemas"]["Recognised"][];
+            /**
+             * Unread
+             * @default 0
+             */
+            unread: number;
+        };
+        /**
          * UnusualReading
          * @description `dossiers`: of a night all, else the most within the minutes of the limit.
          */
@@ -9011,6 +9769,41 @@ export interface components {
             committee: components["schemas"]["UnusualReadings"] | null;
         };
         /**
+         * Utterance
+         * @description `text` stays as the machine heard it; `mended` is what a person, or a name that a person
+         *     once put right, made of it.
+         */
+        Utterance: {
+            /** From Ms */
+            from_ms: number;
+            /** To Ms */
+            to_ms: number;
+            /** Text */
+            text: string;
+            /** Sure */
+            sure: number[];
+            /** Id */
+            id: number;
+            /** Track */
+            track: string;
+            /** Person */
+            person: string | null;
+            /** Name */
+            name: string;
+            /** Item */
+            item: string | null;
+            /**
+             * Mended
+             * @default null
+             */
+            mended: string | null;
+            /**
+             * Mended By
+             * @default
+             */
+            mended_by: string;
+        };
+        /**
          * Verdict
          * @description Word first, then each check as a sentence.
          */
@@ -9038,6 +9831,16 @@ export interface components {
              * Format: date-time
              */
             checked_at: string;
+        };
+        /** VisitBody */
+        VisitBody: {
+            /** Session Id */
+            session_id: string;
+        };
+        /** VisitLink */
+        VisitLink: {
+            /** Url */
+            url: string;
         };
         /** VoidVote */
         VoidVote: {
@@ -9104,6 +9907,13 @@ export interface components {
             key_id: string;
             /** Signature */
             signature: string;
+        };
+        /** WordsOffered */
+        WordsOffered: {
+            /** Recognised */
+            recognised: boolean;
+            /** Captions */
+            captions: boolean;
         };
         /** WorkShown */
         WorkShown: {
@@ -13292,6 +14102,41 @@ export interface operations {
             };
         };
     };
+    post_sessions_session_id_commands_answer_guest: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AnswerGuest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     post_sessions_session_id_commands_allow_chat: {
         parameters: {
             query?: never;
@@ -13839,6 +14684,593 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Ack"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_scribe_jobs: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScribeJobs"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_scribe_session_id_sound: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SegmentAsked"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_scribe_session_id_text: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TrackText"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_scribe_session_id_captions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HeardLines"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_scribe_session_id_finished: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_recognition: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordsOffered"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    ws_sessions_session_id_captions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_missed: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MissedWords"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_heard: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionWords"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_heard_advice: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AdviceBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionWords"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_sessions_session_id_heard_lines_line: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                line: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MendBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionWords"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_heard_lines_line_sound: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                line: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_sessions_session_id_words: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionWords"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_words_advice: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AdviceBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionWords"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    put_sessions_session_id_words_lines_line: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                line: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MendBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionWords"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_search_speech: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SpeechSearch"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SpeechHits"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_words_session_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HandedTranscript"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_sessions_session_id_words: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionWords"];
                 };
             };
             /** @description Refused */
@@ -16850,6 +18282,72 @@ export interface operations {
             };
         };
     };
+    post_officer_visits: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["VisitBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["VisitLink"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_guest: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GuestBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GuestScreen"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_officer_cells_peer_id_cell_id_figures: {
         parameters: {
             query?: never;
@@ -17201,6 +18699,37 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_sessions_session_id_tally_sheets: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TallySheets"];
+                };
             };
             /** @description Refused */
             default: {
