@@ -15,7 +15,7 @@
     {#if desk.view.stage === 'roll_call' || desk.view.stage === 'open'}<RollCall {desk} />{/if}
     <Contributions {desk} />
     <AtDesk {desk} />
-    <Heard {desk} />
+    <Heard {id} {desk} />
     <Minutes {desk} />
   {/snippet}
 </Console>

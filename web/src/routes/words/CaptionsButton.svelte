@@ -1,6 +1,5 @@
 <!-- The switch among a console's tools. -->
 <script lang="ts">
-  import CaptionsIcon from '@lucide/svelte/icons/captions';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import { captions } from '$texts/vi/captions';
@@ -12,7 +11,6 @@
 
 {#if offer.of(id)?.captions}
   <Button small kind="quiet" onclick={offer.toggle}>
-    {#snippet icon()}<CaptionsIcon size={20} />{/snippet}
     {t(offer.wanted ? 'turnOff' : 'turnOn')}
   </Button>
 {/if}

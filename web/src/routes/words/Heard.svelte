@@ -11,12 +11,12 @@
   import { Reading } from './reading.svelte';
   import type { Notes, SpokenLine } from './types';
 
-  let { desk }: { desk: Desk } = $props();
+  let { id, desk }: { id: string; desk: Desk } = $props();
   const t = texts(words);
   // svelte-ignore state_referenced_locally
-  const reading = new Reading(`/api/sessions/${desk.view.id}/heard`);
+  const reading = new Reading(`/api/sessions/${id}/heard`);
   const sound = new Audio();
-  const drafts = $derived(!!offer.of(desk.view.id)?.recognised && desk.may('note'));
+  const drafts = $derived(!!offer.of(id)?.recognised && desk.may('note'));
   $effect(() => (drafts ? reading.follow(true) : undefined));
   $effect(() => () => sound.pause());
 
