@@ -11,6 +11,7 @@ from server.reports.html import html
 from server.reports.pdf import pdf
 from server.signatures.places import place_of
 from tests.server.issuing.samples import LONG, documents, empty, large
+from tests.server.session.hall import classified, hall, people
 from tests.server.session.meeting import START
 
 WITHIN = (84, 50, 558, 789)  # the margins, in points; page number and footer stand outside
@@ -58,3 +59,16 @@ def test_pdf_and_docx_have_the_same_words_and_a_free_place_for_each_signature(ma
             assert signer.name[:9] in pages[-1].get_text_bounded(
                 left - 40, bottom - 45, right, bottom
             )
+
+
+def test_votes_on_paper_are_tallied_and_what_is_about_people_stays_out_of_the_notice():
+    elected = hall("elect_committee").propose("committee", *people(1, 4), seats=3).board()
+    elected.on_paper([9], [8], [6], [4])
+    election, classes = (
+        {document.kind: html(document).decode() for document, _ in documents(m.closed())}
+        for m in (elected, classified())
+    )
+    assert "<td>Đảng viên 03</td><td>6" in election["tally"]
+    assert "decision" not in election
+    assert "<td>Đảng viên 02</td><td>1" in classes["decision"]
+    assert "Đảng viên 02" not in classes["notice"]
