@@ -82,7 +82,7 @@ def _checked(form: FormData) -> Upload:
         options = DocumentOptions.model_validate(fields)
     except ValidationError:
         raise BadInput("bad_upload") from None
-    if options.content == Content.STATE_SECRET:
+    if options.content == "state_secret":
         raise Conflict("secret_paper")
     late = one_line(options.late_reason or "")
     if late and not 3 <= len(late) <= 500:
