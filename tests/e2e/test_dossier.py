@@ -16,11 +16,12 @@ from server.issuing import offline
 from server.session.law.replay import findings
 from server.signatures import apart
 from server.signatures.process import TASKS
+from server.vault.custody import statements_of
 from server.verify.command import verify_dossier
 from server.verify.dossier import WORDS, Means
 from server.verify.findings import fingerprint
 from tests.server.archive.forger import DEEDS, Forger, Truth, files_in, flipped, zipped
-from tests.server.archive.kept import destroy_recording, held, recorder_of
+from tests.server.archive.kept import acknowledged, destroy_recording, held, recorder_of
 from tests.server.issuing.office import tended
 from tests.server.submission.installations import (
     SESSION,
@@ -61,15 +62,16 @@ async def truth(folder: Path) -> Truth:
     await introduce(cell, committee)
     meeting, (chair, _, scribe, _) = await held(cell)
 
-    async def second_receipt() -> list:
-        return (await cell.events("report-received"))[1:]
+    async def has_statements() -> bytes:
+        return (await statements_of(committee.services, SESSION))[0]
 
     async with await committee.officer() as officer:
         ok(await review(officer, False, "Xin bổ sung số liệu"))
         async with cell.worker():
             await until(lambda: cell.events("report-reviewed"))
             await corrected(cell)
-            await until(second_receipt)
+            await until(lambda: acknowledged(cell, 2))
+            await until(has_statements)
         ok(await scribe.issue("resolution", plan="Làm 300 m mương."))
         for name in ("minutes", "addendum"):
             ok(await scribe.sign(name))

@@ -9,7 +9,7 @@ from recording.signing import Signer
 from server.convening.documents import file_blob
 from server.session.log import events as e
 from server.session.log.times import to_text
-from server.store import handovers, recordings, sessions
+from server.store import handovers, recordings, sessions, submission
 from server.submission.app_client import AppClient
 from server.submission.reviews import ask_reviews
 from server.vault.destroying import Destroyer
@@ -25,6 +25,14 @@ PAPER = b"%PDF-1.7 ke hoach"
 
 def recorder_of(cell: Installation) -> Signer:
     return Signer.load(cell.config.recorder_spki_file.with_suffix(".pem"))
+
+
+async def acknowledged(cell: Installation, reports: int) -> bool:
+    """So many receipts are in the log, and the worker has noted that."""
+    if len(await cell.events("report-received")) < reports:
+        return False
+    message = await cell.services.database.read(submission.report_message, SESSION)
+    return message["state"] == "acknowledged"
 
 
 async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
@@ -63,7 +71,7 @@ async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
         return row["state"] == "done" and bool(await cell.events("head-witnessed"))
 
     async with cell.worker():
-        await until(lambda: cell.events("report-received"))
+        await until(lambda: acknowledged(cell, 1))
         await until(handed_over)
     return m, people
 
