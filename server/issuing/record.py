@@ -32,11 +32,11 @@ class Record(Model):
     texts: dict[str, str]
     reason: str = Field(max_length=2000)
     signers: tuple[Signer, ...] = Field(min_length=1, max_length=2)
-    signed: int = Field(0, ge=0, le=2)  # how many of them have
+    signed: int = Field(default=0, ge=0, le=2)  # how many of them have
     unsigned_size: int = Field(ge=1)  # the file's first bytes are the document without signatures
     unsigned_sha256: Digest
     sha256: Digest
-    authorities: tuple[str, ...] = Field((), max_length=10)  # the installation's own, base64url
+    authorities: tuple[str, ...] = Field(default=(), max_length=10)  # its own, base64url
 
     @classmethod
     def of(cls, row: Mapping[Any, Any]) -> Self:

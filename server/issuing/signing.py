@@ -24,7 +24,11 @@ RENEW_BEFORE, A_WEEK = timedelta(days=180), timedelta(days=7)
 
 
 def refusal(fault: Unsound) -> Refused:
-    kinds = {"no_authority": Forbidden, "order": Conflict, "stamp_away": Unavailable}
+    kinds: dict[str, type[Refused]] = {
+        "no_authority": Forbidden,
+        "order": Conflict,
+        "stamp_away": Unavailable,
+    }
     code = f"sign_{fault.code}"
     refused = kinds.get(fault.code, BadInput)(code, fault=fault.sentence)
     return refused if f"refused.{code}" in catalogue() else refused.worded("sign_otherwise")

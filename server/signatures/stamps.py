@@ -18,7 +18,7 @@ ANY_POLICY = "2.5.29.32.0"
 
 class Stamper(TimeStamper):
     def __init__(self, stamping: Stamping, now: datetime) -> None:
-        super().__init__()
+        super().__init__()  # type: ignore[no-untyped-call]
         self.stamping, self.now = stamping, now
 
     async def async_timestamp(self, message_digest: bytes, md_algorithm: str) -> cms.ContentInfo:

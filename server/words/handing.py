@@ -22,7 +22,7 @@ async def hand_over(services: CoreServices, client: PeerClient) -> None:
     """The next one that is due, unless people sit in a session: the line is theirs."""
     read, now = services.database.read, services.clock()
     row = await read(store.to_hand_over, now)
-    if row is None or await read(sessions.running):
+    if row is None or len(await read(sessions.running)) > 0:
         return
     committee, again = await read(submission.committee), None
     if committee is None:

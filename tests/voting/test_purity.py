@@ -23,7 +23,7 @@ def imported(module: Path) -> set[str]:
 @pytest.mark.parametrize("module", MODULES, ids=lambda path: path.stem)
 def test_only_signing_imports_more_than_the_standard_library(module: Path) -> None:
     outside = imported(module) - sys.stdlib_module_names - {"voting"}
-    assert outside == ({"cryptography", "rfc8785"} if module.stem == "signing" else set())
+    assert outside == {"curve": {"cryptography"}, "signing": {"rfc8785"}}.get(module.stem, set())
 
 
 @pytest.mark.parametrize("module", MODULES, ids=lambda path: path.stem)
