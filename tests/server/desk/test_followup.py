@@ -26,5 +26,5 @@ async def test_a_petition_comes_back_answered_and_the_calendar_is_for_who_follow
 
         (cell,) = ok(await officer.get("/api/officer/calendars"))["cells"]
         assert any("cấp trên đã nhận báo cáo" in duty["sentence"] for duty in cell["duties"])
-        await standing(pair[1], "another", "cell")
+        await standing(pair[1], "another", "none")
         assert ok(await officer.get("/api/officer/calendars"))["cells"] == []
