@@ -22,7 +22,7 @@ from server.store import events, passages, submission, summaries
 from server.store.database import Connection, RowMapping
 from server.written import one_line
 
-RECKONING = 1  # raised when figures or passages are made otherwise: all are then made again
+RECKONING = 2  # raised when figures or passages are made otherwise: all are then made again
 AT_ONCE = 20  # sessions, before the worker's other jobs have it to themselves again
 AGAIN = timedelta(minutes=10)  # until a report whose file was away is looked for again
 log = structlog.get_logger()

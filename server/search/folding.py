@@ -1,8 +1,11 @@
 """Words as the index knows them. Pure.
 
 A word typed without marks finds all its forms, đ among those of d; typed with marks it finds that
-form alone, wherever the tone was put (hoà, hòa). Terms are ASCII letters and digits, so that every
-database parts them alike whatever its locale, and nothing typed is ever query syntax.
+form alone, wherever the tone was put (hoà, hòa) and with either i (kỷ, kỉ). A number is a word by
+itself, without its zeros in front and the stops between its thousands.
+
+Terms are ASCII letters and digits, so that every database parts them alike whatever its locale,
+and nothing typed is ever query syntax.
 """
 
 import re
@@ -13,7 +16,8 @@ from functools import lru_cache
 from server.people.names import normalized, spelled
 
 LONGEST = 40  # characters of a word that count
-_WORD = re.compile(r"(?:[^\W_][\u0300-\u036f]*)+")
+_WORD = re.compile(r"[1-9]\d{0,2}(?:\.\d{3})+(?!\d)|\d+|(?:[^\W\d_][\u0300-\u036f]*)+")
+_EITHER_I = re.compile(r"^([hklmstv]|qu)y(?![a-z])")  # tay and tai, thúy and thúi are two words
 _QUOTES = re.compile('["“”]')
 
 Phrase = tuple[str, ...]  # terms that stand one after the other
@@ -32,11 +36,14 @@ def _letter(char: str) -> str:
 @lru_cache(maxsize=20_000)  # the language has some seven thousand syllables
 def _terms(word: str) -> tuple[str, str]:
     """Without its marks, and as it is written."""
+    if word[0].isdecimal():
+        word = word.replace(".", "").lstrip("0") or "0"
     bare = "".join(char for char in fold(word) if not unicodedata.combining(char))
     return _ascii(bare), _ascii(spelled(word))
 
 
 def _ascii(word: str) -> str:
+    word = _EITHER_I.sub(r"\1i", word)
     return "w" + "".join(c if c.isascii() and c.isalnum() else f"{ord(c):x}" for c in word)
 
 

@@ -47,6 +47,20 @@ async def test_both_databases_find_the_same_with_and_without_marks(database: Dat
         assert [n for n, text in enumerate(TEXTS) if matches(text, wanted(typed))] == expected
 
 
+def test_two_ways_to_write_one_word_or_number_find_each_other() -> None:
+    for one, other, same in (
+        ("05-NQ/CB ngày 03/02", "5-NQ/CB ngày 3/2", True),
+        ("5.000.000đ cho 300m", "5000000 đ cho 300 m", True),
+        ("Quy định xử lý kỷ luật", "qui định xử lí kỉ luật", True),
+        ("tay", "tai", False),
+        ("kỳ", "kỉ", False),
+        ("5.000", "5", False),
+        ("2.5", "25", False),
+    ):
+        assert matches(one, wanted(f'"{other}"')) == matches(other, wanted(one)) == same, one
+    assert excerpt("Chi 5.000đ", wanted("5000")) == ["Chi ", "5.000", "đ"]
+
+
 def test_a_long_passage_is_shown_where_the_words_stand() -> None:
     first, hit, last = excerpt("mở " * 300 + "Nước sạch" + " hết" * 300, wanted("nuoc sach"))
     assert (first[:5], hit, last[-6:]) == ("… mở ", "Nước sạch", " hết …")
