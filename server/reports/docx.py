@@ -45,10 +45,12 @@ Line = tuple[str, str]  # text, style
 def docx(document: Document, at: datetime) -> bytes:
     file = new_file()
     about = file.core_properties
-    about.title = printable(f"{document.title} {document.subject}")[:255]
-    about.author, about.comments = printable(document.issuer)[:255], ""
+    about.title = _text(f"{document.title} {document.subject}")[:255]
+    about.author, about.comments = _text(document.issuer)[:255], ""
     about.created = about.modified = at
     _styles(file)
+    # Or a justified line that ends in a break is spread over the page, however few its words.
+    file.settings.element.find(qn("w:compat")).insert(0, OxmlElement("w:doNotExpandShiftReturn"))
     _pages(file.sections[0], document.footer)
     issuer = [(document.superior, "Letterhead"), (document.issuer, "Issuer")]
     issuer += [("*", "Letterhead"), (document.number, "Letterhead")]
@@ -60,7 +62,7 @@ def docx(document: Document, at: datetime) -> bytes:
         (document.addressee, "Salutation"),
     ):
         if words:
-            file.add_paragraph(printable(words), style)
+            file.add_paragraph(_text(words), style)
     for block in document.blocks:
         _block(file, block)
     last = file.paragraphs[-1].paragraph_format
@@ -71,6 +73,11 @@ def docx(document: Document, at: datetime) -> bytes:
     buffer = io.BytesIO()
     file.save(buffer)
     return buffer.getvalue()
+
+
+def _text(words: str) -> str:
+    """The face has a glyph for NUL, and XML no way to write it."""
+    return str(printable(words)).replace("\0", "")
 
 
 def _styles(file: Any) -> None:
@@ -97,7 +104,7 @@ def _pages(section: Any, footer: str) -> None:
     section.different_first_page_header_footer = True  # numbered from the second page on
     section.header.paragraphs[0]._p.append(OxmlElement("w:fldSimple", {qn("w:instr"): "PAGE"}))
     for foot in (section.footer, section.first_page_footer):
-        foot.paragraphs[0].text = printable(footer)
+        foot.paragraphs[0].text = _text(footer)
 
 
 def _block(file: Any, block: Block) -> None:
@@ -105,9 +112,9 @@ def _block(file: Any, block: Block) -> None:
         case Paragraph(runs):
             paragraph = file.add_paragraph(style="Body Text")
             for run in runs:
-                paragraph.add_run(printable(run.text), "Strong" if run.bold else None)
+                paragraph.add_run(_text(run.text), "Strong" if run.bold else None)
         case Heading(words):
-            file.add_paragraph(printable(words), "Heading 1")
+            file.add_paragraph(_text(words), "Heading 1")
         case Table(weights, head, rows):
             table = _table(file, weights)
             table.style = "Table Grid"
@@ -131,7 +138,7 @@ def _row(table: Any, cells: Iterable[list[Line]], *marks: str) -> None:
     for cell, lines in zip(row.cells, cells, strict=True):
         for index, (words, style) in enumerate(lines):
             paragraph = cell.add_paragraph() if index else cell.paragraphs[0]
-            paragraph.text = printable(words)
+            paragraph.text = _text(words)
             # By its id: looking a style up by name would take most of a long list's time.
             paragraph._p.style = style.replace(" ", "")
 

@@ -1,0 +1,20 @@
+"""What Word would stumble over."""
+
+from dataclasses import replace
+from io import BytesIO
+
+from docx import Document
+
+from server.minutes.document import paragraph
+from server.reports.docx import docx
+from tests.server.issuing.samples import documents, empty
+from tests.server.session.meeting import START
+
+
+def test_any_text_gives_a_file_and_short_lines_are_not_spread():
+    document, _ = next(documents(empty()))
+    odd = "".join(map(chr, range(32))) + "\uffff" + "Đ" * 300
+    document = replace(document, subject=odd, blocks=(paragraph("Một\0 việc\nHai việc"),))
+    file = Document(BytesIO(docx(document, START)))
+    assert file.paragraphs[-1].text == "Một việc\nHai việc"
+    assert file.settings.element.xpath("w:compat/w:doNotExpandShiftReturn")
