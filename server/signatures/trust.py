@@ -4,24 +4,21 @@ Nothing is ever fetched: addresses in a certificate are a stranger's words.
 """
 
 import re
-from collections.abc import Iterator
 from datetime import datetime, timedelta
-from pathlib import Path
 
-from asn1crypto import crl, pem, x509
+from asn1crypto import crl, x509
 from pyhanko_certvalidator import CertificateValidator, ValidationContext, errors
 from pyhanko_certvalidator.path import ValidationPath
 
 from server.people.names import plain, spelled
 from server.session.log.times import stamp_vi
 from server.signatures.terms import Expected, Unsound
-
-CERTIFICATES = (".pem", ".crt", ".cer", ".der")
+from server.signatures.trust_files import read_folder
 
 
 class Trust:
     def __init__(self, expected: Expected) -> None:
-        found = list(_folder(expected.trust_dir))
+        found = list(read_folder(expected.trust_dir))
         self.certificates = [one for one in found if isinstance(one, x509.Certificate)]
         self.lists = [one for one in found if isinstance(one, crl.CertificateList)]
         self.carried: list[crl.CertificateList] = []  # by the file
@@ -93,20 +90,3 @@ def may_sign(certificate: x509.Certificate) -> bool:
     usage = certificate.key_usage_value
     signs = usage is None or bool(usage.native & {"digital_signature", "non_repudiation"})
     return signs and not certificate.ca
-
-
-def _folder(folder: Path | None) -> Iterator[x509.Certificate | crl.CertificateList]:
-    for file in sorted(folder.glob("[!.]*")) if folder else ():
-        suffix = file.suffix.lower()
-        if suffix not in (*CERTIFICATES, ".crl"):
-            continue
-        try:
-            data = file.read_bytes().removeprefix(b"\xef\xbb\xbf")
-            parts = pem.unarmor(data, multiple=True) if pem.detect(data) else [("", {}, data)]
-            for label, _, der in parts:
-                is_list = suffix == ".crl" or label == "X509 CRL"
-                one = (crl.CertificateList if is_list else x509.Certificate).load(der)
-                name_of(one.issuer)  # it is parsed only when read
-                yield one
-        except (OSError, ValueError, TypeError):
-            raise Unsound("trust_unreadable", file=file.name) from None
