@@ -8,9 +8,10 @@ from tempfile import NamedTemporaryFile
 from asn1crypto import crl
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.pdf_utils.layout import AxisAlignment, SimpleBoxLayoutRule
+from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign import fields, signers
 from pyhanko.sign.general import extract_certificate_info
-from pyhanko.sign.validation import DocumentSecurityStore
+from pyhanko.sign.validation import DocumentSecurityStore, read_certification_data
 from pyhanko.stamp import StaticStampStyle
 
 from server.signatures.checking import check, intact
@@ -55,13 +56,12 @@ async def preserve(pdf: bytes, expected: Expected, stamping: Stamping, turn: int
     """
     trust, stamper, paths = Trust(expected), Stamper(stamping, expected.now), []
     trust.lists.append(crl.CertificateList.load(stamping.revocations))
+    if turn is not None:
+        _require_open(PdfFileReader(BytesIO(pdf)), len(expected.signers))
     signatures = (await intact(pdf, expected, trust)).embedded_regular_signatures
     if turn is not None:
         if len(signatures) != turn + 1:
             raise Unsound("unsigned" if len(signatures) <= turn else "several")
-        locks = signatures[turn].docmdp_level is fields.MDPPerm.NO_CHANGES
-        if locks and turn + 1 < len(expected.signers):
-            raise Unsound("locked")
         paths.append((await trust.path(signatures[turn].signer_cert, expected.now))[0])
     sample = extract_certificate_info((await stamper.async_dummy_response("sha256"))["content"])
     trust.certificates += sample.other_certs
@@ -75,3 +75,14 @@ async def preserve(pdf: bytes, expected: Expected, stamping: Stamping, turn: int
     DocumentSecurityStore.supply_dss_in_writer(writer, None, paths=paths, crls=lists)
     stamped = await signers.PdfTimeStamper(stamper).async_timestamp_pdf(writer, "sha256")
     return await check(stamped.getvalue(), expected)
+
+
+def _require_open(reader: PdfFileReader, people: int) -> None:
+    """A certifying signature, whatever it permits, bears none before it and no new visible field
+    after it. Once it was taken, the document could never be signed to its end."""
+    if people == 1 or reader.encrypted:
+        return
+    followed = reader.embedded_regular_signatures[: people - 1]
+    locks = any(one.docmdp_level is fields.MDPPerm.NO_CHANGES for one in followed)
+    if locks or read_certification_data(reader):
+        raise Unsound("locked")

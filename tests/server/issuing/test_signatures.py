@@ -121,6 +121,7 @@ def a_script(writer) -> None:
         ("scribe", {"edit": a_script}, "changed"),
         ("scribe", {"box": (80, 60, 560, 800)}, "covers"),
         ("scribe", {"certify": True, "docmdp_permissions": MDPPerm.NO_CHANGES}, "locked"),
+        ("scribe", {"certify": True, "docmdp_permissions": MDPPerm.FILL_FORMS}, "locked"),
     ],
 )
 async def test_each_wrong_signature_has_its_own_reason(desk, authorities, label, how, code):
