@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
+from server.portal.carried import kind_of
 from server.session.log import events as e
 from server.session.log.rosters import Changes, compared
 from server.session.log.times import stamp_vi
@@ -34,21 +35,37 @@ class Other:
 @dataclass(frozen=True, slots=True)
 class Beside:
     others: Sequence[Other] = ()
-    before: Sequence[Line] = ()  # the log of the last session reported before this one
+    earlier: Sequence[Sequence[Line]] = ()  # the logs of those reported before, the last first
 
 
 def findings(log: Sequence[Line], beside: Beside) -> Iterator[Finding]:
     for other in beside.others:
         told = _say("other", title=other.title, at=stamp_vi(other.starts_at))
         yield Finding("note" if other.stage in BROKEN_OFF else "unchecked", told)
-    if not beside.before or beside.before[0].data is None or log[0].data is None:
+    if not beside.earlier or log[0].data is None:
         return
-    then = {"at": stamp_vi(datetime.fromisoformat(beside.before[0].data["starts_at"]))}
-    changes = "; ".join(_told(compared(_roster(beside.before), _roster(log))))
-    kinds = {log[0].data.get("kind"), beside.before[0].data.get("kind")}
-    if changes and not kinds & PARTIAL:
-        yield Finding("note", _say("roster", **then, changes=changes))
-    yield from _numbers(_register(beside.before), _register(log), then)
+    if whole := next((one for one in beside.earlier if kind_of(one) not in PARTIAL), None):
+        yield from _people(log, whole)
+    last = beside.earlier[0]
+    yield from _numbers(_register(last), _register(log), _then(last))
+
+
+def _people(log: Sequence[Line], whole: Sequence[Line]) -> Iterator[Finding]:
+    """Against the last session of the whole cell, whatever parts of it have met since."""
+    before, now = _roster(whole), _roster(log)
+    if kind_of(log) in PARTIAL:
+        said = (log[0].data or {}).get("cell_members", 0)
+        had = sum(one.temporary != "here" for one in before)
+        if said != had:
+            yield Finding("note", _say("size", **_then(whole), said=said, had=had))
+        summoned = {one.member_id for one in now}
+        before = [one for one in before if one.member_id in summoned]
+    if changes := "; ".join(_told(compared(before, now))):
+        yield Finding("note", _say("roster", **_then(whole), changes=changes))
+
+
+def _then(log: Sequence[Line]) -> dict[str, str]:
+    return {"at": stamp_vi(datetime.fromisoformat((log[0].data or {})["starts_at"]))}
 
 
 def _roster(log: Sequence[Line]) -> Sequence[e.RosterLine]:

@@ -4,7 +4,6 @@ import asyncio
 import hashlib
 import time
 from collections import defaultdict
-from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from urllib.parse import quote
@@ -14,7 +13,6 @@ from recording.manifest import NAME as MANIFEST
 from server.aside import aside
 from server.blobs import BlobMissing
 from server.core import CoreServices
-from server.http.errors import Conflict
 from server.portal import copies
 from server.portal.recorded import (
     Answer,
@@ -31,7 +29,6 @@ from server.store import handed_files, submission, vault
 from server.store import received as store
 from server.store.database import Connection, RowMapping
 from server.submission.client import PeerAway, PeerClient, PeerRefused, To
-from server.vault import keys
 from server.verify.chain import Line
 from server.verify.recordings import read_manifest
 
@@ -141,20 +138,7 @@ async def gathered(services: CoreServices, row: RowMapping, answer: Answer) -> R
         held={one["name"]: (one["sha256"], one["kept_at"]) for one in handed if one["kept_at"]},
         destroyed=await services.database.read(vault.certificates, session_id),
         seals=services.keys.seals,
-        keyless=await _keyless(services, row, handed),
     )
-
-
-async def _keyless(services: CoreServices, row: RowMapping, handed: Sequence[RowMapping]) -> bool:
-    """Tried on a file: a cell could have handed over any key."""
-    one = next((one for one in handed if one["kept_at"] and one["name"].endswith(".age")), None)
-    data = await copies.kept(services, row, one["name"], one["sha256"]) if one else None
-    try:
-        if data:
-            await aside(keys.opened, data, await keys.openers(services, row["session_id"]))
-    except Conflict:
-        return True
-    return False
 
 
 async def last_head(services: CoreServices, row: RowMapping) -> tuple[str, datetime | None]:

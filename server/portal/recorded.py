@@ -57,7 +57,7 @@ class Received:
     held: Mapping[str, tuple[str, datetime]] = field(default_factory=dict)
     destroyed: Sequence[Certificate] = ()  # the cell's copy, or ours
     seals: Sequence[PublicKey] = ()  # our own, with which those were signed
-    keyless: bool = False  # no key here opens our copy
+    unsealing: Sequence[Finding] = ()  # what came of opening some of our copy
 
 
 def believed(log: Sequence[Line], received: Received) -> Copy | None:
@@ -287,8 +287,7 @@ def _files(manifest: Manifest, received: Received, people: "Names") -> Iterator[
         yield Finding("ok", _say("files", count=total, **times))
     if any(one["file"].endswith(".age") and not clear_name(one) for one in manifest.segments):
         yield Finding("note", _say("sealed"))
-    elif received.keyless:
-        yield Finding("note", say("vault.no_key"))
+    yield from received.unsealing
 
 
 class Names:

@@ -10,6 +10,9 @@ from typing import Any
 
 from server.aside import aside, at_leisure
 from server.blobs import BlobMissing
+from server.dispatches import envelopes
+from server.dispatches.models import Dispatch
+from server.portal import carried, permits, unsealing
 from server.portal.arrivals import findings as findings_of_lines
 from server.portal.arrivals import sort_lines
 from server.portal.beside import Beside, Other
@@ -23,8 +26,8 @@ from server.recordings.models import Verdict
 from server.reports.bundle import LOG, PackageUnusable, check, unpacked
 from server.services import Services
 from server.session.law.replay import findings as findings_of_law
+from server.store import dispatches, peer_keys
 from server.store import key_directory as directory
-from server.store import peer_keys
 from server.store import submission as store
 from server.store.database import RowMapping
 from server.submission.client import PeerClient
@@ -38,6 +41,7 @@ from server.verify.reports import SIGNATURE, check_report
 from server.verify.session import check_witness, read_session
 from server.verify.source import Source, Zip, read_json
 from voting.errors import VotingError
+from voting.kinds import REGULAR
 from voting.signing import PublicKey
 from voting.succession import Rotation, successors
 
@@ -49,6 +53,7 @@ class Check:
 
 
 SAME_DAY = timedelta(hours=12)
+MOST_EARLIER = 8  # reports that one is held against
 AT_ONCE = Budget(seconds=8, bytes=8 * 1024 * 1024)  # of a recording, before the officer reads
 # Each time they ask to go on.
 MORE = Budget(seconds=20, bytes=512 * 1024 * 1024, again=timedelta(0))
@@ -67,8 +72,9 @@ class Known:
     notes: Mapping[str, str] = field(default_factory=dict)  # by the SHA-256 of the report
     results: Sequence[str] = ()  # as told in the session, where the report has others
     others: Sequence[Other] = ()
-    before: bytes = b""  # the report of the cell's last session before this one
+    earlier: Sequence[Sequence[Line]] = ()  # the logs of the cell's last reports, the last first
     pages: str = ""  # SHA-256 of the web bundle that we serve ourselves
+    permits: Sequence[Dispatch] = ()  # that we sent to its installation
 
 
 def _told(row: RowMapping) -> Told:
@@ -94,6 +100,7 @@ async def package_verdict(
     for seq, at in arrivals.items():
         times[seq] = at or times.get(seq)
     senders = await read(peer_keys.keys_of, row["peer_id"])
+    sent = await read(lambda conn: dispatches.find(conn, peer_id=row["peer_id"], kind="permit"))
     known = Known(
         await read(store.hashes, *session, 1, 2**31 - 1),
         times,
@@ -107,19 +114,26 @@ async def package_verdict(
             Other(one["title"], one["starts_at"], one["stage"])
             for one in await read(store.opened_around, *session, SAME_DAY)
         ],
-        await _before(services, *session),
+        await _earlier(services, *session),
         services.web_bundle,
+        [envelopes.read(one) for one in sent],
     )
     ours = services.keys.seals
     checks = await at_leisure(package_checks, data, dict(row), known, ours)
     return verdict(checks, now)
 
 
-async def _before(services: Services, peer_id: str, session_id: str) -> bytes:
-    blob = await services.database.read(store.reported_before, peer_id, session_id)
-    with suppress(BlobMissing):
-        return await services.blobs.get(blob) if blob else b""
-    return b""
+async def _earlier(services: Services, peer_id: str, session_id: str) -> list[list[Line]]:
+    """Back to the second monthly session: the last may have been convened before that one ended."""
+    logs: list[list[Line]] = []
+    read = services.database.read
+    for blob in await read(store.reported_before, peer_id, session_id, MOST_EARLIER):
+        with suppress(BlobMissing):
+            log = await at_leisure(_log, await services.blobs.get(blob))
+            logs += [log] if log and log[0].data else []
+        if sum(carried.kind_of(one) in REGULAR for one in logs) == 2:
+            break
+    return logs
 
 
 async def _recording(services: Services, row: RowMapping, data: bytes, budget: Budget) -> Received:
@@ -130,7 +144,8 @@ async def _recording(services: Services, row: RowMapping, data: bytes, budget: B
         log = await aside(_log, data)
         if log and await fetch_files(services, client, row, log, found, budget):
             found = await gathered(services, row, answer)
-        return found
+    tried = await unsealing.findings(services, row, log, found) if log else ()
+    return replace(found, unsealing=tried)
 
 
 def _log(data: bytes) -> list[Line]:
@@ -200,8 +215,9 @@ def package_checks(
         more.found += findings_of_law(package.files[LOG])
         try:
             _compare(log, known, ours, row["received_at"], more)
-            beside = Beside(known.others, _log(known.before) if known.before else ())
-            more.found += findings_beside(log, beside)
+            more.found += findings_beside(log, Beside(known.others, known.earlier))
+            more.found += carried.findings(log, known.earlier)
+            more.found += permits.findings(log, known.permits)
         except ODD as error:
             more.broken(say("portal.verdict.odd", error=type(error).__name__))
         found += [Check(one.level, one.sentence) for one in more.found]

@@ -293,8 +293,8 @@ def opened_around(
     return [row for row in rows if row["status"].get("opened")]
 
 
-def reported_before(conn: Connection, peer_id: str, session_id: str) -> str | None:
-    """Where the report lies of the same cell's last session before that one."""
+def reported_before(conn: Connection, peer_id: str, session_id: str, most: int) -> Sequence[str]:
+    """Where the reports lie of the same cell's sessions before that one, the last first."""
     this = followed.alias()
     query = (
         select(inbox.c.blob)
@@ -315,8 +315,7 @@ def reported_before(conn: Connection, peer_id: str, session_id: str) -> str | No
         )
         .order_by(followed.c.starts_at.desc())
     )
-    blob = conn.execute(query.limit(1)).scalar()
-    return None if blob is None else str(blob)
+    return conn.execute(query.limit(most)).scalars().all()
 
 
 def inbox_row(

@@ -14,6 +14,7 @@ from server.portal.recorded import Record, short_name
 from server.recordings.disk import directory_of, listed_in
 from server.store import submission
 from server.vault import keys, shelf
+from server.verify.recordings import clear_name
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,4 +66,7 @@ def in_the_clear(record: Record, data: bytes, identities: Sequence[str]) -> byte
     """Anybody can seal to a public key: only the hash shows whose file it is. Raises Conflict."""
     if hashlib.sha256(data).hexdigest() != record["sha256"]:
         raise Conflict("recording_altered")
-    return keys.opened(data, identities) if is_sealed(record) else data
+    clear = keys.opened(data, identities) if is_sealed(record) else data
+    if clear_name(record) and hashlib.sha256(clear).hexdigest() != record["clear_sha256"]:
+        raise Conflict("recording_altered")
+    return clear

@@ -13,13 +13,14 @@ from typing import Any
 from server.verify.chain import Line
 from server.verify.findings import Finding
 from server.verify.held import Held, Span, clock, length, merged, span_of, within
-from server.verify.recordings import person_of
+from server.verify.recordings import clear_name, person_of
 
 Record = Mapping[str, Any]
 SLACK = 30  # seconds that a line may still carry sound after the log has lost somebody
 LONG = 60  # of picture or sound: no farewell, and no device that was left on for a moment
 OVERLAP = 2  # seconds by which two segments of one track may touch
 STILL = 2000  # bytes a second; silence takes a quarter of it
+SEAL = 400  # bytes that sealing adds to a small file, at most
 MOST_NAMED = 5
 _AWAY = {
     "disconnected": "mất kết nối",
@@ -129,12 +130,19 @@ def _tracks(held: Held, segments: Iterable[Record]) -> Iterator[Finding]:
             )
 
 
+def _content(record: Record) -> tuple[str, int]:
+    """Hash and size of what a file holds: sealed twice, the same gives two different files."""
+    if clear_name(record):
+        return str(record["clear_sha256"]), record["bytes"] - SEAL
+    return record["sha256"], record["bytes"]
+
+
 def _again(held: Held, segments: Iterable[Record]) -> Iterator[Finding]:
     """No two stretches of real picture or sound are the same, to the last bit; of digital silence
     and of a covered camera they may be."""
-    segments = [one for one in segments if one["bytes"] * 1000 > STILL * one["duration_ms"]]
-    times = Counter(one["sha256"] for one in segments)
-    again = [one for one in segments if times[one["sha256"]] > 1]
+    segments = [one for one in segments if _content(one)[1] * 1000 > STILL * one["duration_ms"]]
+    times = Counter(_content(one)[0] for one in segments)
+    again = [one for one in segments if times[_content(one)[0]] > 1]
     if again:
         names = ", ".join(dict.fromkeys(held.name(person_of(one)) for one in again))
         yield Finding(

@@ -16,7 +16,7 @@ from server.verify.votes import Count
 from server.verify.work import VIETNAM as VIETNAM
 from voting.electorate import quorum, voting_base
 from voting.errors import VotingError
-from voting.kinds import ONE_ROOM, held_under
+from voting.kinds import ONE_ROOM, PARTIAL, held_under
 from voting.rules import RuleSet, rules_of_log
 from voting.signing import PublicKey
 
@@ -300,6 +300,13 @@ class Reader:
             findings.note(
                 "Buổi họp tập trung, không ghi âm, ghi hình: ai có mặt chỉ dựa vào điểm danh."
             )
+        first = self.log[0].data or {}
+        if first.get("kind") in PARTIAL:
+            part = "chi ủy" if first["kind"] == "committee" else "tổ đảng"
+            findings.note(
+                f"Đây là buổi họp của {part}, không phải của cả chi bộ: đa số chỉ tính trong "
+                f"{len(roll.people)} đồng chí được triệu tập."
+            )
         tell_decisions(self.log, self.rules, findings)
         for told in (*self.noted, *count.notes):
             findings.note(told)
@@ -307,7 +314,6 @@ class Reader:
             findings.gap(f"Máy ghi đã dừng {self.gaps} lần trong buổi họp.")
         if self.end is None:
             findings.gap("Buổi họp chưa kết thúc trong nhật ký này.")
-        first = self.log[0].data or {}
         return Account(
             self.log[0].session,
             roll.installation,

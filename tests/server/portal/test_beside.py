@@ -18,8 +18,8 @@ def log(first: e.Convened | None = None, number: int = 1) -> Sequence[Line]:
     return read_log(log_lines(m.entries).split(b"\n")[:-1], Findings())
 
 
-def told(now: Sequence[Line], before: Sequence[Line]) -> list[tuple[str, str]]:
-    return [(one.level, one.sentence) for one in findings(now, Beside((), before))]
+def told(now: Sequence[Line], *earlier: Sequence[Line]) -> list[tuple[str, str]]:
+    return [(one.level, one.sentence) for one in findings(now, Beside((), earlier))]
 
 
 def test_the_next_session_of_the_same_people_says_nothing() -> None:
@@ -33,6 +33,18 @@ def test_members_who_are_left_out_or_lose_their_vote_are_named() -> None:
     [(level, sentence)] = told(log(now, 2), log())
     assert level == "note"
     assert "không còn Đảng viên 05; đổi tư cách: Đảng viên 04" in sentence
+
+
+def test_a_session_of_the_committee_in_between_hides_nobody() -> None:
+    part = log(convened(3, 0, kind="committee", cell_members=6), 2)
+    assert told(part, log()) == told(log(number=3), part, log()) == []
+    assert "không còn Đảng viên 06" in told(log(convened(5, 0), 3), part, log())[0][1]
+
+
+def test_a_cell_that_swells_to_meet_as_a_group_is_named() -> None:
+    [(_, sentence)] = told(log(convened(3, 0, kind="group", cell_members=50), 2), log())
+    assert "có 50 đảng viên" in sentence
+    assert "là 6" in sentence
 
 
 def test_a_number_is_given_once_and_none_is_left_out() -> None:
