@@ -306,13 +306,13 @@ def verify(options: argparse.Namespace) -> int:
     from datetime import UTC, datetime
     from functools import partial
 
-    from server.issuing import offline
+    from server.issuing.judging import in_dossier
     from server.session.law.replay import findings
     from server.verify.command import main as verify_main
 
     if options.trust and not options.trust.is_dir():
         raise ConfigError([f"Không có thư mục {options.trust}. Xin xem lại --trust."])
-    signatures = partial(offline.findings, now=datetime.now(UTC), trust_dir=options.trust)
+    signatures = partial(in_dossier, now=datetime.now(UTC), trust_dir=options.trust)
     known = [f"--known={one}" for one in options.known]
     return verify_main([*known, "--", *map(str, options.paths)], findings, signatures)
 

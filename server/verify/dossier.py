@@ -43,7 +43,10 @@ _WHO = {
     "của cấp trên, hoặc đã sai từ khi chi bộ gửi lên. Mời đồng chí so với hồ sơ của chi bộ.",
 }
 _NO_LAW = "Từng thao tác có đúng mọi điều kiện mà chương trình họp đặt ra hay không."
-_NO_SIGNATURES = "Chữ ký số của từng người trong các tệp PDF, chứng thư và dấu thời gian."
+_NO_SIGNATURES = (
+    "Chữ ký số của từng người trong các tệp PDF, chứng thư và dấu thời gian. "
+    "Lời văn của nghị quyết và các văn bản soạn sau buổi họp có đúng với nhật ký không."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,7 +147,7 @@ def _seal(bag: Source, findings: Findings) -> Mapping[str, Any] | None:
 def _contents(data: Source, seal: Mapping[str, Any] | None, means: Means, verdict: Verdict) -> None:
     """The export is read also under a broken seal: it tells in which line the change is."""
 
-    def unlooked(_record: bytes, _pdf: bytes) -> list[Finding]:
+    def unlooked(*_: bytes) -> list[Finding]:
         verdict.skipped = list(dict.fromkeys([*verdict.skipped, _NO_SIGNATURES]))
         return []
 

@@ -15,7 +15,7 @@ from server.verify.findings import Finding, Findings
 from server.verify.reports import MANIFEST, PACKAGE, check_report
 from server.verify.session import ENDS
 from server.verify.shape import ISSUED
-from server.verify.source import Source, Zip, read_json
+from server.verify.source import LOG, Source, Zip, read_json
 from voting.signing import statement_hash
 
 EVIDENCE, DOCUMENTS, PAPERS, REPORT = "evidence/", "documents/", "papers/", "report/"
@@ -29,7 +29,7 @@ _TO_BE_SIGNED = {
 }
 _ABSENT = {"lost": "nơi lập hồ sơ không còn tệp này", "at-the-cell": "tệp này lưu ở chi bộ"}
 
-Signatures = Callable[[bytes, bytes], Iterable[Finding]]  # of a document's record and its PDF
+Signatures = Callable[[bytes, bytes, bytes], Iterable[Finding]]  # of a record, its PDF, the log
 
 
 def said(log: Sequence[Line], kind: str) -> list[dict[str, Any]]:
@@ -230,7 +230,9 @@ class Enclosed:
         elif pdf is not None:
             self.findings.ok(f"{what} đúng là tệp mà máy chủ của chi bộ đã niêm phong.")
             if record["signed"]:
-                self.findings.found += signatures(self.data.read(part), pdf)
+                whole = all(line.data is not None for line in self.log)
+                log = self.data.read(EVIDENCE + LOG) if whole else b""
+                self.findings.found += signatures(self.data.read(part), pdf, log)
         return record
 
     def _record_fault(self, part: str, record: Mapping[str, Any], signature: str) -> str:

@@ -12,7 +12,7 @@ import pytest_asyncio
 from playwright.async_api import Page, async_playwright
 
 from server import cli
-from server.issuing import offline
+from server.issuing.judging import in_dossier
 from server.session.law.replay import findings
 from server.signatures import apart
 from server.signatures.process import TASKS
@@ -36,7 +36,7 @@ from tests.server.submission.test_corrections import corrected
 pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
 TABLE = (Path(__file__).parents[2] / "docs/dossier-format.md").read_text().partition("| row |")[2]
 ROWS = re.findall(r"^\| `(.+?)` \| (.+?) \| .+? \| (\w+)(;.*?)? \| (.+) \|$", TABLE, re.M)
-signatures = cache(lambda record, pdf: offline.findings(record, pdf, datetime.now(UTC)))
+signatures = cache(lambda record, pdf, log: in_dossier(record, pdf, log, datetime.now(UTC)))
 
 
 @pytest.fixture(scope="module", autouse=True)
