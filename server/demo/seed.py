@@ -55,8 +55,9 @@ Chi bộ thống nhất:
 
 
 def items(month: date) -> list[dict[str, Any]]:
-    """An agenda of seven, two of them votes."""
+    """An agenda of seven, two of them votes: a decision, and the month's resolution."""
     name = f"tháng {month.month}"
+    resolution = f"Thông qua Nghị quyết {name}"
     rows: list[tuple[str, str, int, str | None]] = [
         ("report", "Khai mạc, thông báo tình hình đảng viên và đảng phí", 5, None),
         ("report", "Kết quả thực hiện nhiệm vụ tháng trước", 10, None),
@@ -67,12 +68,13 @@ def items(month: date) -> list[dict[str, Any]]:
             10,
             "Chi bộ thống nhất ưu tiên kinh phí đóng góp cho đường ống nước khu Nà Lúa trên.",
         ),
-        ("vote", f"Thông qua Nghị quyết {name}", 15, f"Thông qua Nghị quyết {name} của chi bộ."),
+        ("vote", resolution, 15, f"{resolution} của chi bộ."),
         ("discussion", "Giao việc, tự chấm điểm buổi sinh hoạt", 10, None),
         ("other", "Đọc biên bản, bế mạc", 5, None),
     ]
     return [
         {"kind": kind, "title": title, "minutes": minutes, "motion": motion}
+        | {"decision": "resolution" if title == resolution else "ordinary"}
         for kind, title, minutes, motion in rows
     ]
 

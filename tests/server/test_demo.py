@@ -3,6 +3,7 @@ import os
 import random
 import socket
 from collections.abc import AsyncIterator
+from datetime import date
 from pathlib import Path
 
 import httpx
@@ -226,3 +227,8 @@ def test_each_installation_of_the_demo_takes_its_own_database(
         for program in programs(plan):
             assert {**os.environ, **program.env}["CHIBO_DATABASE_URL"] != "postgresql://stray/db"
     assert not (tmp_path / "cell" / "chibo.db").exists()
+
+
+def test_the_session_passes_a_resolution_to_write_and_sign():
+    votes = [item for item in seed.items(date(2026, 12, 1)) if item["kind"] == "vote"]
+    assert [item["decision"] for item in votes] == ["ordinary", "resolution"]
