@@ -17,10 +17,12 @@
   import FollowersPart from './FollowersPart.svelte';
   import HealthPart from './HealthPart.svelte';
   import { Loading } from './loading.svelte';
+  import Notices from './Notices.svelte';
   import PeersPart from './PeersPart.svelte';
   import ReadingsPart from './ReadingsPart.svelte';
   import ResetsPart from './ResetsPart.svelte';
   import RulesPart from './RulesPart.svelte';
+  import ToAccount from './ToAccount.svelte';
 
   const t = texts(admin);
   const PARTS = {
@@ -68,7 +70,10 @@
   who={self.me?.name ?? ''}
   role={t('role.administrator')}
   back="/"
-/>
+>
+  {#snippet end()}<ToAccount />{/snippet}
+</DeskHeader>
+<Notices />
 <main>
   <Tabs
     label={t('sections')}

@@ -21,6 +21,8 @@
   import { desk } from '$texts/vi/desk';
   import { figures } from '$texts/vi/figures';
   import { Loading } from '../admin/loading.svelte';
+  import Notices from '../admin/Notices.svelte';
+  import ToAccount from '../admin/ToAccount.svelte';
   import Asking from './Asking.svelte';
   import { closed, countOf, search, shortName, stands, stateOf, STATES, type State } from './board';
   import { BoardFeed } from './feed.svelte';
@@ -128,7 +130,9 @@
       {/if}
       <span class="clock">{clock(new Date(ticking()))}</span>
     {/snippet}
+    {#snippet end()}<ToAccount />{/snippet}
   </DeskHeader>
+  <Notices />
   <main class="board">
     <aside aria-label={t('board.running')}>
       <Tasks {board} />
