@@ -5,6 +5,7 @@
   import { clockSeconds } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import { figures } from '$texts/vi/figures';
+  import { toHear } from '../dossier/link';
   import type { Player } from '../dossier/player.svelte';
 
   let { at, page, player }: { at: string; page: string; player?: Player | null } = $props();
@@ -16,12 +17,7 @@
   }
 </script>
 
-<Button
-  small
-  kind="quiet"
-  href={player ? undefined : `${page}?luc=${Date.parse(at)}`}
-  onclick={listen}
->
+<Button small kind="quiet" href={player ? undefined : toHear(page, at)} onclick={listen}>
   {#snippet icon()}<Play size={18} />{/snippet}
   {t('listen', { time: clockSeconds(at) })}
 </Button>

@@ -29,6 +29,7 @@
   import Signed from '../issuing/Signed.svelte';
   import Archive from '../archive/Archive.svelte';
   import Asking from '../officer/Asking.svelte';
+  import { hourOrDay } from '../officer/board';
   import Findings from '../officer/Findings.svelte';
   import type { Player } from './player.svelte';
   import Access from './Access.svelte';
@@ -53,6 +54,7 @@
   let player = $state.raw<Player | null>(null);
   let verdict = $state.raw<Verdict | null>(null);
   let reading = $state.raw<{ url: string; name: string } | null>(null);
+  let findings = $state<Findings>();
   let listing = $state(false);
   let reviewing = $state<'accept' | 'return' | null>(null);
   let note = $state('');
@@ -193,7 +195,7 @@
         <Chip>
           {#snippet icon()}<Inbox size={18} />{/snippet}
           {t('dossier.received', {
-            time: clock(dossier.received_at),
+            time: hourOrDay(dossier.received_at, new Date()),
             number: dossier.receipt_number,
           })}
         </Chip>
@@ -210,6 +212,15 @@
   </DeskHeader>
   <main>
     <Viewer {base} ask {unrecorded} bind:player bind:verdict>
+      {#snippet first()}
+        {#if findings?.anomalies()}
+          <div class="anomalies">
+            <Button small onclick={() => findings?.show()}>
+              {t('dossier.anomalies', { n: findings.anomalies() })}
+            </Button>
+          </div>
+        {/if}
+      {/snippet}
       {#snippet before()}
         {#each reported as paper (paper.kind)}
           <div class="report">
@@ -218,7 +229,7 @@
         {/each}
       {/snippet}
     </Viewer>
-    <Findings {base} {player} />
+    <Findings bind:this={findings} {base} {player} />
     <Signed {base} bind:lacking />
     {#if !unrecorded}<Copy {base} recording={player?.recording ?? null} />{/if}
     <div class="archive"><Archive {base} recording={!!player} /></div>
@@ -333,6 +344,10 @@
 {/if}
 
 <style>
+  .anomalies {
+    padding: 8px 16px;
+    background: var(--warn-tint);
+  }
   .archive {
     padding: 0 20px;
   }

@@ -6,11 +6,13 @@
   import { get, post, reach, Refused, sentence } from '$lib/api/client';
   import type { Recording, Verdict } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { place } from '$lib/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { desk } from '$texts/vi/desk';
   import FactorPrompt from '../member/FactorPrompt.svelte';
   import Films from './Films.svelte';
   import Transcript from '../words/Transcript.svelte';
+  import { momentOf } from './link';
   import { Player } from './player.svelte';
   import Players from './Players.svelte';
   import Points from './Points.svelte';
@@ -31,6 +33,8 @@
     verdict?: Verdict | null;
     /** Stands beside the verdict until the recording is opened. */
     before?: Snippet;
+    /** Stands there first, also afterwards. */
+    first?: Snippet;
   }
   let {
     base,
@@ -39,6 +43,7 @@
     player = $bindable(null),
     verdict = $bindable(null),
     before,
+    first,
   }: Props = $props();
   const t = texts(desk);
   let unverified = $state('');
@@ -50,6 +55,8 @@
   let declined = $state(-1);
 
   let purpose = $state<'unasked' | 'asked' | 'stated'>('unasked');
+
+  const moment = $derived(momentOf(place.search));
 
   const unproven = (error: unknown) => error instanceof Refused && error.code === 'step_up_needed';
 
@@ -63,9 +70,10 @@
     trouble = '';
     try {
       const recording = await get<Recording>(`${base}/recording`);
-      const moment = player ? 0 : Number(new URLSearchParams(location.search).get('luc'));
+      const from = player ? null : moment;
       player = new Player(recording, player);
-      if (moment) player.seek(moment - Date.parse(recording.started_at));
+      if (from) player.seek(from.at - Date.parse(recording.started_at));
+      if (from && (ask || from.hear)) player.listen(player.at);
     } catch (error) {
       destroyed = error instanceof Refused && error.code === 'recording_destroyed';
       if (unproven(error)) prompt = true;
@@ -116,6 +124,11 @@
     if (player?.failed && player.tries !== declined) untrack(() => void inquire(player!));
   });
 
+  // "Listen" spares the press that opens it; still nothing opens before the purpose is stated.
+  $effect(() => {
+    if (moment?.hear && ask && !unrecorded) untrack(() => player || begin());
+  });
+
   $effect(() => {
     get<Verdict>(`${base}/verdict`).then(
       (answer) => (verdict = answer),
@@ -157,6 +170,7 @@
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="points" tabindex="0" role="region" aria-label={t('dossier.points.region')}>
+    {@render first?.()}
     {#if player}<Points {player} {verdict} />{:else}{@render before?.()}{/if}
   </div>
 </div>

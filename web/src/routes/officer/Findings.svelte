@@ -24,6 +24,12 @@
   let write: Write;
   let section: HTMLElement;
 
+  export const anomalies = () => figures.value?.sessions[0]?.anomalies.length ?? 0;
+  export function show() {
+    section.scrollIntoView();
+    section.focus({ preventScroll: true });
+  }
+
   const threads = $derived(sent.value?.threads ?? []);
   const wanted = $derived(!!sent.value && place.search.includes('nhan-xet'));
   $effect(() => {
@@ -50,7 +56,7 @@
   }
 </script>
 
-<section bind:this={section} aria-label={t('findings')}>
+<section bind:this={section} aria-label={t('findings')} tabindex="-1">
   <header>
     <h2>{t('findings')}</h2>
     <Button

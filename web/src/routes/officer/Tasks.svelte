@@ -7,11 +7,11 @@
   import { post } from '$lib/api/client';
   import type { CellBoard, CellTile, DeskTasks } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { clock, day } from '$lib/i18n/format';
+  import { day } from '$lib/i18n/format';
   import { desk } from '$texts/vi/desk';
   import { dispatches } from '$texts/vi/dispatches';
   import { Loading } from '../admin/loading.svelte';
-  import { shortName } from './board';
+  import { hourOrDay, shortName } from './board';
 
   let { board }: { board: CellBoard } = $props();
 
@@ -49,10 +49,11 @@
         <div>
           <b id="task-{tile.session_id}">{shortName(tile.name)}</b>
           <span class="meta">
+            {#if tile.starts_at}{t('board.task.held', { day: day(tile.starts_at) })}{/if}
             {#if tile.state === 'late'}{t('board.task.late', { hours: tile.hours_late })}
             {:else if tile.state === 'returned'}{t('board.task.returned')}
             {:else}{t(tile.corrected ? 'board.task.corrected' : 'board.task.new', {
-                time: clock(tile.received_at ?? board.updated_at),
+                time: hourOrDay(tile.received_at ?? board.updated_at, board.updated_at),
               })}{/if}{#if tile.number}. <span class="number">{tile.number}</span>{/if}
           </span>
         </div>

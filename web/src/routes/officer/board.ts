@@ -1,4 +1,5 @@
 /** Words and lists of the board. The server sends tiles by urgency, and they stay in that order. */
+import { clock, day } from '$lib/i18n/format';
 import { finds } from '$lib/i18n/plain';
 import type { CellBoard, CellTile } from '$lib/api/types';
 
@@ -32,6 +33,10 @@ export function search(tiles: readonly CellTile[], text: string): CellTile[] {
     finds(`${tile.name} ${tile.title} ${tile.item} ${tile.number}`, text),
   );
 }
+
+/** An hour alone would pass for today's. */
+export const hourOrDay = (when: string, now: string | Date): string =>
+  day(when) === day(now) ? clock(when) : day(when);
 
 /** "Chi bộ" stands before every name; in a grid of sixty it only hides the name. */
 export const shortName = (name: string): string => {

@@ -1,0 +1,10 @@
+/** Addresses that lead to a moment of a recording, in milliseconds since 1970. */
+
+/** For a button that says "listen". A search hit names the moment alone: it may be there to be read. */
+export const toHear = (page: string, at: string) => `${page}?luc=${Date.parse(at)}&nghe`;
+
+export function momentOf(search: string): { at: number; hear: boolean } | null {
+  const asked = new URLSearchParams(search);
+  const written = asked.get('luc') ?? '';
+  return /^\d{1,15}$/.test(written) ? { at: Number(written), hear: asked.has('nghe') } : null;
+}
