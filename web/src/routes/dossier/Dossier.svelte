@@ -228,8 +228,8 @@
           </div>
         {/each}
       {/snippet}
+      <Findings bind:this={findings} {base} {player} />
     </Viewer>
-    <Findings bind:this={findings} {base} {player} />
     <Signed {base} bind:lacking />
     {#if !unrecorded}<Copy {base} recording={player?.recording ?? null} />{/if}
     <div class="archive"><Archive {base} recording={!!player} /></div>

@@ -10,7 +10,7 @@
   import { clock } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import { desk } from '$texts/vi/desk';
-  import { linesOf, wordOf } from './verdict';
+  import { linesOf, wordOf, worstFirst } from './verdict';
 
   interface Props {
     verdict: Verdict | null;
@@ -22,7 +22,7 @@
   let going = $state(false);
   const t = texts(desk);
 
-  const lines = $derived(linesOf(verdict));
+  const lines = $derived(worstFirst(linesOf(verdict)));
   const word = $derived(verdict && wordOf(verdict));
   const broken = $derived(word === 'broken');
 

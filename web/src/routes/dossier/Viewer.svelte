@@ -35,6 +35,8 @@
     before?: Snippet;
     /** Stands there first, also afterwards. */
     first?: Snippet;
+    /** Is used while listening, and so stands before the long transcript. */
+    children?: Snippet;
   }
   let {
     base,
@@ -44,6 +46,7 @@
     verdict = $bindable(null),
     before,
     first,
+    children,
   }: Props = $props();
   const t = texts(desk);
   let unverified = $state('');
@@ -174,6 +177,7 @@
     {#if player}<Points {player} {verdict} />{:else}{@render before?.()}{/if}
   </div>
 </div>
+{@render children?.()}
 {#if player}<Films {base} onplay={() => player?.interrupt()} />{/if}
 {#if player}<Transcript {base} {player} />{/if}
 {#if purpose === 'asked'}

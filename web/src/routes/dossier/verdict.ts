@@ -12,6 +12,12 @@ export const linesOf = (verdict: Verdict | null): Line[] =>
     sentence: String(check.sentence ?? ''),
   }));
 
+const WEIGHT: Record<string, number> = { broken: 3, unchecked: 2, ok: 0 };
+
+/** The panel shows some seven lines of twenty: what is wrong must be among them. */
+export const worstFirst = (lines: Line[]): Line[] =>
+  [...lines].sort((a, b) => (WEIGHT[b.level] ?? 1) - (WEIGHT[a.level] ?? 1));
+
 export type Word = 'broken' | 'erased' | 'unchecked' | 'noted' | 'intact';
 
 export function wordOf(verdict: Verdict): Word {

@@ -22,7 +22,10 @@
   const checking = $derived(
     all.value?.documents.some((one) => one.versions.some(({ findings }) => !findings.length)),
   );
-  $effect(() => (checking ? watch(all.load) : undefined));
+  $effect(() => {
+    if (checking) return watch(all.load);
+    if (lacking) return all.follow(); // it may come while the dossier is read
+  });
   $effect(() => {
     const titles = all.value?.documents
       .filter(lacks)
