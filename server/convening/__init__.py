@@ -1,0 +1,1 @@
+"""Preparing a session: agenda, papers, eligibility, the summons and its changes."""

@@ -1,0 +1,1 @@
+"""Who somebody is: passwords, second factors, sign-ins and their recovery."""

@@ -1,0 +1,1 @@
+"""Running for years: the installation's condition, alarms, backups, upgrades, keys."""

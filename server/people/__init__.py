@@ -1,0 +1,1 @@
+"""Cells, their members and roles, and the rulings of bodies."""

@@ -1,0 +1,1 @@
+"""What the upper committee sees of its cells: board, dossiers, verdicts, recordings."""

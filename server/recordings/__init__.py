@@ -1,0 +1,1 @@
+"""A recording as its readers get it, and the record of who looked."""

@@ -1,0 +1,1 @@
+"""Tables and queries, a file for each area: the only place that knows SQLAlchemy."""

@@ -1,0 +1,1 @@
+"""The way from a cell to its committee: enrolment, witnessing, delivery, returns."""

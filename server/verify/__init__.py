@@ -1,0 +1,1 @@
+"""`chibo verify`: checks exports and dossiers with none of the server's own code."""
