@@ -57,6 +57,8 @@ def test_each_trouble_has_its_alarm_and_its_words() -> None:
         Condition(disks={"data": 2 * GB}, certificate_ends=NOW + day, waiting_since=NOW - day),
         Condition(clock_jumped=(NOW - hour, -61.2), committee_away=NOW - hour, backups=Backups()),
         Condition(backups=Backups(NOW - hour, "Không đọc được.")),
+        Condition(disks={"recordings": 20 * GB}, disk_needed=30 * GB),
+        Condition(upload_waits=NOW - hour, damaged=1),
         Condition(backups=Backups(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),
     ]
     found = [alarm for seen in worst for alarm in alarms_of(seen, NOW)]
