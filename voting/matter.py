@@ -39,6 +39,8 @@ LEADERS = (Purpose.SECRETARY, Purpose.DEPUTY)
 SEVERAL_SEATS = (Purpose.COMMITTEE, Purpose.DELEGATES)
 ELECTIONS = (*SEVERAL_SEATS, *LEADERS)
 OWN_POWERS = (Purpose.REPRIMAND, Purpose.WARNING)  # all the discipline that a cell itself decides
+SANCTIONS = (*OWN_POWERS, Purpose.REMOVAL, Purpose.EXPULSION)
+ABOUT_ONE = (*SANCTIONS, Purpose.STRIKE, Purpose.PROGRESS)  # a question about one member
 _ONLY_PROPOSED = (Purpose.REMOVAL, Purpose.EXPULSION, Purpose.STRIKE)
 
 KINDS: dict[Purpose, DecisionKind] = {

@@ -26,7 +26,7 @@ from server.session.law.case import (
 from server.session.law.kinds import require_competent
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
-from server.session.log.decided import item_decided
+from server.session.log.decided import item_decided, round_owed
 from server.session.log.state import Item, ItemStage, MotionStage, State
 from voting.matter import ON_PAPER
 
@@ -83,6 +83,8 @@ def finish_item(case: Case) -> Events:
     nothing_pending(state)
     if item.line.kind == "vote" and not item_decided(state, body.item):
         raise Unlawful("item_not_voted", number=item.line.number)
+    if owed := round_owed(state, body.item):
+        raise Unlawful("round_owed", text=owed.text)
     return [*end_turn(state), e.ItemFinished(body.item, body.conclusion.strip())]
 
 

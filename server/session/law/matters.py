@@ -15,17 +15,19 @@ from server.session.law.paper import concerned
 from server.session.law.putting import require_votable
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
-from server.session.log.decided import elected, in_room, motions_for
+from server.session.log.decided import classed, elected, in_room, motions_for
 from server.session.log.state import Motion, MotionStage, State
 from server.texts import say
 from voting.electorate import may_vote, official_members
 from voting.matter import (
+    ABOUT_ONE,
     ELECTIONS,
     KINDS,
     LEADERS,
     ON_PAPER,
     OWN_POWERS,
     PROCEDURE,
+    SANCTIONS,
     SEVERAL_SEATS,
     Matter,
     Purpose,
@@ -71,10 +73,13 @@ def propose_matter(case: Case) -> Events:
 
 def _mended(state: State, matter: Matter) -> Motion | None:
     """The proposal, not voted yet, that this one takes the place of."""
+    if matter.purpose in ABOUT_ONE and (before := question_waiting(state)):
+        return before  # or a name picked by mistake would come up for the vote next
     for motion, old in motions_for(state, matter.purpose):
         same = matter.purpose in (*_SEVERAL, Purpose.SCRIBE) or old.names == matter.names
         if motion.result is None and same and old.of == matter.of:
-            if _list_voted_on(state, motion) and set(old.names) != set(matter.names):
+            left = set(old.names) & set(nameable(state, old))
+            if _list_voted_on(state, motion) and left and left != set(matter.names):
                 raise Unlawful("list_settled")
             return motion
     return None
@@ -125,11 +130,22 @@ def require_lawful(state: State, matter: Matter) -> None:
         if person not in fit:
             name = member_of(state, person).line.name
             raise Unlawful("not_nameable", name=name, rule=say(f"ballots.who.{matter.purpose}"))
+    if matter.purpose in ABOUT_ONE:
+        _require_undecided(state, matter)
     if matter.purpose in SEVERAL_SEATS:
         committee = matter.purpose is Purpose.COMMITTEE
         seats = state.rules.number("election.committee_most") if committee else len(fit)
         if not 1 <= matter.seats <= seats:
             raise Unlawful("seats_unfit", most=seats)
+
+
+def _require_undecided(state: State, matter: Matter) -> None:
+    """One case has one outcome; another case of the same member is another item."""
+    rivals = SANCTIONS if matter.purpose in SANCTIONS else (matter.purpose,)
+    for motion, old in motions_for(state, *rivals):
+        passed = motion.result and motion.result.passed
+        if passed and (motion.item, old.names) == (state.current, matter.names):
+            raise Unlawful("decided_already", text=motion.text)
 
 
 def require_settled(state: State, motion: Motion) -> None:
@@ -177,6 +193,10 @@ def require_in_order(state: State, matter: Matter) -> None:
         due = rounds or state.convened.kind == "congress"
         if due and not (elected(state, Purpose.COMMITTEE) and all(m.result for m in rounds)):
             raise Unlawful("committee_first")
+        # Electing a leader ends the committee's election, and that is for the body to say.
+        asked = {ask.of for one, ask in motions_for(state, Purpose.SECOND_ROUND) if one.result}
+        if any(one.id not in asked and next_round(state, one) for one in rounds):
+            raise Unlawful("committee_incomplete")
 
 
 def _official(state: State) -> int:
@@ -205,7 +225,12 @@ def next_round(state: State, motion: Motion) -> Slip | None:
     purpose = motion.matter.purpose
     taken = any(later.of == motion.id for _, later in motions_for(state, purpose))
     late = purpose is Purpose.COMMITTEE and bool(elected(state, *LEADERS))
-    return None if taken or late else motion.result.next_round
+    slip = None if taken or late else motion.result.next_round
+    if slip and purpose is Purpose.CLASSIFY:
+        done = classed(state)
+        left = tuple(p for p in slip.names if p not in done)
+        return replace(slip, names=left) if left else None
+    return slip
 
 
 def waiting(state: State) -> list[Motion]:
@@ -217,6 +242,10 @@ def waiting(state: State) -> list[Motion]:
         and not motion.repeated_by
         and not _overtaken(state, motion.matter)
     ]
+
+
+def question_waiting(state: State) -> Motion | None:
+    return next((m for m in waiting(state) if m.matter and m.matter.purpose in ABOUT_ONE), None)
 
 
 def next_to_put(state: State) -> Motion | None:
@@ -260,7 +289,8 @@ def nameable(state: State, matter: Matter) -> list[str]:
         case Purpose.WITHDRAW if about:
             return list(about.names)
         case Purpose.CLASSIFY:
-            return [p for p in own if not members[p].line.exempt]
+            done = classed(state)
+            return [p for p in own if not members[p].line.exempt and p not in done]
         case Purpose.STRIKE:
             return [p for p in own if not members[p].line.official]
         case purpose if purpose in ELECTIONS:

@@ -186,7 +186,11 @@ def _require_entered(motion: Motion) -> None:
         raise Unlawful("count_not_photographed")
 
 
-def require_confirmed(motion: Motion) -> None:
+def require_confirmed(state: State, motion: Motion) -> None:
+    board, able = motion.counting.board, {*in_room(state), *motion.counting.confirmed}
+    gone = [state.name(person) for person in board if person not in able]
+    if len(board) - len(gone) < CONFIRMATIONS:
+        raise Unlawful("board_gone", needed=CONFIRMATIONS, names=", ".join(gone))
     _require_entered(motion)
     if (found := len(motion.counting.confirmed)) < CONFIRMATIONS:
         raise Unlawful("count_not_confirmed", found=found, needed=CONFIRMATIONS)

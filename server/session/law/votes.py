@@ -289,7 +289,7 @@ def require_announceable(case: Case, motion: Motion) -> None:
     if motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_announce")
     if motion.slip is not None:
-        paper.require_confirmed(motion)
+        paper.require_confirmed(case.state, motion)
     recording.require(case)
 
 

@@ -6,9 +6,9 @@ from typing import Any
 from server.session.log.attendance import base_now, present
 from server.session.log.state import Motion, MotionStage, Place, State
 from voting.decision import DecisionKind
-from voting.matter import OFFICES, PROCEDURE, Matter, Purpose
+from voting.matter import ELECTIONS, OFFICES, PROCEDURE, Matter, Purpose
 from voting.methods import Method, OpenBallot, PaperBallot
-from voting.paper import PaperResult, Verdict
+from voting.paper import CLASSES, PaperResult, Verdict
 
 
 def in_room(state: State) -> list[str]:
@@ -53,10 +53,22 @@ def board_of(state: State) -> tuple[str, ...]:
 
 def elected(state: State, *purposes: Purpose) -> list[str]:
     """Over all rounds."""
+    return [p for one in _results(state, *purposes) for p in one.those(Verdict.ELECTED)]
+
+
+def classed(state: State) -> set[str]:
+    return {p for one in _results(state, Purpose.CLASSIFY) for p in one.those(*CLASSES)}
+
+
+def _results(state: State, *purposes: Purpose) -> list[PaperResult]:
     results = (motion.result for motion, _ in motions_for(state, *purposes))
-    return [
-        p for one in results if isinstance(one, PaperResult) for p in one.those(Verdict.ELECTED)
-    ]
+    return [one for one in results if isinstance(one, PaperResult)]
+
+
+def round_owed(state: State, item: str) -> Motion | None:
+    """A further round of an election that the body decided on under this item, until it is held."""
+    rounds = (motion for motion, matter in motions_for(state, *ELECTIONS) if matter.of)
+    return next((one for one in rounds if one.item == item and one.result is None), None)
 
 
 def item_decided(state: State, item: str) -> bool:

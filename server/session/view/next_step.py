@@ -20,7 +20,7 @@ from server.session.law.commands import LAWS
 from server.session.law.opening import some
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import not_voted_and_dropped
-from server.session.log.decided import item_decided
+from server.session.log.decided import item_decided, round_owed
 from server.session.log.stages import CALLED, ENDED, Stage
 from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
 from server.session.view.models import Act, NextStep, Refusal
@@ -198,7 +198,8 @@ def _current_step(case: Case, item: Item) -> NextStep:
     others = [*_floor_acts(state), postpone]
     finish = act("finish_item", "finish-item", {"item": line.id}, number=line.number)
     if motion := matters.next_to_put(state):
-        return _vote_step(case, motion, others if due else [*others, finish])
+        bound = due or round_owed(state, line.id)
+        return _vote_step(case, motion, others if bound else [*others, finish])
     if again := matters.round_to_ask(state):
         shown = _matter(state, Purpose.SECOND_ROUND, of=again.id)
         return NextStep(act=shown, blocked=None, others=[*others, finish])

@@ -13,7 +13,7 @@ from server.session.log.state import Motion, MotionStage, State
 from server.session.view.paper_models import MatterOffer, PaperRow, PaperVote
 from server.texts import say
 from voting.decision import DecisionRule, decision_rule
-from voting.matter import KINDS, OWN_POWERS, PROCEDURE, SEVERAL_SEATS, Matter, Purpose
+from voting.matter import ABOUT_ONE, KINDS, OWN_POWERS, PROCEDURE, SEVERAL_SEATS, Matter, Purpose
 from voting.paper import CONFIRMATIONS
 
 
@@ -85,13 +85,16 @@ def _offer(state: State, matter: Matter) -> MatterOffer:
         rule = say(f"ballots.method.{found.ballot}", rule=rule_text(found))
     fewest, most = matters.names_wanted(purpose)
     about = state.motions[matter.of].text if matter.of else ""
+    who = say(f"ballots.who.{purpose}", about=about)
+    if purpose in ABOUT_ONE and (before := matters.question_waiting(state)):
+        who += " " + say("ballots.replaces", text=before.text)
     return MatterOffer(
         purpose=purpose,
         of=matter.of,
         decision=KINDS[purpose].value,
         title=say(f"ballots.title.{purpose}"),
         rule=rule,
-        who=say(f"ballots.who.{purpose}", about=about),
+        who=who,
         refused=refused,
         people=[] if refused else matters.nameable(state, matter),
         fewest=fewest,

@@ -140,6 +140,26 @@ def test_own_powers():
     assert few.not_proposed("reprimand", "p04").code == "for_the_whole_cell"
 
 
+def test_wrong_name():
+    m = one_room("warning").propose("warning", "p05")
+    assert "thay cho “Kỷ luật cảnh cáo đồng chí Đảng viên 05”" in list(offers(m.state))[-1].who
+    m.propose("reprimand", "p04").board().on_paper([5, 4, 0])
+    assert m.view("p01").next.act.code == "finish_item"
+    assert "cảnh cáo" not in read_out(m.state)
+    m.holds()
+
+
+def test_one_outcome():
+    m = one_room("warning").board()
+    m.propose("warning", "p04").on_paper([4, 5, 0])
+    m.propose("reprimand", "p04").on_paper([5, 4, 0])
+    assert m.not_proposed("warning", "p04").code == "decided_already"
+    m.propose("classify", "p01", "p02").on_paper([9, 0, 0, 0], [4, 4, 1, 0])
+    assert m.not_proposed("classify", "p01").code == "not_nameable"
+    m.propose("classify", "p02").on_paper([0, 9, 0, 0])
+    assert m.view("p01").next.act.code == "finish_item"
+
+
 def test_effect_of_discipline():
     m = one_room("reprimand").propose("reprimand", "p04").board().collected()
     assert m.entered([5, 4, 0]).confirm().view("p04").motion.paper.effect == ""
@@ -342,6 +362,28 @@ def test_second_round():
     assert m.on_paper([7], [6], [5]).those("elected") == ("p02", "p03")
 
 
+def test_open_seats():
+    m = committee().board()
+    m.on_paper([9], [8], [5], [5])
+    assert m.not_proposed("secretary", "p01").code == "committee_incomplete"
+    m.press().openly()
+    assert m.refused("p01", "finish-item", item="i1").code == "round_owed"
+    assert [one.code for one in m.view("p01").next.others] == ["postpone_item"]
+    m.on_paper([4], [4])
+    m.press().openly(0)
+    assert m.propose("secretary", "p01").on_paper([9, 0]).passed
+
+
+def test_suspended_candidate():
+    m = committee(3, official=10).propose("nominate", "p04", of="m1")
+    m.openly()
+    m.board().press().give("p01", "void-vote", motion="m1", reason="Có người bị đình chỉ")
+    barred = {"standing": "suspended", "since": "2026-12-01", "document": "15-QĐ/ĐU"}
+    m.give("p01", "note-standing", person="p04", **barred)
+    assert m.propose("committee", *people(1, 3), seats=3).not_opened().code == "list_too_short"
+    m.holds()
+
+
 def test_cycle():
     held, rules = (
         [Sitting("Đại hội", "congress", START, "closed", True, None)],
@@ -356,3 +398,12 @@ def test_cycle():
 def test_no_election_online():
     refusal = hall("ordinary", mode="online").not_proposed("secretary", "p01")
     assert "Bầu cử không tiến hành trực tuyến" in refusal.reason
+
+
+def test_board_leaves():
+    m = committee().board().collected().entered([9], [8], [7], [3]).confirm("p06")
+    assert m.give("p06", "leave").view("p01").next.blocked.code == "count_not_confirmed"
+    assert "phòng họp: Đảng viên 07." in m.give("p07", "leave").view("p01").next.blocked.reason
+    m.give("p01", "void-vote", motion="m1", reason="Thiếu người kiểm phiếu")
+    assert m.view("p01").next.act.code == "propose_board"
+    assert m.board("p08", "p09").on_paper([7], [7], [7], [0]).passed
