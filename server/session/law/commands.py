@@ -374,6 +374,12 @@ def decide(command: str, case: Case) -> Events:
     return law.decide(secrets.withheld(command, case))
 
 
+def decide_once(command: str, case: Case) -> Events:
+    """A device sends a command again until it is answered, perhaps to another instance."""
+    written = (case.actor, case.body.command_id) in case.state.commands
+    return [] if written else decide(command, case)
+
+
 def _has(role: As, case: Case) -> bool:
     try:
         check_role(role, case)

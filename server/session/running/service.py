@@ -20,7 +20,7 @@ from server.session.law import bodies as cm
 from server.session.law import system
 from server.session.law.bodies import Command
 from server.session.law.case import Ask, Case, Events, Facts, RecorderFacts
-from server.session.law.commands import LAWS, decide
+from server.session.law.commands import LAWS, decide_once
 from server.session.law.convened import require_convenable
 from server.session.law.devices import require_living, require_room, revocations
 from server.session.law.leaderless import lapsed
@@ -152,9 +152,7 @@ class SessionService:
         facts = await self._facts(command, body, caller, known, now)
 
         def decided(fresh: State, time: datetime) -> Events:
-            if key in fresh.commands:
-                return []
-            return decide(command, Case(fresh, body, actor, time, facts))
+            return decide_once(command, Case(fresh, body, actor, time, facts))
 
         def tell(conn: Connection, state: State) -> None:
             tell_ending(conn, Actor(caller.account_id, now, self._new_id), state)

@@ -15,12 +15,12 @@ import pytest
 
 from server.session.law import system
 from server.session.law.case import Ask, Case, Facts, RecorderFacts, TrackFact
-from server.session.law.commands import LAWS, decide
+from server.session.law.commands import LAWS, decide_once
 from server.session.law.recording import statement_events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.chain import GENESIS, Entry, entry
-from server.session.log.fold import apply, begin
+from server.session.log.fold import apply, begin, fold
 from server.session.log.state import State
 from server.session.log.times import from_text, to_text
 from server.session.view.models import Head, SessionView
@@ -165,11 +165,31 @@ class Meeting:
         given = LAWS[command].carries.model_validate(
             {"command_id": f"command-{self._commands}", **body}
         )
-        events = decide(
+        events = decide_once(
             command, Case(self.state, given, actor, self.now, self.facts(LAWS[command].asks))
         )
         self.append(events, actor, given.command_id)
         return self
+
+    def give_to_a_dying_instance(
+        self, written: bool, actor: str, command: str, **body: Any
+    ) -> None:
+        """It dies before or after its commit, without an answer. The next one has only the stored
+        lines; everybody connects anew, and the device sends its command again. Raises Unlawful."""
+        seq, here = self.state.seq, self.connected()
+        body = {"command_id": f"unanswered-{self._commands}", **body}
+        self.give(actor, command, **body)
+        if not written:
+            del self.entries[seq:]
+        self.state = fold("s1", (line.logged() for line in self.entries))
+        stored = self.state.seq > seq
+        seq = self.alive().alive(*here).state.seq
+        try:
+            self.give(actor, command, **body)
+        except Unlawful:
+            assert not stored, "what was done is not refused afterwards"
+            raise
+        assert not stored or self.state.seq == seq
 
     def refused(self, actor: str, command: str, **body: Any) -> Unlawful:
         """The refusal of a command that must be refused, and change nothing."""

@@ -1,6 +1,7 @@
 """Random commands by random people at random moments never break what must always hold."""
 
 import contextlib
+import random
 from dataclasses import replace
 from typing import Any, get_args
 
@@ -17,13 +18,15 @@ from server.session.law.replay import breaches
 from server.session.log import events as e
 from server.session.log.attendance import base_now, quorum_now, tally_of
 from server.session.log.chain import GENESIS
+from server.session.log.decided import paper_result
 from server.session.log.fold import fold
-from server.session.log.stages import ENDED, MOVES
+from server.session.log.stages import ENDED, MOVES, Stage
 from server.session.log.state import MotionStage
 from server.session.log.times import to_text
 from server.session.view.view import view_of
 from tests.server.session.meeting import AGENDA, START, Meeting, meeting
 from tests.server.session.reader import Reader, Showing, still
+from tests.server.session.walk import Walk, decided_once
 from tests.server.session.working import BROUGHT, full_marks
 from tests.server.verify.evidence import faults
 from voting.kinds import PARTIAL, SessionKind
@@ -114,9 +117,10 @@ PLAIN = sorted(set(LAWS) - NOT_BY_CHANCE - {"agree-minutes"})
 
 class Sessions(RuleBasedStateMachine):
     m: Meeting
+    dies: bool | None = None  # at the next command: whether that is written before
 
     @initialize(
-        far=st.sampled_from(["waiting", "items", "vote", "minutes", "ended"]),
+        far=st.sampled_from(["waiting", "items", "vote", "paper", "minutes", "ended"]),
         kind=st.sampled_from(get_args(SessionKind)),
         mode=st.sampled_from(["hybrid", "in_room", "online"]),
     )
@@ -129,6 +133,12 @@ class Sessions(RuleBasedStateMachine):
             self.m.open().roll_call().to_items()
         if far == "vote":
             self.m.to_vote().open_vote()
+        if far == "paper":
+            self.m.to_vote()
+            for person in self.m.state.members:
+                self.attempt("p01", "mark-in-room", person=person)
+            self.attempt("p01", "propose-matter", item="i2", purpose="secretary", names=["p02"])
+            self.on_paper(0, 7)
         if far in ("minutes", "ended"):
             self.m.to_vote().voted(p01="approve", p02="approve", p03="approve").to_agreement()
         if far == "ended":
@@ -161,6 +171,18 @@ class Sessions(RuleBasedStateMachine):
         missing = {"name_secretary": {"person": "p03"}, "conclude": {"text": "Xong"}}
         body = {**step.act.body, **missing.get(step.act.code, {})}
         self.attempt(chair, step.act.command, **body)
+
+    @rule(seed=st.integers(0, 2**32), steps=st.integers(1, 12))
+    def on_paper(self, seed: int, steps: int) -> None:
+        """Matters, boards, counts, photographs and confirmations; also where there is no paper."""
+        walk = Walk(self.m, random.Random(seed))
+        for _ in range(steps):
+            if self.m.state.stage is Stage.ITEMS and self.m.state.current:
+                walk.step()
+
+    @rule(written=st.booleans())
+    def the_instance_dies(self, written: bool) -> None:
+        self.dies = written
 
     @rule(person=PEOPLE)
     def check_in(self, person: str) -> None:
@@ -232,13 +254,20 @@ class Sessions(RuleBasedStateMachine):
 
     def attempt(self, actor: str, command: str, **body: Any) -> None:
         before, refusal = self.m.state, None
+        dies, self.dies = self.dies, None
         try:
-            self.m.give(actor, command, **body)
+            if dies is None:
+                self.m.give(actor, command, **body)
+            else:
+                self.m.give_to_a_dying_instance(dies, actor, command, **body)
         except Unlawful as refused:
             refusal = refused
         stage = self.m.state.stage
         assert stage is before.stage or stage in _reachable(before.stage)
-        assert refusal is None or (refusal.reason and self.m.state is before)
+        if refusal is not None:
+            assert refusal.reason
+            since = (line.actor for line in self.m.entries[before.seq :])
+            assert self.m.state is before or (dies is not None and set(since) <= {e.SYSTEM})
 
     @invariant()
     def four_counts_make_the_base(self) -> None:
@@ -274,7 +303,7 @@ class Sessions(RuleBasedStateMachine):
     def announced_results_never_change(self) -> None:
         for motion in self.m.state.motions.values():
             if motion.stage is MotionStage.ANNOUNCED:
-                assert motion.result == tally_of(motion)
+                assert motion.result == (paper_result(self.m.state, motion) or tally_of(motion))
 
     @invariant()
     def everybody_has_a_view_and_may_only_what_is_lawful(self) -> None:
@@ -324,6 +353,7 @@ class Sessions(RuleBasedStateMachine):
         assert all(statement_hash(x.header()) == x.hash for x in entries)
         again = fold("s1", (x.logged() for x in entries))
         assert again == self.m.state
+        decided_once(self.m)
         assert faults(entries) == []  # what the law allows, the verifier finds lawful
         assert list(breaches("s1", [x.logged() for x in entries])) == []
 

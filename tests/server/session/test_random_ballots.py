@@ -1,144 +1,63 @@
-"""Random sessions that decide about people: slips, repeated presses, people who come and go.
-
-The machine of test_invariants seldom gets as far as a second round, so this one leans towards the
-next step.
-"""
+"""Long random sessions of every kind, in cells large enough for a committee and second rounds."""
 
 import random
-from dataclasses import asdict
-from typing import Any
+from typing import get_args
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from server.session.law.refusal import Unlawful
-from server.session.log import events as e
-from server.session.log.decided import elected, motions_for, voters_now
 from server.session.log.fold import fold
-from server.session.log.state import Motion, MotionStage
-from server.session.view.paper import offers
-from tests.server.session.hall import Hall, confirmation, hall, photo
+from tests.server.session.hall import Hall, hall
+from tests.server.session.walk import Walk, decided_once
 from tests.server.verify.evidence import faults
-from tests.voting.test_methods import filled_in
-from voting.matter import ELECTIONS, LEADERS, Purpose
+from voting.kinds import PARTIAL, SessionKind
 
 
-class Walk:
-    def __init__(self, seed: int) -> None:
-        self.chance = chance = random.Random(seed)
-        mode = chance.choice(["hybrid", "in_room"])
-        self.m: Hall = hall(
-            chance.choice(["elect_committee", "elect_committee", "classify_member", "resolution"]),
-            chance.choice([7, 9, 9, 10]),
-            afar=("p05",) if mode == "hybrid" else (),
-            absent=("p07",),
-            mode=mode,
-            kind=chance.choice(["monthly", "congress", "extraordinary"]),
-        )
-
-    def attempt(self, actor: str, command: str, **body: Any) -> None:
-        """Now and then by somebody else, or twice."""
-        if self.chance.random() < 0.03:
-            actor = self.anybody()
-        for _ in range(1 + (self.chance.random() < 0.1)):
-            try:
-                self.m.give(actor, command, **body)
-            except Unlawful as refused:
-                refusal = refused
-            else:
-                continue
-            assert refusal.message
-
-    def anybody(self) -> str:
-        return self.chance.choice(list(self.m.state.members))
-
-    def step(self) -> None:
-        m, chance = self.m, self.chance
-        motion, chair = m.state.pending, m.state.chair
-        shown = m.view(chair).next
-        assert shown.act
-        assert shown.blocked is None or shown.blocked.remedy
-        if chance.random() < 0.15:
-            self.disturb()
-        elif motion and shown.blocked and motion.slip:
-            self.count(motion)
-        elif shown.act.command == "propose-matter":
-            self.propose(shown.act.body.get("purpose"))
-        elif not motion and (shown.blocked or shown.act.code == "finish_item"):
-            self.propose(None)
-        else:
-            if motion and motion.stage is MotionStage.OPEN and not motion.slip:
-                for person in voters_now(m.state, motion):
-                    if person in m.keys and chance.random() < 0.9:
-                        self.attempt(
-                            person, "cast-ballot", **m.ballot(person, "approve", motion.id)
-                        )
-            self.attempt(chair, shown.act.command, **shown.act.body)
-
-    def propose(self, purpose: str | None) -> None:
-        chance = self.chance
-        offered = [one for one in offers(self.m.state) if purpose in (None, one.purpose)]
-        weights = [1 if one.refused else 20 if one.of or one.asks_seats else 4 for one in offered]
-        [offer] = chance.choices(offered, weights)
-        number = min(chance.randint(2, 4), offer.most, len(offer.people))
-        names = chance.sample(offer.people, number) + [self.anybody()] * (chance.random() < 0.1)
-        asked = {"purpose": offer.purpose, "names": names, "seats": max(0, number - 1)}
-        self.attempt(self.m.state.chair, "propose-matter", item="i1", of=offer.of, **asked)
-
-    def count(self, motion: Motion) -> None:
-        assert motion.slip
-        counting, chance = motion.counting, self.chance
-        person = chance.choice(counting.board)
-        if counting.sheet is None or chance.random() < 0.1:
-            sheet = filled_in(chance, motion.slip, len(counting.voters) + (chance.random() < 0.1))
-            self.attempt(person, "enter-count", motion=motion.id, sheet=asdict(sheet))
-        elif not counting.photo or chance.random() < 0.1:
-            self.attempt(person, "photograph-sheet", motion=motion.id, jpeg=photo(self.m.state.seq))
-        elif person in self.m.keys:
-            self.attempt(person, "confirm-count", **confirmation(self.m, person))
-
-    def disturb(self) -> None:
-        m, person, chair = self.m, self.anybody(), self.m.state.chair
-        motion = m.state.pending.id if m.state.pending else "m1"
-        barred = {"standing": "suspended", "since": "2026-12-01", "document": "15-QĐ/ĐU"}
-        self.chance.choice(
-            [
-                lambda: m.drop(person),
-                lambda: m.connect(*m.keys),
-                lambda: self.propose(None),
-                lambda: self.attempt(person, "leave"),
-                lambda: self.attempt(person, "ask-floor"),
-                lambda: self.attempt(chair, "mark-in-room", person="p07"),
-                lambda: self.attempt(chair, "strike-check-in", person="p07"),
-                lambda: self.attempt(chair, "hand-chair", person=person),
-                lambda: self.attempt(chair, "note-standing", person="p04", **barred),
-                lambda: self.attempt(chair, "announce", motion=motion),
-                lambda: self.attempt(chair, "void-vote", motion=motion, reason="Có nhầm lẫn"),
-            ]
-        )()
-
-
-def walked(seed: int) -> Hall:
-    walk = Walk(seed)
+def walked(kind: str, seed: int) -> Hall:
+    chance = random.Random(f"{kind} {seed}")
+    mode = chance.choice(["hybrid", "in_room"] * 3 + ["online"] * (kind != "congress"))
+    decisions = ["resolution"]
+    if mode != "online":
+        decisions += ["elect_committee", "elect_committee", "classify_member"]
+    if mode == "in_room":
+        decisions += ["discipline"]
+    m = hall(
+        "ordinary" if kind in PARTIAL else chance.choice(decisions),
+        chance.choice([7, 9, 9, 10]),
+        afar=("p05",) if mode == "hybrid" else (),
+        absent=("p07",),
+        mode=mode,
+        kind=kind,
+        cell_members=50,
+    )
+    walk = Walk(m, chance)
     for _ in range(60):
         walk.step()
-    m, state = walk.m, walk.m.state
-    m.holds()
-    log = [line.logged() for line in m.entries]
-    assert fold("s1", log) == state
-    assert faults(m.entries[: walk.chance.randint(1, len(log))]) == []
-    told = [x.event.motion for x in log if isinstance(x.event, e.CountAnnounced | e.VoteAnnounced)]
-    assert len(told) == len(set(told))
-    for office in ELECTIONS:
-        seats = [matter.seats for _, matter in motions_for(state, office) if matter.of is None]
-        assert len(seats) <= 1
-        assert len(set(elected(state, office))) == len(elected(state, office)) <= sum(seats)
-    if committee := elected(state, Purpose.COMMITTEE):
-        assert set(elected(state, *LEADERS)) <= set(committee)
     return m
 
 
-@settings(max_examples=12, deadline=None)
+def close(m: Hall) -> None:
+    """From wherever chance has led, and no step may be refused."""
+    chair = m.connect(*m.keys).state.chair
+    if motion := m.state.pending:
+        m.give(chair, "void-vote", motion=motion.id, reason="Hết giờ")
+    m.give(chair, "postpone-item", item="i1", reason="Hết giờ")
+    here = [p for p, member in m.state.members.items() if member.present and p != chair]
+    if m.state.secretary not in here:
+        m.give(chair, "name-secretary", person=here[0])
+    m.give(chair, "conclude", text="Xong.").give(chair, "read-minutes")
+    m.give(chair, "agree-minutes", minutes_hash=m.state.minutes_hash).give(chair, "close")
+
+
+@pytest.mark.timeout(3600)
+@pytest.mark.parametrize("kind", get_args(SessionKind))
+@settings(max_examples=2 if settings().derandomize else 400, deadline=None)
 @given(seed=st.integers(0, 2**32))
-def test_whatever_is_pressed_the_log_holds_and_no_seat_is_given_twice(seed: int) -> None:
-    walked(seed)
+def test_whatever_is_pressed_the_log_holds_and_the_session_can_close(kind: str, seed: int) -> None:
+    m = walked(kind, seed)
+    close(m)
+    m.holds()
+    decided_once(m)
+    assert fold("s1", (line.logged() for line in m.entries)) == m.state
+    assert faults(m.entries[: random.Random(seed).randint(1, len(m.entries))]) == []
