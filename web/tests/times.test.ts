@@ -1,7 +1,7 @@
 /** Times are those of Việt Nam on every device, and a device abroad is told its own beside. */
 import { afterEach, expect, test } from 'vitest';
 import { clock, day, deviceClock, weekday } from '../src/lib/i18n/format';
-import { dayInWords, inWords, localTime, meant } from '../src/routes/convene/agenda';
+import { dayInWords, inWords, localTime, meant, retitled } from '../src/routes/convene/agenda';
 
 const EVENING = '2026-12-03T23:30:00+07:00';
 const before = process.env.TZ;
@@ -39,4 +39,10 @@ test('where it is another day then, weekday and date stand with the hour', () =>
   process.env.TZ = 'Europe/Berlin';
   expect(deviceClock(sunday)).toBe('02:00');
   expect(deviceClock('2026-12-20T05:00:00+07:00')).toBe('23:00, thứ Bảy 19/12/2026');
+});
+
+test('the month in a title follows the day, unless somebody wrote another', () => {
+  const moved = (title: string) => retitled(title, '2027-01-03T19:30', '2026-12-05T19:30');
+  expect(moved('Sinh hoạt tháng 1 năm 2027')).toBe('Sinh hoạt tháng 12 năm 2026');
+  expect(moved('Họp bù tháng 11 năm 2026')).toBe('Họp bù tháng 11 năm 2026');
 });

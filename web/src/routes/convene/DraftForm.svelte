@@ -25,6 +25,7 @@
     missing,
     moved,
     newLine,
+    retitled,
     total,
     written,
     type Draft,
@@ -75,6 +76,19 @@
     value,
     label: t(`draft.mode.${value}`),
   }));
+
+  /** The last whole date: while one is typed, there is none. */
+  let dated = untrack(() => given.starts);
+  function appoint(starts: string) {
+    draft.starts = starts;
+    if (!starts) return;
+    draft.title = retitled(
+      untrack(() => draft.title),
+      dated,
+      starts,
+    );
+    dated = starts;
+  }
 
   async function move(from: number, by: number) {
     const line = draft.lines[from];
@@ -155,7 +169,7 @@
       label={t('draft.starts')}
       hint={inWords(draft.starts)}
       hour
-      bind:value={draft.starts}
+      bind:value={() => draft.starts, appoint}
       error={wrong === 'starts' ? t('draft.missing.starts') : ''}
     />
     <Select label={t('draft.mode')} bind:value={draft.mode} options={modes} />

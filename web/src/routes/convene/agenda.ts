@@ -81,6 +81,12 @@ export function usualAgenda(kind: Draft['kind'] = 'monthly'): Line[] {
 export const written = (part: Draft | Line[]): string =>
   JSON.stringify(part, (name, value: unknown) => (name === 'key' ? undefined : value));
 
+/** The month in a title follows the day, unless it was another than the day's already. */
+export function retitled(title: string, before: string, starts: string): string {
+  const month = (local: string) => `tháng ${Number(local.slice(5, 7))} năm ${local.slice(0, 4)}`;
+  return title.replace(month(before), month(starts));
+}
+
 export const isUsual = (draft: Draft): boolean =>
   written(draft.lines) === written(usualAgenda(draft.kind));
 

@@ -214,7 +214,7 @@
 
 {#snippet above()}
   <div class="above">
-    <RecordingChip state={view?.recorder.state ?? 'off'} plain />
+    {#if view && view.mode !== 'in_room'}<RecordingChip state={view.recorder.state} plain />{/if}
     <span>{here ? '' : t(media?.hears ? 'stillListening' : 'notListening')}</span>
     {#if view && (media?.hears || view.reminded_at)}
       <Later

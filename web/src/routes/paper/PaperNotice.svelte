@@ -7,19 +7,21 @@
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/paper';
   import ResultSheet from '../member/room/ResultSheet.svelte';
-  import { forMe, paperAtHand } from './paper';
+  import { elected, forMe, paperAtHand } from './paper';
 
   let { live, view, above }: { live: Live; view: SessionView; above: Snippet } = $props();
   const motion = $derived(paperAtHand(view));
   /** The motion whose sheet is open: whoever reads it goes on reading when the chair goes on. */
   let opened = $state('');
   const read = $derived(view.motions.find((one) => one.id === opened && !one.paper?.replaced));
+  const names = $derived((motion ? elected(motion) : []).map((one) => live.name(one)).join(', '));
   const counts = $derived(live.may('enter-count'));
 </script>
 
 {#if motion && motion.state !== 'void'}
   <Banner kind={counts ? 'warn' : 'quiet'} title="{t(`state.${motion.state}`)}: {motion.text}.">
     {forMe(motion, view.me)}
+    {#if names}{t('elected', { names })}{/if}
     {#snippet action()}
       <Button small onclick={() => (opened = motion.id)}>
         {t(counts ? 'count' : motion.paper.sheet ? 'see.result' : 'see')}

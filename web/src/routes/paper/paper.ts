@@ -29,6 +29,9 @@ export function forMe(motion: OnPaper, me: string | null): string {
   return among(paper.voters) ? t('mine.voter') : t('mine.outside');
 }
 
+export const elected = ({ state, paper }: OnPaper): string[] =>
+  paper.names.filter((_, at) => state === 'announced' && paper.rows[at]?.verdict === 'elected');
+
 export const PAPERS = ['issued', 'returned', 'valid', 'invalid'] as const;
 
 export const photoOf = (session: string, paper: PaperVote) =>

@@ -15,6 +15,7 @@ export const paper = {
   'mine.board': 'Đồng chí ở trong ban kiểm phiếu.',
   'mine.wait': 'Mời đồng chí chờ ban kiểm phiếu.',
   'mine.counted': 'Ban kiểm phiếu đã xác nhận. Mời đồng chí xem trước khi công bố.',
+  elected: 'Trúng cử: {names}.',
   see: 'Xem nội dung',
   'see.result': 'Xem số phiếu',
   count: 'Kiểm phiếu',

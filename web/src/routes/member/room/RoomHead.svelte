@@ -20,7 +20,7 @@
 
 <header>
   <div class="top">
-    <RecordingChip state={view.recorder.state} />
+    {#if view.mode !== 'in_room'}<RecordingChip state={view.recorder.state} />{/if}
     <button onclick={onleave}><LogOut size={22} />{t('leave')}</button>
   </div>
   <h1>
@@ -62,7 +62,6 @@
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    justify-content: space-between;
     gap: 0 12px;
   }
   button {
@@ -70,7 +69,7 @@
     align-items: center;
     gap: 10px;
     min-height: 48px;
-    margin-right: -8px;
+    margin: 0 -8px 0 auto;
     padding: 4px 8px;
     border: 0;
     background: none;

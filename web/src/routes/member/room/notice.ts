@@ -52,7 +52,10 @@ export function notice(
   if (media) return media;
   if (view.stage === 'recess') return quiet(t('recessTitle'), t('recessWhy'));
   if (motion?.state === 'announced' && !motion.paper) {
-    return quiet(t('announced', { arithmetic: motion.arithmetic }), '', { act: 'result' });
+    // Or the election of a counting board would read as the outcome of the case that it serves.
+    const item = view.items.find((one) => one.item.id === motion.item_id)?.item;
+    const about = item?.motion === motion.text ? '' : `(${motion.text})`;
+    return quiet(t('announced', { arithmetic: motion.arithmetic }), about, { act: 'result' });
   }
   if (motion?.state === 'void') return quiet(t('voided', { reason: motion.void_reason }));
   return null;
