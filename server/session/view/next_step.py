@@ -6,7 +6,7 @@ conclude, read_minutes, agree_minutes, close, resume, check_in, cast_ballot, tak
 end_leaderless; and as second buttons also propose_motion, extend_vote, void_vote, repeat_vote,
 postpone_item, end_floor, give_floor, recess, adjourn, change_ballot, mute_camera, mute_microphone.
 On paper: propose_matter, propose_board, open_paper, repeat_paper, close_paper, announce_paper,
-propose_nominate, propose_withdraw, propose_second_round.
+propose_nominate, propose_withdraw, propose_second_round, propose_secretary.
 """
 
 from collections.abc import Callable
@@ -20,12 +20,12 @@ from server.session.law.commands import LAWS
 from server.session.law.opening import some
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import not_voted_and_dropped
-from server.session.log.decided import item_decided, round_owed
+from server.session.log.decided import elected, item_decided, motions_for, round_owed
 from server.session.log.stages import CALLED, ENDED, Stage
 from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
 from server.session.view.models import Act, NextStep, Refusal
 from server.texts import say
-from voting.matter import Purpose
+from voting.matter import KINDS, Purpose
 
 MOST_OFFERED = 3  # items that were put off, as second buttons; the agenda has them all
 _TO_MEND = {
@@ -208,6 +208,9 @@ def _current_step(case: Case, item: Item) -> NextStep:
         if due:
             return NextStep(act=shown, blocked=None, others=others)
         others.insert(0, shown)
+    if not due and _secretary_next(state):
+        shown = _matter(state, Purpose.SECRETARY)
+        return NextStep(act=shown, blocked=None, others=[*_floor_acts(state), postpone, finish])
     if due:
         shown = act(
             "propose_motion",
@@ -217,6 +220,19 @@ def _current_step(case: Case, item: Item) -> NextStep:
         )
         return _step(case, shown, others, lambda: check(LAWS["propose-motion"], case))
     return NextStep(act=finish, blocked=None, others=others)
+
+
+def _secretary_next(state: State) -> bool:
+    """A congress has its committee and no secretary, and this is its last item for elections."""
+    left = [
+        item.line.id
+        for item in state.items.values()
+        if item.line.decision == KINDS[Purpose.SECRETARY] and item.stage is not ItemStage.DONE
+    ]
+    if state.convened.kind != "congress" or left != [state.current]:
+        return False
+    held = any(motion.result for motion, _ in motions_for(state, Purpose.SECRETARY))
+    return bool(elected(state, Purpose.COMMITTEE)) and not held
 
 
 def _matter(state: State, purpose: Purpose, **body: str) -> Act:

@@ -318,7 +318,9 @@ def test_order():
     assert m.not_proposed("secretary", "p01").code == "committee_first"
     m.propose("committee", *people(1, 4), seats=3).board().on_paper([3], [9], [8], [7])
     assert m.not_proposed("secretary", "p01").code == "not_nameable"
+    assert m.view("p01").next.act.code == "propose_secretary"
     m.propose("secretary", "p02").on_paper([9, 0])
+    assert m.view("p01").next.act.code == "finish_item"
     assert m.not_proposed("deputy", "p02").code == "not_nameable"
     assert m.not_proposed("secretary", "p03").code == "elected_already"
     assert m.propose("deputy", "p03", "p04").on_paper([4], [5]).those("elected") == ("p04",)
@@ -356,7 +358,7 @@ def test_second_round():
     m = committee().board()
     m.on_paper([9], [4], [4], [4])
     m.press().openly(4)
-    assert m.view("p01").next.act.code == "finish_item"
+    assert m.view("p01").next.act.code == "propose_secretary"
     m.propose("second_round", of="m1").openly(5)
     assert m.not_proposed("second_round", of="m1").code == "procedure_astray"
     assert m.on_paper([7], [6], [5]).those("elected") == ("p02", "p03")

@@ -91,6 +91,11 @@ export const acts: Record<string, { button: string; head: string; line: string }
     head: 'Còn phần chưa có kết quả',
     line: 'Chi bộ quyết định có tiến hành thêm một vòng hay không.',
   },
+  propose_secretary: {
+    button: 'Bầu bí thư',
+    head: 'Đại hội chưa bầu bí thư',
+    line: 'Bầu trong số chi ủy viên vừa trúng cử. Sau đó bầu phó bí thư, nếu cần.',
+  },
   open_paper: {
     button: 'Phát phiếu',
     head: 'Bắt đầu bỏ phiếu kín mục {number}',
