@@ -24,6 +24,7 @@ from server.session.log.stages import ENDED, MOVES, Stage
 from server.session.log.state import MotionStage
 from server.session.log.times import to_text
 from server.session.view.view import view_of
+from tests.server.session.hall import Hall
 from tests.server.session.meeting import AGENDA, START, Meeting, meeting
 from tests.server.session.reader import Reader, Showing, still
 from tests.server.session.walk import Walk, decided_once
@@ -120,25 +121,23 @@ class Sessions(RuleBasedStateMachine):
     dies: bool | None = None  # at the next command: whether that is written before
 
     @initialize(
-        far=st.sampled_from(["waiting", "items", "vote", "paper", "minutes", "ended"]),
+        far=st.sampled_from(["paper", "waiting", "items", "vote", "minutes", "ended"]),
         kind=st.sampled_from(get_args(SessionKind)),
         mode=st.sampled_from(["hybrid", "in_room", "online"]),
+        seed=st.integers(0, 2**32),
     )
-    def begin(self, far: str, kind: str, mode: str) -> None:
+    def begin(self, far: str, kind: str, mode: str, seed: int) -> None:
         items = tuple(replace(i, decision="ordinary") if kind in PARTIAL else i for i in AGENDA)
         mode = "hybrid" if (kind, mode) == ("congress", "online") else mode
         held = {"kind": kind, "mode": mode, "items": items, "tasks": BROUGHT, "cell_members": 50}
         self.m = meeting(official=4, probationary=1, **held).gather()
-        if far != "waiting":
+        if far == "paper" and mode != "online" and kind not in PARTIAL:
+            self.m = _counting(self.m.state.convened)
+            self.on_paper(seed, 4 + seed % 6)
+        elif far != "waiting":
             self.m.open().roll_call().to_items()
         if far == "vote":
             self.m.to_vote().open_vote()
-        if far == "paper":
-            self.m.to_vote()
-            for person in self.m.state.members:
-                self.attempt("p01", "mark-in-room", person=person)
-            self.attempt("p01", "propose-matter", item="i2", purpose="secretary", names=["p02"])
-            self.on_paper(0, 7)
         if far in ("minutes", "ended"):
             self.m.to_vote().voted(p01="approve", p02="approve", p03="approve").to_agreement()
         if far == "ended":
@@ -356,6 +355,18 @@ class Sessions(RuleBasedStateMachine):
         decided_once(self.m)
         assert faults(entries) == []  # what the law allows, the verifier finds lawful
         assert list(breaches("s1", [x.logged() for x in entries])) == []
+
+
+def _counting(first: e.Convened) -> Hall:
+    """An election without a winner, which one of the board has confirmed."""
+    m = Hall(first)
+    m.code_good = True
+    m.gather().open().give("p01", "start-roll-call")
+    for person in m.state.members:
+        m.certify(person).give(person, "check-in-by-code", code="000000")
+    m.give("p01", "finish-roll-call").to_items().item("i1")
+    m.propose("secretary", "p01", "p02").board("p03", "p04").collected()
+    return m.entered([2], [2]).confirm("p03")
 
 
 def _casts(m: Meeting) -> dict[str, Any]:
