@@ -56,24 +56,33 @@ def board(
     waiting: list[CellTile] = []
     reported: set[tuple[str, str]] = set()
     dossiers = defaultdict[tuple[str, str], list[DossierListed]](list)
+    names: dict[tuple[str, str], str] = {}
     month = month_start(now)
     for row in sessions:
         key = (row["peer_id"], row["cell_id"])
         if row["review"] is not None:
-            listed = _dossier(row)
-            for whose in {key, (row["peer_id"], "")}:
-                dossiers[whose].append(listed)
-        if row["review"] == "accepted" and row["starts_at"] < month:
+            dossiers[key].append(_dossier(row))
+        past = row["starts_at"] < month
+        names[key] = row["cell_name"]
+        if row["review"] == "accepted" and past:
             continue  # done, and of a month that is over
         tile = _tile(row, deadline_days, now)
         if tile.to_review or tile.state in ("late", "returned"):
             waiting.append(tile)
         if tile.state == "reported":
+            if past:
+                continue  # it waits for its officer, and says nothing of this month
             reported.add(key)
         if key not in tiles or _rank(tile, now) < _rank(tiles[key], now):
             tiles[key] = tile
-    heard, known = {peer_id for peer_id, _ in tiles}, {peer.peer_id: peer for peer in peers}
-    silent = [_idle(peer) for peer in known.values() if peer.peer_id not in heard]
+    known = {peer.peer_id: peer for peer in peers}
+    for key, name in names.items():
+        if key not in tiles and key[0] in known:
+            tiles[key] = _idle(*key, name)
+    heard = {peer_id for peer_id, _ in tiles}
+    silent = [
+        _idle(peer.peer_id, "", peer.name) for peer in known.values() if peer.peer_id not in heard
+    ]
     shown = [
         _with_contact(_with_dossiers(tile, dossiers), known).model_copy(
             update={"has_reported": (tile.peer_id, tile.cell_id) in reported}
@@ -111,7 +120,6 @@ def _turn(tile: CellTile) -> tuple[int, float]:
 def _with_dossiers(
     tile: CellTile, of: Mapping[tuple[str, str], Sequence[DossierListed]]
 ) -> CellTile:
-    """An installation that has nothing now shows those of all its cells."""
     listed = of.get((tile.peer_id, tile.cell_id), ())
     found = [one for one in listed if one.session_id != tile.session_id]
     newest = sorted(found, key=lambda one: one.starts_at, reverse=True)
@@ -185,6 +193,6 @@ def _state(row: Mapping[str, Any], stage: Stage, deadline: datetime, now: dateti
     return "late" if now > deadline else "due"
 
 
-def _idle(peer: Cell) -> CellTile:
-    told = {"peer_id": peer.peer_id, "cell_id": "", "name": peer.name, "state": "idle"}
+def _idle(peer_id: str, cell_id: str, name: str) -> CellTile:
+    told = {"peer_id": peer_id, "cell_id": cell_id, "name": name, "state": "idle"}
     return CellTile.model_validate(UNTOLD | told)

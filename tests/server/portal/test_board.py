@@ -106,6 +106,17 @@ def test_a_report_waits_for_its_officer_whatever_the_cell_convenes_next():
     assert (idle.state, [one.session_id for one in idle.dossiers]) == ("idle", ["s0"])
 
 
+def test_a_cell_that_has_not_met_this_month_shows_beside_its_neighbour_that_has():
+    for review in ("received", "accepted"):
+        old = row(1, "closed", -30 * DAY, review=review, received_at=NOW - 30 * DAY)
+        new = row(2, "closed", -DAY, peer_id="peer1", review=review, received_at=NOW)
+        tiles = board("", PEERS[:1], [old, new], 2, NOW).tiles
+        assert [(tile.name, tile.state, tile.has_reported) for tile in tiles] == [
+            ("Chi bộ 2", "reported", True),
+            ("Chi bộ 1", "idle", False),
+        ]
+
+
 def test_a_cell_that_has_reported_counts_as_such_while_its_next_session_is_due():
     done = row(1, "closed", -DAY, review="accepted", received_at=NOW, status=RUNNING)
     [tile] = board(
