@@ -86,9 +86,9 @@ async def take_dossier(call: Call) -> Response:
         await stepped_up(call.services, call.principal, call.now)
     held = await holdings_of(call.services, call.path["session_id"], row, call.now)
     if with_recording and row:
-        await accesses.record(call, "opened", purpose=await purpose_of(call))
+        await accesses.record_download(call, with_recording, purpose=await purpose_of(call))
     else:
-        await accesses.record(call, "opened" if with_recording else "exported")
+        await accesses.record_download(call, with_recording)
     return zip_response(await write_dossier(held, with_recording), f"ho-so-{held.session}")
 
 

@@ -123,7 +123,7 @@ async def export_dossier(call: Call) -> Response:
     with_recording = call.request.query_params.get("recording") == "1"
     if with_recording:
         await stepped_up(call.services, call.principal, call.now)
-        await accesses.record(call, "opened", purpose=await follows.purpose_of(call))
+        await accesses.record_download(call, with_recording, purpose=await follows.purpose_of(call))
     else:
         await accesses.record(call, "exported")
     path = await export(call.services, row, with_recording)

@@ -4,6 +4,7 @@ happens.
 Each session has a chain of its own, as the log has: a line holds the hash of the line before it.
 """
 
+import asyncio
 import hashlib
 import json
 import time
@@ -11,6 +12,7 @@ from collections import OrderedDict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any, Literal
+from weakref import WeakValueDictionary
 
 from server.http.call import Call
 from server.http.errors import Unavailable
@@ -18,6 +20,7 @@ from server.recordings.models import Reading, ReadingRecord
 from server.session.log.times import from_text, to_text
 from server.store import accesses as store
 from server.store.database import Connection
+from server.texts import say
 from voting.signing import canonical_bytes
 
 Act = Literal[
@@ -28,6 +31,7 @@ ONE_SITTING = 30 * 60  # seconds without a look, after which the same one is wri
 OF_READER = "by-"  # and an account: its own chain. No reported session has such an id.
 TRIES = 5  # others may write at the same time
 _sittings: OrderedDict[tuple[str | None, ...], float] = OrderedDict()
+_turns: WeakValueDictionary[tuple[str | None, ...], asyncio.Lock] = WeakValueDictionary()
 
 
 def _nothing(_: Connection) -> bool:
@@ -51,6 +55,14 @@ async def record(
         return True
 
     return await _written(call, write)
+
+
+async def record_download(call: Call, with_recording: bool, **purpose: str) -> None:
+    """Whoever takes the recording along has opened it, and keeps it."""
+    if with_recording:
+        await record(call, "opened", _nothing, about=say("access.downloaded"), **purpose)
+    else:
+        await record(call, "exported")
 
 
 async def record_across(
@@ -94,9 +106,10 @@ async def record_sitting(call: Call, act: Act, **more: str) -> None:
     """One line for a sitting, however often it asks: players ask for hundreds of files."""
     key = (call.path["session_id"], call.principal.sign_in_id, act, *more.values())
     now = time.monotonic()
-    if now - _sittings.get(key, -ONE_SITTING) >= ONE_SITTING:
-        await record(call, act, _nothing, **more)
-    _sittings[key] = now
+    async with _turns.setdefault(key, asyncio.Lock()):  # the first few come at once
+        if now - _sittings.get(key, -ONE_SITTING) >= ONE_SITTING:
+            await record(call, act, _nothing, **more)
+        _sittings[key] = now
     _sittings.move_to_end(key)
     while len(_sittings) > 5000:
         _sittings.popitem(last=False)

@@ -49,7 +49,7 @@ async def export_session(call: Call) -> Response:
     with_recording = call.request.query_params.get("recording") == "1"
     if with_recording:
         await stepped_up(call.services, call.principal, call.now)
-    await accesses.record(call, "opened" if with_recording else "exported")
+    await accesses.record_download(call, with_recording)
     return zip_response(
         await export(call.services, session_id, call.now, with_recording), session_id
     )

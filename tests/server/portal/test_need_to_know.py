@@ -1,5 +1,6 @@
 """Which officer may see which dossier, and that each look stands in the record."""
 
+import asyncio
 import itertools
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -204,6 +205,18 @@ async def test_the_purpose_stands_in_the_record_and_none_is_said_to_be_none(
         lines = ok(await officer.get(OFFICER))["access"]["lines"]
     opened = [(line["act"], line["purpose"]) for line in lines]
     assert opened == [("looked", None), ("opened", ""), ("opened", "Xét hồ sơ")]
+
+
+async def test_playing_is_one_line_and_a_download_says_that_it_is_one(
+    pair: Pair, recorded: Recorded
+) -> None:
+    async with await pair[1].officer() as officer:
+        url = ok(await officer.get(f"{OFFICER}/recording"))["tracks"][0]["segments"][0]["url"]
+        await asyncio.gather(*(officer.get(url) for _ in range(4)))
+        await officer.get(f"{OFFICER}/export?recording=1")
+        lines = ok(await officer.get(OFFICER))["access"]["lines"]
+    assert [line["act"] for line in lines] == ["looked", "opened", "played", "opened"]
+    assert "tải về" in lines[-1]["about"]
 
 
 @pytest.mark.parametrize("body", [{"purpose": " a "}, {"purpose": "x" * 501}, {}])
