@@ -18,6 +18,7 @@ REAL_TIME = (
     "recording/test_job.py",
     "recording/test_recorder_against_engines.py",
     "recording/test_service.py",
+    "server/http/test_rates.py",
     "server/http/test_sources.py",
     "server/issuing/test_two_installations.py",
     "server/outgoing/test_gateway.py",

@@ -247,7 +247,9 @@ async def test_a_new_day_brings_the_rules_in_force_on_it(cell: Cell, held: str) 
 async def test_rules_of_the_new_day_that_bar_the_agenda_hold_the_hour(
     cell: Cell, ruled: Callable[..., None], held: str
 ) -> None:
-    ruled(decision__resolution__ballot="secret")
+    ruled(
+        decision__resolution__contents=("discipline",), decision__ordinary__contents=("discipline",)
+    )
     with pytest.raises(Conflict) as refusal:
         await move(cell, held)
     assert refusal.value.code == "cannot_reschedule"

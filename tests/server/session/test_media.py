@@ -254,6 +254,7 @@ class Logs:
         ended = session_id == "a-ended"
         return SimpleNamespace(
             stage=Stage.CLOSED if ended else Stage.WAITING,
+            convened=SimpleNamespace(one_room=False),
             recording_finished=True,
             ended_at=None,
             member=lambda _: None,
