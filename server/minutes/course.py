@@ -20,6 +20,8 @@ def kind_paragraphs(facts: Facts) -> Iterable[Paragraph]:
     if course.kind != "monthly":
         told = text(f"kind.{course.kind}", summoned=facts.members, members=course.cell_members)
         yield paragraph(f"{told} {text('quorum', share=course.quorum)}" if course.quorum else told)
+    if course.secretary_unelected:
+        yield paragraph("", text("secretary_unelected"))
     if course.secret_items:
         yield paragraph(text("secret", numbers=", ".join(map(str, course.secret_items))))
 
@@ -68,6 +70,10 @@ def following(facts: Facts) -> Iterable[Paragraph]:
 def petition_paragraphs(facts: Facts) -> Iterable[Paragraph]:
     if facts.course.petitions:
         yield paragraph("", text("petitions"))
+    yield from petitions_listed(facts)
+
+
+def petitions_listed(facts: Facts) -> Iterable[Paragraph]:
     for number, one in enumerate(facts.course.petitions, 1):
         key = "petition_of" if one.name else "petition"
         yield paragraph(text(key, number=number, name=one.name, text=one.text))

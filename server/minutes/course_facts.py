@@ -10,8 +10,10 @@ from itertools import zip_longest
 from typing import Literal
 
 from server.session.log import events as e
+from server.session.log.decided import elected
 from server.session.log.state import State
 from server.session.log.work import Work
+from voting.matter import Purpose
 from voting.score import Grade, ScoreLine
 
 
@@ -73,6 +75,7 @@ class CourseFacts:
     tasks: tuple[TaskFacts, ...]
     petitions: tuple[PetitionFacts, ...]
     score: ScoreFacts | None
+    secretary_unelected: bool  # by a congress
 
 
 def course_facts(state: State) -> CourseFacts:
@@ -91,6 +94,7 @@ def course_facts(state: State) -> CourseFacts:
             for one in work.petitions.values()
         ),
         score=_score(work),
+        secretary_unelected=told.kind == "congress" and not elected(state, Purpose.SECRETARY),
     )
 
 

@@ -406,7 +406,8 @@ def void(vote: VoteFacts) -> str:
 
 
 def passed_over(vote: VoteFacts) -> Iterable[Paragraph]:
-    """What the chair had to give a reason for."""
+    """What the chair had to give a reason for, and figures that were not left to stand."""
+    yield from map(paragraph, vote.earlier)
     words = partial(say, text=quoted(vote.text), names=names(map(comrade, vote.unheard)))
     if vote.why_ordinary:
         yield paragraph(words("ballots.minutes.ordinary", reason=sentence(vote.why_ordinary)))
@@ -445,6 +446,7 @@ def vote_told(vote: VoteFacts) -> Iterable[Paragraph]:
         ("against", vote.against),
         ("abstaining", vote.abstaining),
         ("by_hand", vote.by_hand),
+        ("by_hand_chair", vote.by_hand_chair),
     ):
         if people:
             yield paragraph(text(key, names=names(map(comrade, people))))

@@ -1,13 +1,13 @@
 """A vote on paper, and whom a decision is about: as plain data, and in the words of documents."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from server.minutes.document import Paragraph, Run, Table, paragraph
-from server.session.log.state import Motion, State
+from server.session.log.state import Motion, MotionStage, State
 from server.texts import say
-from voting.matter import ELECTIONS, OWN_POWERS
-from voting.paper import PaperResult
+from voting.matter import ABOUT_ONE, ELECTIONS, OWN_POWERS
+from voting.paper import PaperResult, Sheet
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,12 +93,52 @@ def _text(key: str, **params: object) -> str:
     return say(f"ballots.minutes.{key}", **params)
 
 
+def put_again(state: State, motion: Motion) -> Iterator[str]:
+    """That the same question about the same member had failed before in this session."""
+    matter = motion.matter
+    if matter is None or matter.purpose not in ABOUT_ONE:
+        return
+    failed = sum(
+        (one.matter.purpose, one.matter.names) == (matter.purpose, matter.names)
+        for one in state.motions.values()
+        if one.matter and one.result and not one.result.passed
+        if one.opened_seq < motion.opened_seq
+    )
+    if failed:
+        yield _text("put_again", text=motion.text.rstrip("."), n=failed)
+
+
+def set_aside(state: State, motion: Motion) -> Iterator[str]:
+    """Figures that the room saw confirmed, and that were then voided or corrected."""
+    slip, counting = motion.slip, motion.counting
+    if slip is None:
+        return
+    heads = [say(f"ballots.column.{column}") for column in slip.columns]
+    for sheet in counting.shown:
+        if sheet == counting.sheet and motion.stage is not MotionStage.VOID:
+            continue
+        told = [_text("set_aside", text=motion.text.rstrip(".")), _papers(sheet)]
+        for person, marks in zip(slip.names or ("",), sheet.marks, strict=True):
+            key = "row_set_aside" if person else "question"
+            told.append(_text(key, name=state.name(person), marks=_marks(heads, marks)))
+        yield " ".join(told)
+
+
+def _marks(heads: Sequence[str], marks: Sequence[int]) -> str:
+    pairs = zip(heads, marks, strict=True)
+    return "; ".join(_text("mark", column=head.lower(), n=n) for head, n in pairs)
+
+
+def _papers(of: Sheet | PaperFacts) -> str:
+    sums = {name: getattr(of, name) for name in ("issued", "returned", "valid", "invalid")}
+    return _text("papers", **sums)
+
+
 def paper_paragraphs(paper: PaperFacts) -> Iterator[Paragraph]:
     """All of it in sentences, as minutes are read out."""
     yield papers_counted(paper)
     for row in paper.rows:
-        pairs = zip(paper.columns, row.marks, strict=True)
-        marks = "; ".join(_text("mark", column=head.lower(), n=n) for head, n in pairs)
+        marks = _marks(paper.columns, row.marks)
         told = {"name": row.name, "marks": marks, "verdict": row.verdict_vi.lower()}
         yield paragraph(_text("row" if row.name else "question", **told))
     yield from paper_outcome(paper)
@@ -106,11 +146,10 @@ def paper_paragraphs(paper: PaperFacts) -> Iterator[Paragraph]:
 
 def papers_counted(paper: PaperFacts) -> Paragraph:
     away = paper.base - paper.in_room
-    sums = {name: getattr(paper, name) for name in ("issued", "returned", "valid", "invalid")}
     told = (
         _text("board", names=", ".join(paper.board)),
         _text("voters_away" if away else "voters", base=paper.base, here=paper.in_room, away=away),
-        _text("papers", **sums),
+        _papers(paper),
     )
     return paragraph(" ".join(told))
 

@@ -3,7 +3,14 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from server.minutes.paper import MatterFacts, PaperFacts, matter_facts, paper_facts
+from server.minutes.paper import (
+    MatterFacts,
+    PaperFacts,
+    matter_facts,
+    paper_facts,
+    put_again,
+    set_aside,
+)
 from server.session.log.attendance import tally_of
 from server.session.log.state import Motion, State
 from voting.ballot import Choice
@@ -41,6 +48,8 @@ class VoteFacts:
     why_ordinary: str = ""
     unheard: tuple[str, ...] = ()  # names of those who still waited for the floor
     why_unheard: str = ""
+    earlier: tuple[str, ...] = ()  # sentences on failed votes and counts that were set aside
+    by_hand_chair: tuple[str, ...] = ()  # hands that the chair entered; not in `by_hand`
 
 
 def as_held(motions: Sequence[Motion]) -> Sequence[Motion]:
@@ -64,6 +73,7 @@ def vote_facts(state: State, motion: Motion) -> VoteFacts:
         "why_ordinary": motion.why_ordinary,
         "unheard": tuple(map(state.name, motion.unheard)),
         "why_unheard": motion.why_unheard,
+        "earlier": (*put_again(state, motion), *set_aside(state, motion)),
     }
     if motion.result is None or isinstance(motion.result, PaperResult):
         numbers = dict.fromkeys(("base", "approve", "disapprove", "abstain", "not_voted", "needed"))
@@ -71,6 +81,10 @@ def vote_facts(state: State, motion: Motion) -> VoteFacts:
         bare = VoteFacts(**shared, **numbers, **nobody, passed=None, sentence="")  # type: ignore[arg-type]
         return _on_paper(state, motion, motion.result, bare) if motion.result else bare
     result = tally_of(motion)
+    hands = [v.member for v in result.by_member if v.origin is Origin.HAND]
+    # Logs from before this rule were sealed with minutes that give every hand to the secretary.
+    told_apart = state.rules.flag("vote.hears_queue")
+    of_chair = [person for person in hands if told_apart and motion.hands[person].by_chair]
 
     def named(choice: Choice) -> tuple[str, ...]:
         return tuple(state.name(v.member) for v in result.by_member if v.choice is choice)
@@ -87,7 +101,8 @@ def vote_facts(state: State, motion: Motion) -> VoteFacts:
         sentence=result.sentence_vi,
         against=named(Choice.DISAPPROVE),
         abstaining=named(Choice.ABSTAIN),
-        by_hand=tuple(state.name(v.member) for v in result.by_member if v.origin is Origin.HAND),
+        by_hand=tuple(state.name(person) for person in hands if person not in of_chair),
+        by_hand_chair=tuple(map(state.name, of_chair)),
     )
 
 

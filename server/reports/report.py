@@ -89,9 +89,11 @@ def _blocks(facts: Facts) -> Iterable[Block]:
     yield from course.score_blocks(facts)
     yield Heading(text("section_opinions"))
     yield from _opinions(facts)
-    yield from course.petition_paragraphs(facts)
     yield Heading(text("section_evidence"))
     yield from _evidence(facts)
+    if facts.course.petitions:
+        yield Heading(text("section_petitions"))
+        yield from course.petitions_listed(facts)
 
 
 def session_told(facts: Facts) -> Iterable[Block]:
@@ -214,7 +216,7 @@ def _opinions(facts: Facts) -> Iterable[Block]:
         for vote in facts.votes
         for name, words in vote.objections
     ]
-    if not lines and not facts.course.petitions:
+    if not lines:
         yield paragraph(text("no_opinions"))
     for line in lines:
         yield paragraph(line)

@@ -16,3 +16,4 @@ class Counting:
     photos: int = 0  # taken so far
     changed_seq: int = 0  # of the last figures or photograph: a confirmation must have seen it
     confirmed: Mapping[str, str] = field(default_factory=dict)  # key id, by person
+    shown: tuple[Sheet, ...] = ()  # all that were ever confirmed, and so seen by the room

@@ -14,7 +14,7 @@ from voting.ballot import Ballot, Choice
 from voting.decision import BallotForm, DecisionKind, decision_rule
 from voting.electorate import Base, Exclusion
 from voting.matter import Matter, Purpose
-from voting.paper import Slip
+from voting.paper import CONFIRMATIONS, Slip
 
 
 def changed(state: State, logged: Logged) -> State | None:
@@ -30,7 +30,8 @@ def changed(state: State, logged: Logged) -> State | None:
             return _cast(state, Ballot.from_statement(ballot), logged)
         case e.HandEntered(motion, person, choice):
             old = state.motions[motion].hands.get(person)
-            hand = Cast(Choice(choice), logged.time, logged.seq, None, old is not None)
+            by_chair = logged.actor == state.chair
+            hand = Cast(Choice(choice), logged.time, logged.seq, None, old is not None, by_chair)
             return _motion(state, motion, hands={**state.motions[motion].hands, person: hand})
         case e.VoteClosed(motion):
             closed = _motion(state, motion, stage=MotionStage.CLOSED, closed_at=logged.time)
@@ -57,13 +58,20 @@ def _on_paper(state: State, logged: Logged) -> State | None:
             taken = state.motions[motion].counting.photos + 1
             return _counting(state, motion, photo=photo, photo_seq=logged.seq, photos=taken, **anew)
         case e.CountConfirmed(motion, person, said):
-            confirmed = {**state.motions[motion].counting.confirmed, person: said["device"]}
-            return _counting(state, motion, confirmed=confirmed)
+            return _confirmed(state, motion, person, said["device"])
         case e.CountAnnounced(motion):
             result = paper_result(state, state.motions[motion])
             return _motion(state, motion, stage=MotionStage.ANNOUNCED, result=result)
         case _:
             return None
+
+
+def _confirmed(state: State, motion: str, person: str, device: str) -> State:
+    counting = state.motions[motion].counting
+    confirmed, shown = {**counting.confirmed, person: device}, counting.shown
+    if len(confirmed) >= CONFIRMATIONS and counting.sheet and counting.sheet not in shown:
+        shown = (*shown, counting.sheet)
+    return _counting(state, motion, confirmed=confirmed, shown=shown)
 
 
 def _counting(state: State, motion: str, **change: Any) -> State:

@@ -197,6 +197,7 @@ class Cast:
     seq: int
     ballot_hash: str | None  # None: a hand
     changed: bool
+    by_chair: bool = False  # a hand that the chair entered, and not the session secretary
 
 
 @dataclass(frozen=True, slots=True)

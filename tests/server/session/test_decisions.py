@@ -160,6 +160,29 @@ def test_one_outcome():
     assert m.view("p01").next.act.code == "finish_item"
 
 
+def test_put_again():
+    m = one_room("warning").board()
+    for person in ("p04", "p05"):
+        m.propose("warning", person).on_paper([4, 5, 0])
+    assert "bỏ phiếu lại" not in read_out(m.state)
+    m.propose("warning", "p04").on_paper([5, 4, 0])
+    assert read_out(m.state).count("bỏ phiếu lại, sau 1 lần không được thông qua") == 1
+    m.closed().holds()
+
+
+def test_hands():
+    m = hall("ordinary", 5).press()
+    for writer, person in (("p01", "p04"), ("p03", "p05")):
+        m.give(writer, "enter-hand", motion="m1", person=person, choice="approve")
+    words = read_out(m.press().press().state)
+    assert "chủ trì ghi tên: đồng chí Đảng viên 04." in words
+    assert "thư ký ghi tên: đồng chí Đảng viên 05." in words
+    then = RuleSet.of("vn-chibo", set(m.state.rules.entries) - set(BALLOTS))
+    words = read_out(replace(m.state, rules=rules_of_log(then.to_data())))
+    assert "thư ký ghi tên: đồng chí Đảng viên 04" in words
+    assert "chủ trì ghi tên" not in words
+
+
 def test_effect_of_discipline():
     m = one_room("reprimand").propose("reprimand", "p04").board().collected()
     assert m.entered([5, 4, 0]).confirm().view("p04").motion.paper.effect == ""
@@ -327,6 +350,13 @@ def test_order():
     m.closed().holds()
 
 
+def test_no_secretary():
+    for marks, warned in (([4, 4], True), ([8, 0], False)):
+        m = hall("elect_committee", 8, kind="congress").propose("secretary", "p05").board()
+        m.on_paper(marks)
+        assert ("chưa ghi nhận ai trúng cử bí thư" in read_out(m.state)) == warned
+
+
 def test_size():
     small = hall("elect_committee", 8, kind="congress")
     assert small.not_proposed("committee", *people(1, 4), seats=3).code == "committee_not_wanted"
@@ -409,3 +439,13 @@ def test_board_leaves():
     m.give("p01", "void-vote", motion="m1", reason="Thiếu người kiểm phiếu")
     assert m.view("p01").next.act.code == "propose_board"
     assert m.board("p08", "p09").on_paper([7], [7], [7], [0]).passed
+
+
+def test_figures_set_aside():
+    m = one_room("warning").propose("warning", "p04").board().collected()
+    m.entered([1, 8, 0]).confirm("p06").entered([2, 7, 0]).confirm().entered([3, 6, 0]).confirm()
+    m.give("p01", "void-vote", motion=m.motion.id, reason="Đếm nhầm")
+    m.on_paper([5, 4, 0])
+    aside = re.findall(r"không phải là kết quả.*?hợp lệ: \D+(\d)", read_out(m.state))
+    assert aside == ["2", "3"]
+    m.closed().holds()

@@ -6,7 +6,10 @@ from typing import Any
 
 import pytest
 
+from server.minutes.document import Heading
+from server.minutes.facts import facts
 from server.reports.bundle import contents
+from server.reports.report import report
 from server.session.law.replay import breaches
 from server.session.log.chain import Entry
 from server.verify.chain import read_log
@@ -116,3 +119,11 @@ def test_a_score_that_flatters_is_named_by_law_and_verifier() -> None:
 def test_a_congress_is_not_scored() -> None:
     m = at_vote(kind="congress", mode="in_room").voted(**YES).to_agreement()
     assert m.refused("p01", "claim-score", points={}).code == "kind_not_scored"
+
+
+def test_petitions_have_a_section_of_their_own_in_the_report() -> None:
+    state = worked().state
+    *before, heading, petition = report(facts(state, state.time)).blocks
+    assert heading == Heading("6. Kiến nghị với cấp trên")
+    assert "Sửa cầu treo" in str(petition)
+    assert "Sửa cầu treo" not in str(before)
