@@ -18,6 +18,7 @@ from playwright.async_api import (
 )
 from playwright.async_api import TimeoutError as Unfinished
 
+from tests.chromium import LEAN
 from tests.e2e.eyes import barriers, flaws
 from tests.e2e.stack import DemoPerson, Stack, next_codes
 
@@ -25,7 +26,7 @@ CHROMIUM = "/usr/bin/chromium"
 ARGUMENTS = [
     "--no-sandbox",
     "--disable-gpu",
-    "--disable-background-networking",
+    *LEAN,
     "--disable-component-update",
     "--no-first-run",
     "--autoplay-policy=no-user-gesture-required",

@@ -16,6 +16,7 @@ from typing import Any, Protocol
 
 import httpx
 
+from tests.chromium import LEAN
 from tests.media_engine import COMMAND, KEY, SECRET, settings, token
 from tests.ports import free_port
 
@@ -28,7 +29,7 @@ CHROMIUM = os.environ.get("CHROMIUM", "/usr/bin/chromium")
 CHROMIUM_ARGUMENTS = [
     "--no-sandbox",
     "--disable-gpu",
-    "--disable-background-networking",
+    *LEAN,
     "--disable-component-update",
     "--no-first-run",
     "--autoplay-policy=no-user-gesture-required",
