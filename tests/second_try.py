@@ -1,7 +1,8 @@
 """Which tests `make test` may try a second time, and the list of failures that it ends with.
 
 A test that waits for real processes, lines or browsers can fail because the machine was busy. It
-is marked `real_time`, here by its path or where it stands. Any other failure is a finding.
+is marked `real_time`, here by its path or fixtures, or where it stands. Any other failure is a
+finding, and so is whatever random inputs bring about.
 """
 
 import os
@@ -24,7 +25,6 @@ REAL_TIME = (
     "server/outgoing/test_gateway.py",
     "server/outgoing/test_mail.py",
     "server/portal/test_hostile_cell.py",
-    "server/portal/test_officer.py",
     "server/session/test_append.py",
     "server/session/test_instances.py",
     "server/session/test_live.py",
@@ -47,12 +47,15 @@ REAL_TIME = (
     "signaling/test_peer.py",
     "signaling/test_scraping.py",
 )
+SERVERS = {"pair", "town"}  # fixtures: installations on real ports, with their own timers
 
 
-def pytest_itemcollected(item: pytest.Item) -> None:
+def pytest_itemcollected(item: pytest.Function) -> None:
     path = item.nodeid.partition("::")[0].removeprefix("tests/")
-    draws = getattr(getattr(item, "obj", None), "is_hypothesis_test", False)
-    if not draws and any(fnmatch(path, pattern) for pattern in REAL_TIME):
+    test = item.obj
+    if hasattr(test, "is_hypothesis_test") or "Random" in test.__code__.co_names:
+        return
+    if SERVERS & set(item.fixturenames) or any(fnmatch(path, one) for one in REAL_TIME):
         item.add_marker("real_time")
 
 

@@ -68,7 +68,7 @@ async def listen(chair: Person) -> Heard:
             found.before.append(await update())
         found.ack = await chair.give("open", command_id=COMMAND)
         found.update = await update()
-        while not found.update["headers"]:
+        while found.update["head"]["seq"] < found.ack["seq"]:  # other lines may come first
             found.before.append(found.update)
             found.update = await update()
     return found

@@ -265,6 +265,7 @@ def test_whatever_answers_with_a_secret_hands_it_to_its_own_prover_or_stands_in_
         "POST /api/sessions/{session_id}/media-token",
         "POST /api/room-device",
         "POST /api/room-device/screen",
+        "POST /api/peer/vault/{session_id}",  # a cell's own session key, wrapped to that cell
     }
     # A cell's number in the Party's lists; a code that opens nothing until a key is confirmed.
     harmless = {"POST /api/cells", "PUT /api/cells/{cell_id}", "POST /api/admin/peers/code"}
