@@ -5,6 +5,7 @@ import codecs
 import re
 from collections.abc import Iterator
 from pathlib import Path
+from typing import TypeAlias
 
 from asn1crypto import cms, core, crl, x509
 
@@ -13,7 +14,7 @@ from server.signatures.terms import Unsound
 ENDINGS = (".pem", ".crt", ".cer", ".der", ".p7b", ".p7c", ".crl")
 _BLOCK = re.compile(r"^[ \t\ufeff]*-----BEGIN [^-]+-----([^-]+)-----END ", re.M)
 
-Held = x509.Certificate | crl.CertificateList
+Held: TypeAlias = x509.Certificate | crl.CertificateList
 
 
 def read_folder(folder: Path | None) -> Iterator[Held]:

@@ -45,7 +45,7 @@ _WHO = {
 _NO_LAW = "Từng thao tác có đúng mọi điều kiện mà chương trình họp đặt ra hay không."
 _NO_SIGNATURES = (
     "Chữ ký số của từng người trong các tệp PDF, chứng thư và dấu thời gian. "
-    "Lời văn của nghị quyết và các văn bản soạn sau buổi họp có đúng với nhật ký không."
+    "Lời văn của nghị quyết và các văn bản lập sau buổi họp có đúng với nhật ký không."
 )
 
 
