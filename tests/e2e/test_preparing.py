@@ -195,7 +195,7 @@ async def test_a_bodys_decision_on_a_rule_is_written_down_and_taken_back(
     await van.press("Ghi")
     await van.sees("Mời đồng chí ghi mục này.")
     today = datetime.now(VIETNAM).date()
-    await van.page.get_by_label("Số văn bản").fill("12-QĐ/ĐU")
+    await van.page.get_by_role("textbox", name="Số văn bản").fill("12-QĐ/ĐU")
     await van.page.get_by_label("Cơ quan ban hành").fill("Đảng ủy xã Mường Tha")
     await van.page.get_by_label("Ngày ban hành").fill(today.isoformat())
     await van.page.get_by_text("Văn bản này còn xác nhận quy định khác").click()

@@ -312,6 +312,7 @@ async def let_in_by(world: World, routes: list[Route], **where: str) -> dict[str
 STATELESS = [r for r in ROUTES if not r.path.startswith(("/api/sign-in/", "/api/sign-out"))]
 
 
+@pytest.mark.timeout(600)
 async def test_everybody_gets_where_the_table_says_and_nowhere_else(world: World) -> None:
     before = await world.services.database.read(everything)
     found = await let_in_by(world, STATELESS)

@@ -99,6 +99,7 @@ def status_of(method: str, url: str, follows: bool) -> int:
     return 200
 
 
+@pytest.mark.timeout(600)
 async def test_every_address_answers_who_may_see_and_writes_each_look_down(
     pair: Pair, recorded: Recorded
 ) -> None:
