@@ -40,7 +40,7 @@ test: system
 	$(MAKE) --no-print-directory --jobs 3 tools
 	rm -f build/failed
 	code=0
-	for part in lint types unit web interop faults-short browser; do
+	for part in lint types web browser unit interop faults-short; do
 		$(MAKE) --no-print-directory $$part || { code=1; echo "HỎNG  make $$part" >> build/failed; }
 	done
 	[ ! -e build/failed ] || { echo; cat build/failed; } >&2
