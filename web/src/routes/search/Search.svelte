@@ -111,7 +111,7 @@
   }
   form div {
     display: grid;
-    grid-template-columns: minmax(0, 2fr) 1fr;
+    grid-template-columns: minmax(0, 2fr) minmax(max-content, 1fr);
     align-items: end;
     gap: 12px;
   }
