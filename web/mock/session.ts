@@ -20,6 +20,7 @@ export function baseView(): SessionView {
       score: null,
       sheet: [],
       least_minutes: 90,
+      secretary_unelected: false,
       counted_from: at('19:30:00'),
     },
     stage: 'items',

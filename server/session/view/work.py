@@ -22,6 +22,7 @@ class WorkShown(Model):
     sheet: list[ScoreLine]  # to be filled in, once the chair has concluded
     least_minutes: int  # that the session should last; 0: any length
     counted_from: datetime  # its length, which leaves out recesses
+    secretary_unelected: bool  # by a congress
 
 
 def work_shown(state: State) -> WorkShown:
@@ -37,4 +38,5 @@ def work_shown(state: State) -> WorkShown:
         sheet=list(sheet(state, state.time, {})) if scoring else [],
         least_minutes=least_minutes(kind, state.rules),
         counted_from=counted_from(state),
+        secretary_unelected=facts.secretary_unelected,
     )

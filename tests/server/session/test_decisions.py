@@ -355,6 +355,7 @@ def test_no_secretary():
         m = hall("elect_committee", 8, kind="congress").propose("secretary", "p05").board()
         m.on_paper(marks)
         assert ("chưa ghi nhận ai trúng cử bí thư" in read_out(m.state)) == warned
+        assert m.view("p01").work.secretary_unelected == warned
 
 
 def test_size():

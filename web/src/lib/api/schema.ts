@@ -9940,6 +9940,8 @@ export interface components {
              * Format: date-time
              */
             counted_from: string;
+            /** Secretary Unelected */
+            secretary_unelected: boolean;
         };
         /**
          * WorkerNote

@@ -9,5 +9,6 @@ export function unfinished(work: Work, now: number): string[] {
     minutes < work.least_minutes ? t('short', { minutes, least: work.least_minutes }) : '',
     n ? t('unreviewed', { n }) : '',
     work.sheet.length && !work.score?.agreed ? t('unscored') : '',
+    work.secretary_unelected ? t('unelected') : '',
   ].filter(Boolean);
 }

@@ -17,6 +17,7 @@ export const course = {
   'room.recess': 'Trong lúc nghỉ không bàn và không biểu quyết.',
   short: 'Mới họp {minutes} phút, không kể giải lao; quy định ít nhất {least} phút.',
   unreviewed: 'Còn {n} việc kỳ trước chưa kiểm điểm.',
+  unelected: 'Đại hội chưa bầu được bí thư.',
   unscored: 'Chưa thông qua điểm của buổi họp.',
 
   'step.discussion': 'Thảo luận',
