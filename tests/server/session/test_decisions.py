@@ -164,9 +164,9 @@ def test_put_again():
     m = one_room("warning").board()
     for person in ("p04", "p05"):
         m.propose("warning", person).on_paper([4, 5, 0])
-    assert "bỏ phiếu lại" not in read_out(m.state)
+    assert "biểu quyết lại" not in read_out(m.state)
     m.propose("warning", "p04").on_paper([5, 4, 0])
-    assert read_out(m.state).count("bỏ phiếu lại, sau 1 lần không được thông qua") == 1
+    assert read_out(m.state).count("biểu quyết lại, sau 1 lần không được thông qua") == 1
     m.closed().holds()
 
 
