@@ -14,6 +14,7 @@ def found(room: Room) -> list[Finding]:
     session = held(log)
     assert session
     for n, one in enumerate(room.records):
+        one.setdefault("file", f"segments/{n}.webm")
         one.setdefault("sha256", str(n))
         one.setdefault("bytes", 300_000)
     return list(contradictions(log, session, room.records))
