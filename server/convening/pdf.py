@@ -8,6 +8,7 @@ import structlog
 
 from server.convening import rendering
 from server.http.errors import BadInput, TooLarge, Unavailable
+from server.priority import stand_back
 
 MAX_PDF = 50 * 1024 * 1024  # bytes, of all files of a paper
 PATIENCE = 600.0  # seconds of wall clock: beside a meeting the drawing is slow, and not broken
@@ -49,6 +50,7 @@ async def _run(data: bytes) -> bytes:
             stdout=asyncio.subprocess.PIPE,
             stderr=asyncio.subprocess.DEVNULL,
             env={"LANG": "C.UTF-8"},  # none of our secrets
+            preexec_fn=stand_back,
         )
     except OSError as error:
         log.error("renderer_not_started", exc_info=error)

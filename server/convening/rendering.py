@@ -9,7 +9,6 @@ whoever reads it.
 
 import io
 import json
-import os
 import resource
 import sys
 from collections.abc import Iterable
@@ -43,7 +42,6 @@ class Unfit(Exception):
 
 
 def limit() -> None:
-    os.nice(10)  # a meeting that is going on comes first
     resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
     resource.setrlimit(resource.RLIMIT_CPU, (CPU, CPU))
     resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
