@@ -14,14 +14,13 @@ from server.archive.page import verifier_page
 from server.archive.rounds import ASKED, EVERY
 from server.aside import aside
 from server.desk.sheets import FORMS, Value, as_xlsx
-from server.http.authorise import stepped_up
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict
 from server.http.model import Model
 from server.portal.dossiers import received
-from server.portal.follows import purpose_of
 from server.recordings import accesses
 from server.reports.api import zip_response
+from server.reports.downloads import record_download, wants_recording
 from server.session.log.times import VIETNAM, date_vi
 from server.store import archive as store
 from server.store import need_to_know, upkeep
@@ -81,14 +80,9 @@ async def show_verifier(call: Call) -> Response:
 
 async def take_dossier(call: Call) -> Response:
     """`?recording=1` puts the media in, which is opening the recording."""
-    row, with_recording = await _received(call), call.request.query_params.get("recording") == "1"
-    if with_recording:
-        await stepped_up(call.services, call.principal, call.now)
+    row = await _received(call)
+    with_recording = await record_download(call)
     held = await holdings_of(call.services, call.path["session_id"], row, call.now)
-    if with_recording and row:
-        await accesses.record_download(call, with_recording, purpose=await purpose_of(call))
-    else:
-        await accesses.record_download(call, with_recording)
     return zip_response(await write_dossier(held, with_recording), f"ho-so-{held.session}")
 
 
@@ -103,8 +97,7 @@ async def show(call: Call) -> Archived:
     """`?recording=1` asks beforehand whether a dossier with the recording would be given: a
     download cannot ask for the second factor."""
     row, read = await _received(call), call.services.database.read
-    if call.request.query_params.get("recording") == "1":
-        await stepped_up(call.services, call.principal, call.now)
+    await wants_recording(call)
     kept = await read(store.of_session, call.path["session_id"])
     if kept is None:
         raise Conflict("archive_not_ended")

@@ -4,7 +4,6 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.websockets import WebSocket
 
-from server.http.authorise import stepped_up
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound
 from server.http.model import Done
@@ -16,6 +15,7 @@ from server.recordings import accesses
 from server.recordings.models import HandedRecording, Verdict
 from server.recordings.timeline import THUMBNAIL
 from server.reports.api import file_response, zip_response
+from server.reports.downloads import record_download
 from server.store import submission as store
 from server.submission.inbox import received_package
 from server.submission.models import (
@@ -120,12 +120,7 @@ async def export_dossier(call: Call) -> Response:
     `?recording=1` puts the media in, which is opening the recording, and takes what that takes.
     """
     row = await dossiers.received(call)
-    with_recording = call.request.query_params.get("recording") == "1"
-    if with_recording:
-        await stepped_up(call.services, call.principal, call.now)
-        await accesses.record_download(call, with_recording, purpose=await follows.purpose_of(call))
-    else:
-        await accesses.record(call, "exported")
+    with_recording = await record_download(call)
     path = await export(call.services, row, with_recording)
     return zip_response(path, row["session_id"])
 

@@ -20,7 +20,6 @@ from server.recordings.models import Reading, ReadingRecord
 from server.session.log.times import from_text, to_text
 from server.store import accesses as store
 from server.store.database import Connection
-from server.texts import say
 from voting.signing import canonical_bytes
 
 Act = Literal[
@@ -55,14 +54,6 @@ async def record(
         return True
 
     return await _written(call, write)
-
-
-async def record_download(call: Call, with_recording: bool, **purpose: str) -> None:
-    """Whoever takes the recording along has opened it, and keeps it."""
-    if with_recording:
-        await record(call, "opened", _nothing, about=say("access.downloaded"), **purpose)
-    else:
-        await record(call, "exported")
 
 
 async def record_across(

@@ -6,11 +6,11 @@ from starlette.background import BackgroundTask
 from starlette.responses import FileResponse, Response
 
 from server.blobs import BlobMissing
-from server.http.authorise import stepped_up
 from server.http.call import Call
 from server.http.errors import NotFound
 from server.recordings import accesses
 from server.reports.bundle import FORMS, KINDS
+from server.reports.downloads import record_download
 from server.reports.export import export
 from server.store import reports as store
 
@@ -46,10 +46,7 @@ async def export_session(call: Call) -> Response:
     `?recording=1` puts the media in, and takes what playing it takes. Raises Forbidden.
     """
     session_id = call.path["session_id"]
-    with_recording = call.request.query_params.get("recording") == "1"
-    if with_recording:
-        await stepped_up(call.services, call.principal, call.now)
-    await accesses.record_download(call, with_recording)
+    with_recording = await record_download(call)
     return zip_response(
         await export(call.services, session_id, call.now, with_recording), session_id
     )
