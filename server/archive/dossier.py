@@ -4,7 +4,6 @@ import asyncio
 import tempfile
 import zipfile
 from collections.abc import AsyncIterator, Sequence
-from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
 from typing import Any
@@ -59,12 +58,6 @@ class Holdings:
         return metadata_of(self.log, self.services.config.name, then, now)
 
     async def parts(self, with_recording: bool) -> AsyncIterator[Part]:
-        if self.row is None and (sealed := parts.sealed_reports(self.log)):
-            # An export has the first that was sent; a dossier the last that was sealed.
-            self.export.pop(PACKAGE, None)
-            with suppress(BlobMissing):
-                last = package_blob(self.session, max(sealed))
-                self.export[PACKAGE] = await self.services.blobs.get(last)
         for name, data in self.export.items():
             yield parts.EVIDENCE + name, data
         for part in await self._reports():

@@ -3,7 +3,7 @@
 import asyncio
 import tempfile
 import zipfile
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
 from datetime import datetime
 from pathlib import Path
@@ -20,6 +20,7 @@ from server.store import events as event_store
 from server.store import peer_keys
 from server.store import sessions as store
 from server.store.database import Connection, RowMapping
+from server.submission.delivery import package_blob
 from server.vault.exported import recording_files
 from voting.signing import canonical_bytes, to_base64url
 
@@ -51,7 +52,7 @@ async def export(services: Services, session_id: str, now: datetime, with_record
     }
     statements = await services.database.read(store.checkpoints, session_id)
     keys = await services.database.read(_keys, services)
-    report = await _report(services, session_id)
+    report = await _report(services, entries)
 
     def write() -> Path:
         files = {
@@ -98,12 +99,14 @@ def _keys(conn: Connection, services: Services) -> dict[str, Any]:
     }
 
 
-async def _report(services: Services, session_id: str) -> bytes | None:
-    blob = await services.database.read(store.report_blob, session_id)
-    if blob is None:
+async def _report(services: Services, entries: Sequence[Entry]) -> bytes | None:
+    """The last version that this log says was sealed."""
+    sealed = max((one.seq for one in entries if one.type == "report-sealed"), default=0)
+    if not sealed:
         return None
+    version = 1 + sum(one.type == "report-corrected" for one in entries[:sealed])
     try:
-        return await services.blobs.get(blob)
+        return await services.blobs.get(package_blob(entries[0].session, version))
     except BlobMissing:
         return None
 

@@ -98,16 +98,6 @@ def report_delivery(conn: Connection, session_id: str) -> RowMapping | None:
     return conn.execute(query).mappings().first()
 
 
-def report_blob(conn: Connection, session_id: str) -> str | None:
-    """The name of the sealed report as it was sent, or None before it is sealed."""
-    query = (
-        select(outbox.c.blob)
-        .where(outbox.c.session_id == session_id, outbox.c.kind == "report")
-        .order_by(outbox.c.created_at)
-    )
-    return conn.execute(query).scalars().first()
-
-
 def report_kinds(conn: Connection, session_id: str) -> list[str]:
     """Kinds of which at least one form is ready, e.g. minutes, report."""
     query = select(report.c.kind).where(report.c.session_id == session_id).distinct()

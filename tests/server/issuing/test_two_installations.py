@@ -18,6 +18,7 @@ from server.store import issuing as store
 from server.store import messages
 from server.store import tables as t
 from server.submission.delivery import package_blob
+from server.verify.enclosed import unzipped
 from tests.server.issuing.authorities import CHAIR, NOW, SCRIBE, in_years
 from tests.server.issuing.office import (
     ISSUED,
@@ -76,6 +77,8 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
         await asked_after(worker, 1, accept=False)
         await corrected(cell)
         await until(second_is_there)
+    export = unzipped((await chair("GET", f"/api/sessions/{SESSION}/export")).content)
+    assert unpacked(export.read("report.zip")).manifest["version"] == 2
     ok(await scribe.issue("resolution", "Nhầm số mét", plan="Làm 300 m mương."))
     assert [v["version"] for v in (await chair.documents())["addendum"]["versions"]] == [2]
     unsigned = (await scribe("GET", f"{ISSUED}/minutes/1.pdf")).content
