@@ -3,10 +3,12 @@ Pure."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from server.session.law.report import unanswered
 from server.session.log.times import from_text
 from server.submission.statements import review
 from server.texts import say
 from server.verify.chain import Line
+from server.verify.enclosed import said as said_in
 from server.verify.findings import Finding
 from voting.signing import PublicKey
 
@@ -17,6 +19,9 @@ def findings(
     """`notes` are ours of each report by its SHA-256; `ours` are our keys. An officer may have
     written anew: what we signed once stands as well."""
     by_id = {key.key_id: key for key in ours}
+    for correction in said_in(log, "report-corrected")[-1:]:
+        for name in unanswered(notes.get(correction["corrects"], ""), correction["text"]):
+            yield Finding("note", say("portal.returns.unanswered", section=name))
     for line in log:
         if line.type != "report-reviewed" or line.data is None:
             continue

@@ -30,6 +30,7 @@ class RevokeDevice(Command):
 
 class CorrectReport(Command):
     text: Paragraphs = Field(max_length=8000)
+    by_section: bool = False  # refuse it unless it answers each part that the return names
 
 
 class CheckInStatement(Model):

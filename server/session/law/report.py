@@ -1,11 +1,23 @@
 """The law of the report after the end: receipt, review, and a correction of a returned one."""
 
+import re
+
 from server.session.law.bodies import CorrectReport
 from server.session.law.case import Case, Events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import ENDED
 from server.session.log.state import State
+
+_SECTION = re.compile(r"^\[([^\]\n]{1,40})\] ", re.MULTILINE)
+
+
+def unanswered(note: str, answer: str) -> list[str]:
+    """The parts of a return, lines that begin like `[Biên bản] `, that the answer leaves out."""
+    _, *parts = (one.strip() for one in _SECTION.split(answer))
+    given = {name for name, words in zip(parts[::2], parts[1::2], strict=True) if words}
+    named = dict.fromkeys(name.strip() for name in _SECTION.findall(note))
+    return [name for name in named if name not in given]
 
 
 def returned(state: State) -> e.ReportReviewed | None:
@@ -32,6 +44,8 @@ def correct_report(case: Case) -> Events:
         raise Unlawful("report_not_returned")
     if not text:
         raise Unlawful("text_missing")
+    if body.by_section and (left := unanswered(review.note, text)):
+        raise Unlawful("section_unanswered", section=left[0])
     return [e.ReportCorrected(len(case.state.corrections) + 2, review.sha256, text)]
 
 

@@ -77,6 +77,10 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
         await asked_after(worker, 1, accept=False)
         await corrected(cell)
         await until(second_is_there)
+    assert (
+        "không trả lời riêng ý kiến về “Nghị quyết”"
+        in (await officer.get(f"{DOSSIER}/verdict")).text
+    )
     export = unzipped((await chair("GET", f"/api/sessions/{SESSION}/export")).content)
     assert unpacked(export.read("report.zip")).manifest["version"] == 2
     ok(await scribe.issue("resolution", "Nhầm số mét", plan="Làm 300 m mương."))

@@ -15,7 +15,7 @@ from server.store import submission as store
 from server.submission import statements
 from server.submission.models import ReportStatus
 from server.verify.command import verify
-from tests.server.session.meeting import Meeting
+from tests.server.session.meeting import Meeting, meeting
 from tests.server.submission.installations import SESSION, Installation, ok, review, until
 from tests.server.submission.test_delivery import closed, deliver, package_of
 from voting.signing import PublicKey, from_base64url
@@ -182,3 +182,14 @@ async def test_the_verifier_names_a_version_that_the_log_does_not_tell(
     assert zipfile.ZipFile(io.BytesIO(path.read_bytes())).testzip() is None
     told = [f.sentence for f in verify(path).found if f.level == "broken"]
     assert any("đánh số bản không liên tục" in sentence for sentence in told)
+
+
+def test_each_part_of_a_return_wants_its_own_answer():
+    m, digest = meeting().gather().open().give("p01", "abandon", reason="Mất điện"), "a" * 64
+    note = "Xem lại\n[Biên bản] Thiếu giờ\n[Biểu quyết] Sai số"
+    review = e.ReportReviewed(digest, "returned", note, to_text(m.now), "", "")
+    m.append([e.ReportSealed(digest, (), "", ""), review], e.SYSTEM)
+    for text in ("[Biên bản] Đã ghi", "[Biểu quyết] \n[Biên bản] Đã ghi, [Biểu quyết] cũng vậy"):
+        refusal = m.refused("p03", "correct-report", text=text, by_section=True)
+        assert (refusal.code, refusal.params) == ("section_unanswered", {"section": "Biểu quyết"})
+    m.give("p03", "correct-report", text="[Biểu quyết] Đúng\n[Biên bản] Đã ghi", by_section=True)

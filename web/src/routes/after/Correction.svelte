@@ -32,7 +32,7 @@
     busy = true;
     trouble = '';
     try {
-      await live.give('correct-report', { text: whole });
+      await live.give('correct-report', { text: whole, by_section: true });
       answers = [];
       text = '';
     } catch (error) {
