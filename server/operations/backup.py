@@ -37,6 +37,7 @@ from server.operations.dumps import copy_database, restore_database, try_databas
 from server.operations.hashing import Hashing, digest_of
 from server.operations.pool import Pool
 from server.setup.machine import start_command
+from server.store import receipts
 from server.store.database import Database
 from server.store.schema import head
 from server.texts import say
@@ -119,6 +120,7 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
 def _mark(config: Config, made_at: datetime) -> None:
     with closing(Database(config.database_url)) as database:
         database.write_now(mark_copy, made_at)
+        database.write_now(receipts.begin_series, made_at, datetime.now(UTC))
 
 
 def check_backup(source: Path, passphrase_file: Path | None, scratch: Path) -> None:

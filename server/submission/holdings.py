@@ -6,7 +6,7 @@ from server.http.call import Call
 from server.http.errors import BadInput, NotFound
 from server.http.model import Done
 from server.store import holdings as store
-from server.store import issuing, submission
+from server.store import issuing, receipts, submission
 from server.store.database import Connection
 from server.submission import statements
 from server.submission.models import Holdings, OwnWords
@@ -46,6 +46,7 @@ async def take_own_words(call: Call) -> Done:
         if receipt.received_at < row["received_at"]:
             first = {"received_at": receipt.received_at, "receipt": receipt.model_dump_json()}
             store.restore(conn, row, first)
+            receipts.begin_series(conn, receipt.received_at, call.now)
         known = row["reviewed_at"]
         if review and at and row["state"] != "accepted" and (known is None or known < at):
             decided = {"state": review.state, "review_note": review.note, "reviewed_at": at}

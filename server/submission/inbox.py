@@ -13,7 +13,7 @@ from server.http.errors import BadInput, Conflict, NotFound, Unavailable
 from server.reports.bundle import Package, PackageUnusable, check, unpacked
 from server.session.log.times import from_text, to_millisecond, to_text
 from server.store import key_directory as directory
-from server.store import peer_keys
+from server.store import peer_keys, receipts
 from server.store import submission as store
 from server.store.database import Connection
 from server.submission import statements
@@ -286,7 +286,7 @@ def _receive(
     if (None if old is None else old["sha256"]) != corrects:
         raise store.Taken
     number = store.next_number(conn)
-    named, committee = f"BN {number:04d}", services.config.name
+    named, committee = receipts.named(conn, number), services.config.name
     said = statements.receipt(manifest["session"], package.sha256, named, committee, now)
     receipt = ReportReceipt(
         number=named,

@@ -15,7 +15,7 @@ from server.outgoing.sending import address, link_to
 from server.reports.bundle import unpacked
 from server.signatures.personal import key_of
 from server.store import issuing as store
-from server.store import messages
+from server.store import messages, receipts
 from server.store import tables as t
 from server.submission.delivery import package_blob
 from server.verify.enclosed import unzipped
@@ -127,6 +127,7 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
         assert after[same] == before[same]
     assert (after["state"], len(after["former"])) == ("accepted", 1)
     assert await files_of(committee.services, SESSION) == files
+    assert (await committee.services.database.read(receipts.named, 3)).startswith("BN 0003/")
     kept = files["resolution-v2.json"], files["resolution-v2.pdf"]
     assert [one.level for one in offline.findings(*kept, in_years(40))] == ["note"]
     assert [one.level for one in offline.findings(kept[0], kept[1] + b" ", NOW)] == ["broken"]

@@ -1,0 +1,23 @@
+"""How receipts are named. A restored committee cannot know which numbers it gave after its
+backup, so from then on they bear the minute of the restore."""
+
+from datetime import datetime
+
+from sqlalchemy import Connection
+
+from server.session.log.times import VIETNAM
+from server.store import upkeep
+
+SERIES = "receipt_series"
+
+
+def begin_series(conn: Connection, lost_at: datetime, now: datetime) -> None:
+    """Unless one was begun after `lost_at`, when a receipt may have been given that is lost."""
+    begun = upkeep.get(conn, SERIES)
+    if begun is None or begun[1] <= lost_at:
+        upkeep.put(conn, SERIES, {}, now)
+
+
+def named(conn: Connection, number: int) -> str:
+    begun = upkeep.get(conn, SERIES)
+    return f"BN {number:04d}" + (f"/{begun[1].astimezone(VIETNAM):%y%m%d-%H%M}" if begun else "")
