@@ -37,11 +37,14 @@ from server.operations.dumps import copy_database, restore_database, try_databas
 from server.operations.hashing import Hashing, digest_of
 from server.operations.pool import Pool
 from server.setup.machine import start_command
+from server.signatures.trust_files import ENDINGS
 from server.store import receipts
 from server.store.database import Database
 from server.store.schema import head
 from server.texts import say
 from server.trouble import explained
+
+TRUST = "trust"
 
 
 def make_backup(
@@ -91,10 +94,12 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
     if config.data_dir.exists() and any(config.data_dir.iterdir()):
         raise BackupFailed(f"{config.data_dir} không trống; khôi phục vào một thư mục mới.")
     config.data_dir.mkdir(parents=True, exist_ok=True, mode=0o700)
+    # Never into a folder that the operator keeps: a root taken out there must not come back.
+    trust = (config.data_dir / TRUST).resolve()
     try:
         with opened(source) as archive:
             listed = archive.listed
-            folders = dict(_folders(config))
+            folders = dict(_folders(config)) | {TRUST: trust}
             for name, digest in listed.items():
                 kind, _, rest = name.partition("/")
                 folder = folders.get(kind, config.data_dir / ".restoring")
@@ -113,6 +118,8 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
         why = explained(error) or str(error)
         raise BackupFailed(f"Chưa khôi phục được: {why}") from error
     told = "" if passphrase_file and KEYS in listed else f" Chép khóa vào {config.keys_dir}."
+    if trust.exists() and trust != config.signing.trust_dir:
+        told += f" {say('backup.trust', here=trust, used=config.signing.trust_dir)}"
     asks = "" if config.demo else f" {say('copy.next', command=start_command())}"
     return f"Đã khôi phục {len(listed)} tệp vào {config.data_dir}.{told}{asks}"
 
@@ -153,6 +160,9 @@ def files(config: Config) -> Iterator[tuple[str, Path]]:
     for kind, folder in _folders(config):
         for name, path in _files(folder):
             yield f"{kind}/{name}", path
+    for path in sorted(config.signing.trust_dir.glob("[!.]*")):  # links too, as it is read
+        if path.suffix.lower() in ENDINGS and path.is_file():
+            yield f"{TRUST}/{path.name}", path
 
 
 def _files(folder: Path) -> Iterator[tuple[str, Path]]:

@@ -13,7 +13,7 @@ from server.operations import backup
 from server.operations.archive import BackupFailed
 from server.operations.backup import make_backup, restore_backup
 from server.operations.copies import take_over
-from server.store import schema
+from server.store import receipts, schema
 from server.store.database import Database
 from server.store.tables import account
 from tests.bench.postgres import program as postgres_program
@@ -66,6 +66,9 @@ async def test_what_was_backed_up_while_running_comes_back(
     site, archive = Site(tmp_path / "old", addresses[0]), tmp_path / "backup.tar"
     async with site.running():
         await fill(site)
+        site.config.signing.trust_dir.mkdir()
+        (tmp_path / "root").write_bytes(b"root")
+        (site.config.signing.trust_dir / "Gốc.CER").symlink_to(tmp_path / "root")
         writing = asyncio.create_task(keep_writing(site))
         said = await asyncio.to_thread(make_backup, site.config, archive, passphrase)
         writing.cancel()
@@ -76,7 +79,9 @@ async def test_what_was_backed_up_while_running_comes_back(
     )
     restored = Site(tmp_path / "new", addresses[1])
     take_over(restored.config, restored.clock())
+    assert (restored.config.signing.trust_dir / "Gốc.CER").read_bytes() == b"root"
     async with restored.running():
+        assert (await restored.services.database.read(receipts.named, 1)).startswith("BN 0001/")
         assert "Lò Văn Chung" in names(restored.config.database_url)
         assert await restored.services.blobs.get("documents/one") == b"%PDF-1.7 ..."
         # The keys came back too: second factors open, and the seal is the same.

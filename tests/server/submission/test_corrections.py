@@ -9,7 +9,7 @@ import pytest
 
 from server.reports.bundle import unpacked
 from server.session.log import events as e
-from server.session.log.times import from_text
+from server.session.log.times import from_text, to_text
 from server.store import events as event_store
 from server.store import submission as store
 from server.submission import statements
