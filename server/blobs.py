@@ -110,9 +110,12 @@ class LocalBlobs:
     def room(self) -> int | None:
         return shutil.disk_usage(self.folder).free
 
-    def names(self) -> Iterator[str]:
-        """All names, for a backup."""
-        for path in sorted(self.folder.rglob("*")):
+    async def under(self, folder: str) -> list[str]:
+        with local_faults():
+            return await asyncio.to_thread(lambda: list(self.names(folder)))
+
+    def names(self, folder: str = "") -> Iterator[str]:
+        for path in sorted((self.folder / folder).rglob("*")):
             name = path.relative_to(self.folder).as_posix()
             if path.is_file() and NAME.fullmatch(name):
                 yield name
@@ -195,6 +198,11 @@ class S3Blobs:
         with s3_faults(checked(folder)):
             async for found in obstore.list(self.store, folder):
                 await obstore.delete_async(self.store, [one["path"] for one in found])
+
+    async def under(self, folder: str) -> list[str]:
+        with s3_faults(folder):
+            found = await obstore.list(self.store, folder).collect_async()
+        return [one["path"] for one in found if NAME.fullmatch(one["path"])]
 
     async def get(self, name: str) -> bytes:
         with s3_faults(checked(name)):

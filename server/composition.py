@@ -10,6 +10,7 @@ from server.blobs import open_blobs
 from server.config import Config
 from server.core import CoreServices
 from server.keys import new_id
+from server.ledger import Ledger
 from server.own_keys import open_keys
 from server.store.database import Database
 
@@ -25,7 +26,7 @@ def build_core(config: Config, clock: Callable[[], datetime] = utc_now) -> CoreS
         config=config,
         database=database,
         keys=open_keys(config, database),
-        blobs=open_blobs(config.blob_url),
+        blobs=Ledger(open_blobs(config.blob_url), database),
         clock=clock,
         new_id=new_id,
     )

@@ -42,6 +42,10 @@ class Blobs(Protocol):
         """Deletes all whose names go on from that one with a slash."""
         ...
 
+    async def under(self, folder: str) -> list[str]:
+        """The names that go on from that one with a slash."""
+        ...
+
     async def check(self) -> None:
         """Raises Unavailable unless something could be stored now."""
         ...

@@ -70,6 +70,8 @@ class StoreChecked(Model):
     files: int
     last_at: datetime | None
     damaged: list[Damaged]
+    stored: int  # files that the ledger lists
+    faults: list[str]  # of those, where no session names them
 
 
 async def show_verifier(call: Call) -> Response:
@@ -167,8 +169,13 @@ async def show_checks(call: Call) -> StoreChecked:
         asked = upkeep.get(conn, ASKED)
         damaged = [Damaged(**{n: s[n] for n in Damaged.model_fields}) for s in store.damaged(conn)]
         sums = store.sums(conn, asked[1] if asked else None)
+        whole, named = store.swept(conn), {fault for one in damaged for fault in one.faults}
         return StoreChecked(
-            every_days=_rules(conn, call.now).number(EVERY), damaged=damaged, **sums
+            stored=whole["files"] if whole else 0,
+            faults=[one for one in whole["faults"] if one not in named] if whole else [],
+            every_days=_rules(conn, call.now).number(EVERY),
+            damaged=damaged,
+            **sums,
         )
 
     return await call.services.database.read(read)

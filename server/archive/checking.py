@@ -1,8 +1,8 @@
 """Reads all that is stored of one session, and holds each thing against its hash."""
 
-import hashlib
 import json
 from collections.abc import Awaitable, Callable
+from functools import partial
 
 import structlog
 
@@ -12,24 +12,40 @@ from server.convening.documents import file_blob
 from server.core import CoreServices, Piece
 from server.films.footage import file_of
 from server.http.errors import Conflict, NotFound, Unavailable
-from server.issuing.record import Record
+from server.issuing.record import Record, Sealed, sha256_of
+from server.ledger import digest_of
 from server.portal import copies
 from server.portal.recorded import Record as Segment
 from server.portal.recorded import short_name
 from server.recordings.accesses import shown
 from server.reports.bundle import PackageUnusable, log_lines, unpacked
-from server.store import accesses, events, films, handed_files, issuing, submission, vault
+from server.session.log import events as e
+from server.store import (
+    accesses,
+    events,
+    films,
+    handed_files,
+    issuing,
+    peer_keys,
+    sessions,
+    submission,
+    transcripts,
+    vault,
+)
 from server.store import archive as store
 from server.store.database import RowMapping
 from server.submission.delivery import package_blob
+from server.submission.links import check_links
 from server.texts import say
 from server.vault import derived
 from server.vault.reading import Reader, in_the_clear, open_recording
 from server.verify.chain import Line, read_log
+from server.verify.destruction import fault_of
 from server.verify.enclosed import papers_of, said, sealed_reports
 from server.verify.findings import Findings
+from server.words import keeping as words
+from voting.signing import PublicKey
 
-MOST_NAMED = 20
 log = structlog.get_logger()
 
 
@@ -46,12 +62,15 @@ class Check:
         await self._step("log", self._chain)
         await self._step("report", self._reports)
         await self._step("documents", self._documents)
-        await self._step("access", self._accesses)
+        for table, step in ROWS.items():
+            await self._step(table, partial(step, self))
         if not await self.read(vault.destroyed, self.session):
             await self._step("recording", self._recording)
             await self._step("film", self._films)
-        if (more := len(self.faults) - MOST_NAMED) > 0:
-            self.faults[MOST_NAMED:] = [say("archive.fault.more", n=more)]
+
+    @property
+    def _sender(self) -> str:
+        return self._received["peer_id"] if self._received else issuing.OURS
 
     async def _step(self, what: str, step: Callable[[], Awaitable[None]]) -> None:
         """Damage takes any shape, and must not keep the rest from being read."""
@@ -69,14 +88,12 @@ class Check:
             self.faults.append(say("archive.fault.damaged", name=name))
 
     async def _hashed(self, reading: Awaitable[Piece], sha256: str, name: str) -> None:
-        digest = hashlib.sha256()
         try:
-            async for chunk in (await reading).chunks:
-                digest.update(chunk)
+            digest = await digest_of(await reading)
         except BlobMissing:
             self.faults.append(say("archive.fault.lost", name=name))
         else:
-            self._found(digest.hexdigest() == sha256, name)
+            self._found(digest == sha256, name)
 
     async def _chain(self) -> None:
         """A committee's copy of the log is in the report."""
@@ -105,15 +122,49 @@ class Check:
     async def _documents(self) -> None:
         wanted = await self.read(store.report_files, self.session)
         wanted |= {file_blob(one["id"]): one["sha256"] for one in papers_of(self._log).values()}
-        sender = self._received["peer_id"] if self._received else issuing.OURS
-        for record in map(Record.of, await self.read(issuing.versions, sender, self.session)):
+        for record in map(Record.of, await self.read(issuing.versions, self._sender, self.session)):
             wanted[record.blob()] = record.sha256
         for blob, sha256 in wanted.items():
             await self._hashed(self.services.blobs.read(blob), sha256, blob)
 
-    async def _accesses(self) -> None:
+    async def accesses(self) -> None:
         lines = await self.read(accesses.lines, self.session)
-        self._found(shown(lines).intact, say("archive.part.access"))
+        self._found(shown(lines).intact, say("archive.part.access_line"))
+
+    async def statements(self) -> None:
+        """Those of the recorder that the log names."""
+        if named := {one["hash"] for one in said(self._log, e.Checkpointed.TYPE)}:
+            rows = await self.read(sessions.checkpoints, self.session)
+            there = {sha256_of(row["body"].encode()) for row in rows}
+            self._found(named <= there, say("archive.part.checkpoint"))
+
+    async def headers(self) -> None:
+        if rows := await self.read(store.witnessed, self._sender, self.session):
+            headers = [json.loads(row["header"]) for row in rows]
+            await at_leisure(check_links, self.session, headers)
+            same = [one["hash"] for one in headers] == [row["hash"] for row in rows]
+            self._found(same, say("archive.part.followed_header"))
+
+    async def records(self) -> None:
+        """A seal that was lost with all keys can no longer be tried."""
+        theirs = map(PublicKey.from_text, await self.read(peer_keys.keys_of, self._sender))
+        keys = {key.key_id: key for key in (*theirs, *self.services.keys.seals)}
+        for row in await self.read(issuing.versions, self._sender, self.session):
+            told = Sealed.model_validate_json(row["sealed"])
+            if key := keys.get(told.key_id):
+                self._found(
+                    key.verify(told.record, told.signature), say("archive.part.issued_document")
+                )
+
+    async def certificates(self) -> None:
+        for certificate in await self.read(vault.certificates, self.session):
+            self._found(not fault_of(certificate), say("archive.part.kept_recording"))
+
+    async def transcript(self) -> None:
+        """What was altered does not open."""
+        if row := await self.read(transcripts.of_session, self.session):
+            await words.opened(self.services, row)
+            self.files += 1
 
     async def _recording(self) -> None:
         """Each file is opened too: a sealed recording whose key is damaged is lost."""
@@ -149,6 +200,18 @@ class Check:
                 reading = derived.read(self.services, self.session, file_of(kind))
                 name = f"{derived.folder(self.session)}/{file_of(kind)}"
                 await self._hashed(reading, json.loads(row["parentage"])["record"]["sha256"], name)
+
+
+# Tables beside the log whose rows are sealed, signed or chained, each with its check. A test holds
+# this against the schema.
+ROWS: dict[str, Callable[[Check], Awaitable[None]]] = {
+    "access_line": Check.accesses,
+    "checkpoint": Check.statements,
+    "followed_header": Check.headers,
+    "issued_document": Check.records,
+    "kept_recording": Check.certificates,
+    "transcript": Check.transcript,
+}
 
 
 async def _opens(record: Segment, data: bytes, reader: Reader) -> bool:

@@ -44,7 +44,7 @@ def read(envelope: Envelope) -> Dispatch:
 
 def believed(envelope: Envelope, sender: str, keys: Collection[str], receiver: str) -> Dispatch:
     """`keys` are the sender's, former ones included. Raises Unbelievable."""
-    if envelope.spki not in keys or not _intact(envelope):
+    if envelope.spki not in keys or not intact(envelope):
         raise Unbelievable("signature")
     try:
         one = read(envelope)
@@ -86,7 +86,7 @@ def _statement(body: str) -> dict[str, Any]:
     return {"purpose": "dispatch", "body": body}
 
 
-def _intact(envelope: Envelope) -> bool:
+def intact(envelope: Envelope) -> bool:
     try:
         key = PublicKey.from_text(envelope.spki)
         return key.verify(_statement(envelope.body), envelope.signature)
@@ -96,4 +96,4 @@ def _intact(envelope: Envelope) -> bool:
 
 def _shown(envelope: Envelope) -> DispatchShown:
     key_id = PublicKey.from_text(envelope.spki).key_id
-    return DispatchShown(**dict(read(envelope)), key_id=key_id, intact=_intact(envelope))
+    return DispatchShown(**dict(read(envelope)), key_id=key_id, intact=intact(envelope))

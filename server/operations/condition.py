@@ -122,7 +122,7 @@ def _soon(seen: Condition, now: datetime) -> list[Alarm]:
     if seen.clock_jumped and now - seen.clock_jumped[0] < CLOCK_REMEMBERED:
         found.append(Alarm("clock_jumped", params={"seconds": round(seen.clock_jumped[1])}))
     if seen.damaged:
-        found.append(Alarm("archive_damaged", params={"n": seen.damaged}))
+        found.append(Alarm("archive_damaged"))
     if seen.unsent:
         told = {"receivers": ", ".join(seen.unsent), "since": min(seen.unsent.values())}
         found.append(Alarm("alarm_unsent", params=told))

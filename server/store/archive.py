@@ -9,9 +9,10 @@ from sqlalchemy import Connection, RowMapping, delete, func, insert, literal, se
 from sqlalchemy.exc import IntegrityError
 
 from server.store.archive_tables import archive_check, filing
-from server.store.peer_tables import followed, inbox
+from server.store.peer_tables import followed, followed_header, inbox
 from server.store.tables import cell, report, session
 
+WHOLE = ""  # in the place of a session: the check of every file in the store
 _s, _f, _c = session.c, followed.c, archive_check.c
 _received = select(
     _f.session_id, _f.peer_id, _f.cell_id, _f.cell_name, _f.title, _f.starts_at,
@@ -51,6 +52,15 @@ def checked(conn: Connection, session_id: str, files: int, faults: list[str], at
     conn.execute(delete(archive_check).where(_c.session_id == session_id))
     found = {"files": files, "faults": faults, "damaged": bool(faults)}
     conn.execute(insert(archive_check).values(session_id=session_id, checked_at=at, **found))
+
+
+def swept(conn: Connection) -> RowMapping | None:
+    return conn.execute(select(archive_check).filter_by(session_id=WHOLE)).mappings().first()
+
+
+def witnessed(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
+    query = select(followed_header).filter_by(peer_id=peer_id, session_id=session_id)
+    return conn.execute(query.order_by(followed_header.c.seq)).mappings().all()
 
 
 def damaged(conn: Connection) -> Sequence[RowMapping]:

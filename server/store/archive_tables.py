@@ -24,3 +24,35 @@ archive_check = Table(
     Column("damaged", Boolean, nullable=False, index=True),
     Column("faults", JSON, nullable=False),  # sentences
 )
+
+stored_file = Table(  # each file of the blob store, as it was written
+    "stored_file",
+    metadata,
+    Column("name", Word(300), primary_key=True),
+    Column("sha256", Word(64), nullable=False),
+    at("checked_at", nullable=True),
+    text("fault"),  # damaged, lost; empty: none was found
+)
+
+received_paper = Table(  # upper committee; the row stays when the paper is destroyed
+    "received_paper",
+    metadata,
+    Column("peer_id", Word(40), primary_key=True),
+    Column("session_id", Word(40), primary_key=True),
+    Column("sha256", Word(64), primary_key=True),
+    Column("blob", Word(300), nullable=False),
+)
+
+disposal = Table(  # what was decided about one kind of thing that a session left
+    "disposal",
+    metadata,
+    Column("session_id", Word(40), primary_key=True),
+    Column("kind", Word(40), primary_key=True),
+    # Each of these three: who, when and why.
+    Column("hold", JSON(none_as_null=True)),
+    Column("asked", JSON(none_as_null=True)),
+    Column("approved", JSON(none_as_null=True)),
+    Column("destroyed", JSON(none_as_null=True)),  # time, rule, blobs, documents; never taken back
+    text("waits"),  # why what was approved is not done, as people read it
+    at("wiped_at", nullable=True),  # when the last file was gone
+)

@@ -34,6 +34,15 @@ issued_document = Table(  # each version; its file only grows, by signatures and
     Index("ix_issued_document_due", "send_at", "look_at"),
 )
 
+signatures_owed = Table(  # upper committee, for its board; follows from logs and findings
+    "signatures_owed",
+    metadata,
+    Column("session_id", Word(40), primary_key=True),
+    Column("owed", JSON, nullable=False),  # by name, the least version
+    at("sign_by"),
+    text("signatures"),  # broken, unchecked, missing; empty: nothing is amiss
+)
+
 signing_key = Table(  # personal keys: under their owner's password, and that under the master key
     "signing_key",
     metadata,

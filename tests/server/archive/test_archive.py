@@ -10,10 +10,15 @@ from python_calamine import CalamineWorkbook
 from server.archive.describing import retention
 from server.archive.rounds import check_due
 from server.convening.documents import file_blob
+from server.dispatches import envelopes
 from server.operations.condition import alarms_of
 from server.operations.looking import Senses, look
 from server.store import tables as t
+from server.store import transcripts
+from server.store.desk_tables import dispatch
 from server.store.need_tables import cell_officer
+from server.store.peer_tables import followed_header
+from server.store.words_tables import transcript
 from server.verify.command import verify_dossier
 from server.verify.dossier import Means
 from tests.server.archive.forger import flipped
@@ -70,8 +75,8 @@ async def faults(site: Installation) -> str:
     async with await site.officer("administrator") as administrator:
         assert ok(await administrator.post(CHECKS))["waiting"] == 1
         await check_due(site.services)
-        damaged = ok(await administrator.get(CHECKS))["damaged"]
-    return " ".join(fault for one in damaged for fault in one["faults"])
+        found = ok(await administrator.get(CHECKS))
+    return " ".join(fault for one in (found, *found["damaged"]) for fault in one["faults"])
 
 
 async def alarmed(site: Installation) -> bool:
@@ -108,3 +113,20 @@ async def test_damage_is_found_on_schedule_and_the_alarm_ends_with_it(pair, tmp_
     await check_due(later(cell, days=31))
     log, paper = ok(await chair("GET", f"{OURS}/archive"))["faults"]
     assert ("nhật ký buổi họp" in log, file_blob("d1") in paper) == (True, True)
+
+    now = cell.services.clock()
+    notice = envelopes.signed(
+        committee.services.keys, now, kind="notice", receiver="r", cell_id="c"
+    )
+
+    def rot(conn) -> None:
+        transcripts.begin(conn, SESSION, "installation1", "cell1", now)
+        conn.execute(transcript.update().values(sealed=b"rot"))
+        conn.execute(followed_header.update().filter_by(seq=3).values(hash="0" * 64))
+        row = dict.fromkeys(("id", "cell_id", "session_id", "kind", "about"), "") | dict(notice)
+        row |= {"peer_id": "installation1", "kept_at": now, "body": f"{notice.body} "}
+        conn.execute(dispatch.insert(), row)
+
+    await committee.services.database.write(rot)
+    found = await faults(committee)
+    assert [one for one in ("chép lời", "trong lúc họp", "trao đổi") if one not in found] == []

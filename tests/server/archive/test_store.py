@@ -1,10 +1,18 @@
 """What is due to be read again, and what was asked twice, on both databases."""
 
 from datetime import UTC, datetime, timedelta
+from types import SimpleNamespace
 
+from sqlalchemy import LargeBinary
+
+from server.archive.checking import ROWS
+from server.archive.rounds import check_due
+from server.blobs import LocalBlobs
+from server.ledger import Ledger
 from server.store import archive, films
 from server.store import tables as t
 from server.store.database import Connection, Database
+from server.texts import say
 
 NOW = datetime(2027, 1, 5, tzinfo=UTC)
 LATER = NOW + timedelta(days=1)
@@ -31,3 +39,47 @@ async def test_what_is_damaged_is_due_sooner_and_twice_is_once(database: Databas
         assert archive.transferred(conn)["s"]["at"] == films.first_in_line(conn)["asked_at"] == NOW
 
     await database.write(work)
+
+
+def test_no_table_with_sealed_or_signed_rows_goes_unread():
+    def sealed(column) -> bool:
+        named = column.name in ("hash", "signature", "sealed", "certificate")
+        return named or isinstance(column.type, LargeBinary)
+
+    otherwise = {"event", "dispatch"}  # the log comes first; dispatches are read with the store
+    passing = {"caption", "parcel_piece"}
+    replaceable = {"factor", "passkey", "signing_key"}  # their owners make new ones
+    found = {name for name, table in t.metadata.tables.items() if any(map(sealed, table.c))}
+    assert found == {*ROWS, *otherwise, *passing, *replaceable}
+    assert all(say(f"archive.part.{name}") for name in ROWS)
+
+
+async def test_a_file_of_any_kind_is_read_again_until_it_is_deleted(database: Database, tmp_path):
+    disk = LocalBlobs(tmp_path / "blobs")
+    blobs = Ledger(disk, database)
+
+    async def found(days: int) -> list[str]:
+        now = NOW + timedelta(days=days)
+        await check_due(SimpleNamespace(database=database, blobs=blobs, clock=lambda: now))
+        return (await database.read(archive.swept))["faults"]
+
+    await disk.put("document/d1/1.webp", b"of an earlier version")
+    await disk.put("others/file", b"not ours")
+    for name in ("novel/a/1", "novel/A/1", "novel/replaced", "novel/deleted"):
+        await blobs.put(name, b"first")
+    await blobs.put_new("novel/once", b"first")
+    assert await found(0) == []
+
+    await blobs.put("novel/replaced", b"second")
+    await blobs.delete("novel/deleted")
+    await blobs.clear("novel/a")
+    await disk.delete("novel/A/1")
+    for name in ("document/d1/1.webp", "others/file", "novel/once"):
+        await disk.put(name, b"rot")
+    await blobs.put_new("novel/once", b"second")
+    assert await found(29) == []
+    named = [fault.split()[-1] for fault in await found(31)]
+    assert named == ["document/d1/1.webp.", "novel/A/1.", "novel/once."]
+    assert await database.read(archive.count_damaged) == 1
+    await disk.put("novel/A/1", b"first")
+    assert len(await found(33)) == 2

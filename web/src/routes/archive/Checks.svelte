@@ -25,7 +25,7 @@
   const again = () => acting.run(() => post<StoreChecked>(PATH).then(show));
 </script>
 
-{#if found?.sessions}
+{#if found && (found.sessions || found.faults.length)}
   <Card>
     <h3>{t('checks')}</h3>
     <p>{t('checks.help', { n: found.sessions, days: found.every_days })}</p>
@@ -36,10 +36,12 @@
           time: clock(found.last_at),
           day: day(found.last_at),
         })}
-        {#if !found.damaged.length}{t('checks.sound')}{/if}
+        {t('checks.stored', { n: found.stored })}
+        {#if !found.damaged.length && !found.faults.length}{t('checks.sound')}{/if}
       {/if}
       {#if found.waiting}{t('checks.waiting', { n: found.waiting })}{/if}
     </p>
+    {#each found.faults as fault, i (i)}<p class="fault">{fault}</p>{/each}
     {#each found.damaged as one (one.session_id)}
       <b>{one.cell_name}, {day(one.starts_at)}</b>
       {#each one.faults as fault, i (i)}<p class="fault">{fault}</p>{/each}

@@ -29,6 +29,7 @@ export const archive = {
   checks: 'Hồ sơ lưu trên máy chủ',
   'checks.help': 'Có hồ sơ của {n} buổi họp. Cứ {days} ngày máy chủ đọc lại một lượt.',
   'checks.last': 'Đã đọc {files} tệp, lần gần nhất lúc {time}, {day}.',
+  'checks.stored': 'Đã đối chiếu cả kho tài liệu, {n} tệp.',
   'checks.sound': 'Không thấy tệp hỏng.',
   'checks.waiting': 'Còn {n} hồ sơ chờ đọc.',
   'checks.now': 'Kiểm lại hồ sơ',

@@ -1,0 +1,68 @@
+"""Reads every file that the ledger lists, whatever its kind, and the rows of no one session."""
+
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from datetime import datetime
+
+from server.aside import at_leisure
+from server.blobs import BlobMissing
+from server.core import CoreServices
+from server.dispatches.envelopes import intact
+from server.ledger import digest_of
+from server.store import dispatches, submission
+from server.store import stored_files as store
+from server.store.database import RowMapping
+from server.texts import say
+
+AT_ONCE = 100  # files
+# What versions without a ledger wrote. Only these: the bucket may hold others' files too.
+EARLIER = (
+    "document", "report", "inbox", "issued", "enclosure", "manifest", "statements", "key", "derived"
+)  # fmt: skip
+
+
+async def sweep(
+    services: CoreServices, before: datetime, goes_on: Callable[[], Awaitable[bool]]
+) -> list[str] | None:
+    """The faults; None when it gave way, to go on later where it stood. Files found sound since
+    `before` are not read. Raises Unavailable."""
+    database, after = services.database, ""
+    for kind in EARLIER:
+        await _adopt(services, await services.blobs.under(kind))
+    while rows := await database.read(store.due, before, after, AT_ONCE):
+        if not await goes_on():
+            return None
+        found = [(row, await _fault(services, row)) for row in rows]
+        await database.write(store.checked, found, services.clock())
+        after = rows[-1]["name"]
+    faults = await database.read(store.faults)
+    for peer in await database.read(submission.peers):
+        if not await _dispatches_hold(services, peer["id"]):
+            faults[say("archive.part.dispatches", name=peer["name"])] = "damaged"
+    return [say(f"archive.fault.{fault}", name=name) for name, fault in faults.items()]
+
+
+async def _adopt(services: CoreServices, names: list[str]) -> None:
+    """As they lie today."""
+    database, blobs = services.database, services.blobs
+    for begin in range(0, len(names), AT_ONCE):
+        some = set(names[begin : begin + AT_ONCE])
+        for name in some - await database.read(store.known, some):
+            with suppress(BlobMissing):
+                await database.write(store.add, name, await digest_of(await blobs.read(name)))
+
+
+async def _fault(services: CoreServices, row: RowMapping) -> str:
+    try:
+        found = await digest_of(await services.blobs.read(row["name"]))
+    except BlobMissing:
+        return "lost"
+    return "" if found == row["sha256"] else "damaged"
+
+
+async def _dispatches_hold(services: CoreServices, peer_id: str) -> bool:
+    try:
+        kept = await services.database.read(lambda conn: dispatches.find(conn, peer_id=peer_id))
+    except ValueError:
+        return False
+    return await at_leisure(lambda: all(map(intact, kept)))

@@ -1,0 +1,68 @@
+"""The blob store as every process has it: whatever is written is listed with its hash.
+
+The archive's round reads what this list names, so a new kind of file needs no check of its own. A
+name leaves the list before its file changes and enters it afterwards: no crash raises an alarm.
+"""
+
+import asyncio
+import hashlib
+
+from server.core import Blobs, Piece
+from server.store import stored_files as store
+from server.store.database import Database
+
+# A committee's copies of recordings have a list of their own, by which they are fetched again.
+LISTED_ELSEWHERE = "recording/"
+
+
+class Ledger:
+    def __init__(self, files: Blobs, database: Database) -> None:
+        self.files, self.database = files, database
+
+    async def put(self, name: str, data: bytes) -> None:
+        if name.startswith(LISTED_ELSEWHERE):
+            return await self.files.put(name, data)
+        await self._forget(name)
+        await self.files.put(name, data)
+        digest = await asyncio.to_thread(hashlib.sha256, data)
+        return await self.database.write(store.put, name, digest.hexdigest())
+
+    async def put_new(self, name: str, data: bytes) -> None:
+        await self.files.put_new(name, data)
+        there = await digest_of(await self.files.read(name))
+        ours = there == hashlib.sha256(data).hexdigest()
+        await self.database.write(store.put if ours else store.add, name, there)
+
+    async def delete(self, name: str) -> None:
+        await self._forget(name)
+        await self.files.delete(name)
+
+    async def clear(self, folder: str) -> None:
+        await self.database.write(store.forget_folder, folder)
+        await self.files.clear(folder)
+
+    async def get(self, name: str) -> bytes:
+        return await self.files.get(name)
+
+    async def read(self, name: str, first: int = 0, last: int | None = None) -> Piece:
+        return await self.files.read(name, first, last)
+
+    async def under(self, folder: str) -> list[str]:
+        return await self.files.under(folder)
+
+    async def check(self) -> None:
+        await self.files.check()
+
+    def room(self) -> int | None:
+        return self.files.room()
+
+    async def _forget(self, name: str) -> None:
+        if await self.database.read(store.known, [name]):
+            await self.database.write(store.forget, name)
+
+
+async def digest_of(piece: Piece) -> str:
+    digest = hashlib.sha256()
+    async for chunk in piece.chunks:
+        digest.update(chunk)
+    return digest.hexdigest()
