@@ -35,7 +35,7 @@ from server.operations import models as o
 from server.people import api as people
 from server.people import models as p
 from server.portal import api as portal
-from server.portal import follows, tally_sheets
+from server.portal import follows, papers, tally_sheets
 from server.portal import models as n
 from server.portal.copies import MOST_FILE
 from server.recordings import api as recordings
@@ -203,6 +203,10 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/sessions/{session_id}/dossier", None, None, Who.READER, archive.take_dossier, rate=HEAVY),
     Route("GET", "/api/officer/sessions/{session_id}/archive", None, archive.Archived, Who.READER, archive.show),
     Route("POST", "/api/officer/sessions/{session_id}/filings", archive.FilingBody, archive.Archived, Who.READER, archive.note_filing),
+    Route("GET", "/api/peer/papers", None, f.PapersHeld, Who.PEER, papers.list_held, rate=PEER),
+    Route("POST", "/api/peer/papers/{session_id}", None, Done, Who.PEER, papers.take_paper, max_body=MAX_PDF, rate=PEER),
+    Route("GET", "/api/officer/sessions/{session_id}/papers", None, papers.ReportedPapers, Who.READER, papers.list_papers, rate=HEAVY),
+    Route("GET", "/api/officer/sessions/{session_id}/papers/{name}", None, None, Who.READER, papers.read_paper, rate=HEAVY),
     Route("GET", "/api/officer/transfer-list", None, None, Who.OFFICER, archive.take_transfer_list, rate=HEAVY),
     Route("GET", "/api/admin/archive", None, archive.StoreChecked, Who.ADMINISTRATOR, archive.show_checks),
     Route("POST", "/api/admin/archive", None, archive.StoreChecked, Who.ADMINISTRATOR, archive.check_now),

@@ -38,6 +38,7 @@ from server.submission.client import PeerAway, PeerClient, PeerRefused
 from server.submission.comparing import Comparing
 from server.submission.delivery import Deliverer
 from server.submission.handover import HandingOver
+from server.submission.papers import Forwarding
 from server.submission.reviews import ask_reviews
 from server.submission.rotation import announce
 from server.submission.witness import BadCountersignature, Witness
@@ -87,6 +88,7 @@ class Worker:
         self.client = PeerClient(services.keys, services.clock)
         self.deliverer = Deliverer(services, self.app, self.client, chance)
         self.tending = Tending(services, self.client, chance)
+        self.forwarding = Forwarding(services, self.client, chance)
         self.comparing = Comparing(services, self.client)
         self.witness = Witness(services, self.app, self.client)
         self.keeper = Keeper(services, self.client)
@@ -106,6 +108,7 @@ class Worker:
             (Courier(self.services, self.client).exchange, DISPATCHES),
             (Indexer(self.services).index, PEOPLE),
             (self.comparing.when_due, REVIEWS),
+            (self.forwarding.when_due, PEOPLE),
             (self.tending.send_due, PEOPLE),
             (self.tending.look, PEOPLE),
             (self.tending.remind, REVIEWS),

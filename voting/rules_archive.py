@@ -21,5 +21,11 @@ ARCHIVE: tuple[Rule, ...] = (
     *_kept("record", 70, "nhật ký, biên bản, nghị quyết và quyết định"),
     *_kept("documents", 20, "báo cáo và các văn bản khác của buổi họp"),
     *_kept("papers", 10, "tài liệu họp"),
+    _cautious(
+        "papers_handed_over",
+        True,
+        "Tài liệu họp có gửi lên cấp trên sau báo cáo không? Tài liệu về nhân sự, kỷ luật, bầu cử "
+        "luôn chỉ lưu ở chi bộ.",
+    ),
     _cautious("check_days", 30, "Cứ bấy nhiêu ngày máy chủ đọc lại mọi hồ sơ để tìm tệp hỏng."),
 )

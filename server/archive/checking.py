@@ -8,7 +8,7 @@ import structlog
 
 from server.aside import at_leisure
 from server.blobs import BlobMissing
-from server.convening.documents import file_blob
+from server.convening.files import file_blob
 from server.core import CoreServices, Piece
 from server.films.footage import file_of
 from server.http.errors import Conflict, NotFound, Unavailable

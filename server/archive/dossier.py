@@ -12,14 +12,14 @@ from server.archive.bagging import Bag
 from server.archive.describing import metadata_of, times_of
 from server.aside import aside
 from server.blobs import BlobMissing, local_faults
-from server.convening.documents import file_blob
+from server.convening.files import file_blob
 from server.http.errors import Unavailable
 from server.issuing.files import files_of
 from server.portal import export as of_committee
 from server.reports import export as of_cell
 from server.services import Services
 from server.session.log.times import VIETNAM, to_text
-from server.store import submission
+from server.store import papers, submission
 from server.store.database import RowMapping
 from server.store.rulings import rules_on
 from server.submission import statements
@@ -67,7 +67,7 @@ class Holdings:
             for name in (f"{stem}json", f"{stem}pdf"):
                 yield parts.DOCUMENTS + name, issued.get(name, "lost")
         for name, paper in parts.papers_of(self.log).items():
-            yield name, "at-the-cell" if self.row else await self._stored(file_blob(paper["id"]))
+            yield name, await self._paper(paper)
         if self.row:
             yield parts.RECEIPTS, canonical_bytes(await self._receipts(self.row))
         async for name, data in recording_files(self.services, self.session, with_recording):
@@ -90,6 +90,17 @@ class Holdings:
             blob = received.get(correction["corrects"], package_blob(self.session, version))
             found.append((parts.former_report(version), await self._stored(blob)))
         return found
+
+    async def _paper(self, paper: dict[str, Any]) -> bytes | str:
+        blob = file_blob(paper["id"])
+        if self.row:
+            here = await self.services.database.read(
+                papers.received, self.row["peer_id"], self.session
+            )
+            if paper["sha256"] not in here:
+                return "at-the-cell"
+            blob = here[paper["sha256"]]
+        return await self._stored(blob)
 
     async def _stored(self, blob: str) -> bytes | str:
         try:

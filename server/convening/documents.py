@@ -18,6 +18,7 @@ from starlette.responses import Response
 
 from server.aside import aside
 from server.blobs import BlobMissing
+from server.convening.files import file_blob, page_blob
 from server.convening.models import DocumentOptions
 from server.convening.pdf import drawn
 from server.convening.preparation import document_line, vietnamese_day
@@ -217,18 +218,22 @@ async def file_response(call: Call) -> Response:
     """The PDF as it came, always to be saved, never opened inside our own origin."""
     assert isinstance(call.request, Request)
     document = await find_document(call)
-    name = quote(f"{document['name']}.pdf", safe="")
-    headers = {
-        "Content-Disposition": f"attachment; filename=\"tai-lieu.pdf\"; filename*=UTF-8''{name}",
-        "Cache-Control": "private, no-store",
-    }
-    blob = file_blob(document["id"])
+    blob, headers = file_blob(document["id"]), saved_as(document["name"])
     try:
         return await file_answer(
-            call.request, call.services.blobs, blob, "application/pdf", headers | _INERT
+            call.request, call.services.blobs, blob, "application/pdf", headers
         )
     except BlobMissing:
         raise NotFound() from None
+
+
+def saved_as(name: str) -> dict[str, str]:
+    """Headers by which a stranger's PDF is saved, and not opened."""
+    name = quote(f"{name}.pdf", safe="")
+    return _INERT | {
+        "Content-Disposition": f"attachment; filename=\"tai-lieu.pdf\"; filename*=UTF-8''{name}",
+        "Cache-Control": "private, no-store",
+    }
 
 
 _INERT = {"X-Content-Type-Options": "nosniff"}
@@ -256,14 +261,6 @@ def require_none_secret(conn: Connection, session_id: str, items: list[dict[str,
     for paper in store.documents(conn, session_id, None):
         if number := secret.get(paper["item_id"]):
             raise Conflict("secret_item_has_paper", number=number, name=paper["name"])
-
-
-def file_blob(document_id: str) -> str:
-    return f"document/{document_id}/file.pdf"
-
-
-def page_blob(document_id: str, page: int) -> str:
-    return f"document/{document_id}/{page}.webp"
 
 
 def _require_gathering(conn: Connection, session_id: str) -> None:

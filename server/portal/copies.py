@@ -18,11 +18,15 @@ RESERVE = 1024**3  # bytes that recordings leave free: reports need little, and 
 log = structlog.get_logger()
 
 
-async def keep(services: CoreServices, row: RowMapping, file: File, data: bytes) -> None:
-    """`data` is what the file's hash says. Raises Unavailable when there is no room for it."""
+async def require_room(services: CoreServices, data: bytes) -> None:
     room = await asyncio.to_thread(services.blobs.room)
     if room is not None and room < RESERVE + len(data):
         raise Unavailable("committee_full")
+
+
+async def keep(services: CoreServices, row: RowMapping, file: File, data: bytes) -> None:
+    """`data` is what the file's hash says. Raises Unavailable when there is no room for it."""
+    await require_room(services, data)
     await services.blobs.put(_blob(row["session_id"], file.sha256), data)
     key, now = (row["peer_id"], row["session_id"]), services.clock()
     await services.database.write(store.keep, *key, file, now)

@@ -210,6 +210,12 @@ class Holdings(Model):
     documents: list[str]
 
 
+class PapersHeld(Model):
+    """The papers that who asks need not send: session and SHA-256 of each."""
+
+    papers: list[tuple[str, str]]
+
+
 class OwnWords(Model):
     """What the committee signed about a report, handed back to it."""
 

@@ -2,15 +2,17 @@
 
 import hashlib
 import json
-from dataclasses import replace
+from dataclasses import asdict, replace
 
 from recording.disk import SessionDisk
 from recording.signing import Signer
-from server.convening.documents import file_blob
+from server.convening.files import file_blob
 from server.session.log import events as e
 from server.session.log.times import to_text
-from server.store import handovers, recordings, sessions, submission
+from server.store import convening, handovers, recordings, sessions, submission
 from server.submission.app_client import AppClient
+from server.submission.client import PeerClient
+from server.submission.papers import Forwarding
 from server.submission.reviews import ask_reviews
 from server.vault.destroying import Destroyer
 from tests.server.issuing.office import Person, people_of
@@ -33,6 +35,11 @@ async def acknowledged(cell: Installation, reports: int) -> bool:
         return False
     message = await cell.services.database.read(submission.report_message, SESSION)
     return message["state"] == "acknowledged"
+
+
+async def forwarded(cell: Installation) -> None:
+    async with PeerClient(cell.services.keys, cell.services.clock) as client:
+        await Forwarding(cell.services, client, lambda: 0.0).when_due()
 
 
 async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
@@ -62,6 +69,8 @@ async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
     end = {name: facts[name] for name in ("head", "segments", "duration_ms", "bytes")}
     m.append([e.RecordingFinished(**end)], e.RECORDER)
     people = await people_of(cell, m)
+    listed = asdict(paper) | {"session_id": SESSION, "uploaded_at": m.now, "uploaded_by": "p01"}
+    await services.database.write(convening.create_document, listed)
     posted = {"received_at": m.now, "body": body, "signature": signed["X-Signature"]}
     await services.database.write(sessions.add_checkpoint, said | by | posted)
     await services.database.write(recordings.finish, SESSION, end, m.now)
@@ -73,6 +82,7 @@ async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
     async with cell.worker():
         await until(lambda: acknowledged(cell, 1))
         await until(handed_over)
+    await forwarded(cell)
     return m, people
 
 

@@ -9,7 +9,7 @@ from python_calamine import CalamineWorkbook
 
 from server.archive.describing import retention
 from server.archive.rounds import check_due
-from server.convening.documents import file_blob
+from server.convening.files import file_blob
 from server.dispatches import envelopes
 from server.operations.condition import alarms_of
 from server.operations.looking import Senses, look

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from server.convening.documents import file_blob, page_blob
+from server.convening.files import file_blob, page_blob
 from server.http.errors import BadInput, Conflict, NotFound
 from server.store import people
 from tests.server.conftest import NOW

@@ -94,7 +94,7 @@ def status_of(method: str, url: str, follows: bool) -> int:
         return 409  # its report is another
     if method == "POST" and url.endswith("/keeping"):
         return 409 if follows else 403  # not due; and a grant is only for looking
-    if "/issued/" in url or (method == "GET" and "/films/" in url):
+    if "/issued/" in url or "/papers/" in url or (method == "GET" and "/films/" in url):
         return 404  # nobody has made it
     return 200
 

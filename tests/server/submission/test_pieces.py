@@ -70,7 +70,7 @@ async def test_wrong_pieces_are_sent_anew_and_only_its_own_words_bind_a_committe
     cell, committee = pair
     data = package_of(cell, closed(cell))
     parcel = f"/api/peer/parcels/{hashlib.sha256(data).hexdigest()}"
-    assert (await signed_post(*pair, f"{parcel}/512", b"x")).status_code == 404
+    assert (await signed_post(*pair, f"{parcel}/800", b"x")).status_code == 404
     assert (await signed_post(*pair, f"{parcel}/0", bytes(PIECE + 1))).status_code == 413
     ok(await signed_post(*pair, f"{parcel}/0", b"other"))
     with pytest.raises(PeerAway):

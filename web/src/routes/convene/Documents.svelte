@@ -172,6 +172,7 @@
         {replacing ? t('draft.document.replacing', { name: replacing.name }) : t('draft.upload')}
       </h3>
       <Declare what="paper" bind:value={content} />
+      <p class="meta">{t('draft.upload.above')}</p>
       <label class="file">
         <input
           bind:this={picker}

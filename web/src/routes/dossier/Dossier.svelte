@@ -26,6 +26,7 @@
   import Keeping from '../keeping/Keeping.svelte';
   import { joined, type Section } from '../issuing/sections';
   import Sections from '../issuing/Sections.svelte';
+  import SessionPapers from '../archive/Papers.svelte';
   import Signed from '../issuing/Signed.svelte';
   import Archive from '../archive/Archive.svelte';
   import Asking from '../officer/Asking.svelte';
@@ -231,6 +232,7 @@
       <Findings bind:this={findings} {base} {player} />
     </Viewer>
     <Signed {base} bind:lacking />
+    <SessionPapers {base} />
     {#if !unrecorded}<Copy {base} recording={player?.recording ?? null} />{/if}
     <div class="archive"><Archive {base} recording={!!player} /></div>
     {#key dossier.state}<Keeping {base} />{/key}

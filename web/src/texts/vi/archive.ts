@@ -8,6 +8,13 @@ export const archive = {
   'dossier.take': 'Tải hồ sơ lưu trữ',
   'dossier.whole': 'Tải kèm bản ghi',
   'dossier.verify': 'Mở trang kiểm tra hồ sơ',
+  papers: 'Tài liệu họp',
+  'papers.pages': '{n} trang',
+  'papers.take': 'Tải về',
+  'papers.at_the_cell': 'Đang ở chi bộ',
+  'papers.destroyed': 'Đã hủy theo thời hạn lưu',
+  'papers.help':
+    'Tài liệu được gửi lên sau báo cáo, nếu quy định cho gửi. Tài liệu về nhân sự, kỷ luật, bầu cử chỉ lưu ở chi bộ.',
   kept: 'Thời hạn lưu',
   'kept.uncertain': '(cấp ủy chưa xác nhận)',
   'kept.over': 'Đã hết thời hạn; máy chủ không tự xóa.',

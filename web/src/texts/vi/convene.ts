@@ -219,6 +219,8 @@ export const convene = {
   'draft.upload.progress': 'Đang gửi {part}%',
   'draft.upload.working': 'Đã gửi xong. Đang xử lý tài liệu; văn bản dài có thể mất vài phút.',
   'draft.upload.choose': 'Chọn tệp',
+  'draft.upload.above':
+    'Sau buổi họp, cấp trên có thể nhận tài liệu, trừ tài liệu về nhân sự, kỷ luật, bầu cử.',
   'draft.upload.missing': 'Mời đồng chí chọn một tệp PDF, hoặc ảnh chụp các trang.',
   'draft.upload.office':
     'Đây là tệp Word, Excel hoặc PowerPoint. Mời đồng chí mở tệp, chọn Tệp, Lưu thành (hoặc Xuất), chọn PDF, rồi gửi bản PDF.',

@@ -1,0 +1,103 @@
+"""Handlers at the committee: a session's papers come in, and officers take them."""
+
+from typing import Literal
+
+from starlette.responses import Response
+
+from server.aside import aside
+from server.blobs import BlobMissing
+from server.convening.documents import MAX_DOCUMENTS, saved_as
+from server.core import CoreServices
+from server.http.call import Call
+from server.http.errors import BadInput, Conflict, NotFound, Unavailable
+from server.http.model import Done, Model
+from server.portal import copies, dossiers
+from server.portal.evidence import ODD, lines_of
+from server.recordings import accesses
+from server.store import papers as store
+from server.store import parcels, submission
+from server.store.database import RowMapping
+from server.submission.inbox import received_package
+from server.submission.models import PapersHeld
+from server.submission.parcels import body_of
+from server.verify.chain import read_log
+from server.verify.enclosed import papers_of
+from server.verify.findings import Findings
+from server.verify.source import LOG
+from server.written import one_line
+
+
+class ReportedPaper(Model):
+    name: str
+    pages: int
+    sha256: str
+    state: Literal["here", "at_the_cell", "destroyed"] = "at_the_cell"
+
+
+class ReportedPapers(Model):
+    papers: list[ReportedPaper]
+
+
+async def list_held(call: Call) -> PapersHeld:
+    return PapersHeld(
+        papers=await call.services.database.read(store.held, call.principal.peer_id or "")
+    )
+
+
+async def take_paper(call: Call) -> Done:
+    """Only one whose hash stands in the reported log. It is kept, and never opened here."""
+    services, of = call.services, (call.principal.peer_id or "", call.path["session_id"])
+    report = await services.database.read(submission.inbox_row, *of)
+    if report is None:
+        raise Conflict("issued_before_report")
+    data = await body_of(call)
+    sha256 = await aside(copies.digest_of, data)
+    if all(one.sha256 != sha256 for one in await _logged(services, report)):
+        raise BadInput("paper_unknown")
+    blob = f"paper/{report['session_id']}/{sha256}.pdf"
+    await copies.require_room(services, data)
+    await services.blobs.put(blob, data)
+    await services.database.write(store.add, *of, sha256, blob)
+    await services.database.write(parcels.drop, report["peer_id"], sha256)
+    return Done()
+
+
+async def list_papers(call: Call) -> ReportedPapers:
+    report, read = await dossiers.received(call), call.services.database.read
+    here = await read(store.received, report["peer_id"], report["session_id"])
+    kept = {"state": "here"}
+    logged = await _logged(call.services, report)
+    return ReportedPapers(
+        papers=[one.model_copy(update=kept) if one.sha256 in here else one for one in logged]
+    )
+
+
+async def read_paper(call: Call) -> Response:
+    report, services, sha256 = await dossiers.received(call), call.services, call.path["name"]
+    here = await services.database.read(store.received, report["peer_id"], report["session_id"])
+    paper = next((one for one in await _logged(services, report) if one.sha256 == sha256), None)
+    if paper is None or sha256 not in here:
+        raise NotFound
+    try:
+        data = await services.blobs.get(here[sha256])
+    except BlobMissing:
+        data = b""
+    if await aside(copies.digest_of, data) != sha256:
+        raise Unavailable("paper_damaged")
+    await accesses.record_sitting(call, "read", about=f"“{paper.name}”")
+    return Response(data, 200, saved_as(paper.name), "application/pdf")
+
+
+async def _logged(services: CoreServices, report: RowMapping) -> list[ReportedPaper]:
+    """None of a log that cannot be read; the verdict says why."""
+    log = (await received_package(services, report["blob"])).files.get(LOG, b"")
+    try:
+        found = papers_of(await aside(read_log, lines_of(log), Findings())).values()
+        return [
+            ReportedPaper(
+                name=one_line(one["name"])[:120], pages=one["pages"], sha256=one["sha256"]
+            )
+            for one in list(found)[:MAX_DOCUMENTS]
+        ]
+    except ODD:
+        return []

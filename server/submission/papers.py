@@ -1,0 +1,101 @@
+"""A session's papers follow its report to the upper committee.
+
+The cell asks which are there and sends the rest, so that one way serves a new report, a committee
+that was upgraded or restored, and a copy that was found damaged. No report waits for them.
+"""
+
+import hashlib
+from collections.abc import Callable, Mapping
+from datetime import timedelta
+from typing import Any
+
+import structlog
+
+from server.aside import aside
+from server.blobs import BlobMissing
+from server.convening.files import file_blob
+from server.core import CoreServices
+from server.http.model import Done
+from server.session.log.times import VIETNAM
+from server.store import papers as store
+from server.store import sessions, submission
+from server.store.database import RowMapping
+from server.store.rulings import rules_on
+from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.comparing import EVERY
+from server.submission.delivery import delay
+from server.submission.models import PapersHeld
+from server.submission.pieces import send
+from voting.decision import DecisionKind
+
+PATH, RULE = "/api/peer/papers", "archive.papers_handed_over"
+log = structlog.get_logger()
+
+
+def may_leave(paper: Mapping[Any, Any]) -> bool:
+    """Not what is about people: as declared of it or its item, or by what the item decides."""
+    general = paper["decision"] in (None, DecisionKind.ORDINARY, DecisionKind.RESOLUTION)
+    return general and not paper["contents"] and not paper["item_contents"]
+
+
+class Forwarding:
+    """The cell's side; one per worker."""
+
+    def __init__(
+        self, services: CoreServices, client: PeerClient, chance: Callable[[], float]
+    ) -> None:
+        self.services, self.client, self.chance = services, client, chance
+        self._due, self._reports, self._failed = services.clock(), 0, 0
+        self._unfit: set[str] = set()  # the committee refused them: not again on its line
+
+    async def when_due(self) -> None:
+        """After each receipt and now and then; while people meet, the line is theirs."""
+        read, clock = self.services.database.read, self.services.clock
+        reports = await read(store.reports)
+        if (reports == self._reports and clock() < self._due) or await read(sessions.running):
+            return
+        self._reports, self._due = reports, clock() + EVERY
+        try:
+            await self._forward()
+        except PeerAway as error:
+            self._due = clock() + timedelta(seconds=delay(self._failed, self.chance()))
+            self._failed += 1
+            log.info("papers_wait", reason=str(error))
+        except PeerRefused as error:  # an earlier version, or we are not let in
+            log.info("papers_wait", reason=str(error))
+        else:
+            self._failed = 0
+
+    async def _forward(self) -> None:
+        read, now = self.services.database.read, self.services.clock()
+        committee, rules = (
+            await read(submission.committee),
+            await read(rules_on, now.astimezone(VIETNAM).date()),
+        )
+        if committee is None or not rules.flag(RULE):
+            return
+        to = To(committee["id"], committee["url"])
+        if not (ours := list(filter(may_leave, await read(store.reported, to.installation)))):
+            return
+        there = set((await self.client.get(to, PATH, PapersHeld)).papers)
+        for paper in ours:
+            if (paper["session_id"], paper["sha256"]) in there or paper["id"] in self._unfit:
+                continue
+            if await read(sessions.running):
+                self._due = now
+                return
+            await self._send(to, paper)
+
+    async def _send(self, to: To, paper: RowMapping) -> None:
+        """One that is lost or damaged here is for the archive's check to tell."""
+        try:
+            data = await self.services.blobs.get(file_blob(paper["id"]))
+            if (await aside(hashlib.sha256, data)).hexdigest() == paper["sha256"]:
+                path = f"{PATH}/{paper['session_id']}"
+                await send(self.client, to, path, data, Done, again=self._failed > 0)
+        except BlobMissing:
+            return
+        except PeerRefused as refusal:
+            log.warning("paper_refused", session=paper["session_id"], reason=str(refusal))
+            if refusal.code == "paper_unknown":
+                self._unfit.add(paper["id"])

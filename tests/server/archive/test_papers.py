@@ -1,0 +1,52 @@
+"""A session's papers on their way to the committee."""
+
+import pytest
+
+from server.store import tables as t
+from server.store.archive_tables import received_paper
+from server.verify.enclosed import unzipped
+from tests.server.archive.kept import PAPER, forwarded, held
+from tests.server.archive.test_archive import faults
+from tests.server.submission.installations import SESSION, ok, signed_post
+
+pytestmark = pytest.mark.real_time
+THEIRS = f"/api/officer/sessions/{SESSION}"
+
+
+async def test_papers_follow_the_report_and_come_again_but_not_those_about_people(pair):
+    cell, committee = pair
+    await held(cell)
+    for session, code in ((SESSION, "paper_unknown"), ("s2", "issued_before_report")):
+        refused = await signed_post(*pair, f"/api/peer/papers/{session}", PAPER + b" ")
+        assert refused.json()["code"] == code
+
+    async with await committee.officer() as officer:
+        dossier = unzipped((await officer.get(f"{THEIRS}/dossier")).content)
+        assert dossier.read(f"ho-so-{SESSION}/data/papers/01.pdf") == PAPER
+        (paper,) = ok(await officer.get(f"{THEIRS}/papers"))["papers"]
+        url = f"{THEIRS}/papers/{paper['sha256']}"
+        (file,) = (committee.config.data_dir / "blobs/paper").rglob("*.pdf")
+        file.write_bytes(b"rot")
+        assert (await officer.get(url)).json()["code"] == "paper_damaged"
+        assert file.name in await faults(committee)
+        await forwarded(cell)
+        taken = await officer.get(url)
+        assert (taken.content, taken.headers["content-disposition"][:10]) == (PAPER, "attachment")
+        assert ok(await officer.get(THEIRS))["access"]["lines"][-1]["about"] == "“Kế hoạch”"
+
+        def declare(conn, of_paper: list[str], of_item: list[str], decision: str) -> None:
+            item = {"id": "i1", "session_id": SESSION, "number": 1, "kind": "vote", "minutes": 5}
+            conn.execute(t.agenda_item.delete())
+            conn.execute(t.agenda_item.insert(), item | {"contents": of_item, "decision": decision})
+            conn.execute(t.document.update().values(contents=of_paper))
+
+        await committee.services.database.write(lambda conn: conn.execute(received_paper.delete()))
+        for *declared, state in (
+            (["discipline"], [], "ordinary", "at_the_cell"),
+            ([], ["personnel"], "ordinary", "at_the_cell"),
+            ([], [], "admit_member", "at_the_cell"),
+            ([], [], "resolution", "here"),
+        ):
+            await cell.services.database.write(declare, *declared)
+            await forwarded(cell)
+            assert ok(await officer.get(f"{THEIRS}/papers"))["papers"][0]["state"] == state

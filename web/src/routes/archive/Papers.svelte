@@ -1,0 +1,51 @@
+<!-- In the officer's dossier: the papers that the session had before it. -->
+<script lang="ts">
+  import type { ReportedPapers } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
+  import Trouble from '$lib/ui/Trouble.svelte';
+  import { archive } from '$texts/vi/archive';
+  import { Loading } from '../admin/loading.svelte';
+
+  let { base }: { base: string } = $props();
+  const t = texts(archive);
+  const all = $derived(new Loading<ReportedPapers>(`${base}/papers`));
+  $effect(() => all.load());
+</script>
+
+<Trouble text={all.trouble} />
+{#if all.value?.papers.length}
+  <section aria-labelledby="papers-title">
+    <h2 id="papers-title">{t('papers')}</h2>
+    {#each all.value.papers as one, i (i)}
+      <div>
+        <p><b>{one.name}</b> <span class="meta">{t('papers.pages', { n: one.pages })}</span></p>
+        {#if one.state === 'here'}
+          <Button small href="{base}/papers/{one.sha256}" download=""
+            >{t('papers.take')}<span class="sr"> {one.name}</span></Button
+          >
+        {:else}
+          <span class="meta">{t(`papers.${one.state}`)}</span>
+        {/if}
+      </div>
+    {/each}
+    {#if all.value.papers.some((one) => one.state === 'at_the_cell')}<p class="second">
+        {t('papers.help')}
+      </p>{/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    display: grid;
+    gap: 10px;
+    padding: 16px 20px;
+    overflow-wrap: anywhere;
+  }
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 12px;
+  }
+</style>
