@@ -36,10 +36,12 @@ class Ledger:
     async def delete(self, name: str) -> None:
         await self._forget(name)
         await self.files.delete(name)
+        await self._forget(name)  # a round may have entered it meanwhile
 
     async def clear(self, folder: str) -> None:
         await self.database.write(store.forget_folder, folder)
         await self.files.clear(folder)
+        await self.database.write(store.forget_folder, folder)
 
     async def get(self, name: str) -> bytes:
         return await self.files.get(name)

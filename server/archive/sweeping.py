@@ -11,7 +11,6 @@ from server.dispatches.envelopes import intact
 from server.ledger import digest_of
 from server.store import dispatches, submission
 from server.store import stored_files as store
-from server.store.database import RowMapping
 from server.texts import say
 
 AT_ONCE = 100  # files
@@ -32,7 +31,7 @@ async def sweep(
     while rows := await database.read(store.due, before, after, AT_ONCE):
         if not await goes_on():
             return None
-        found = [(row, await _fault(services, row)) for row in rows]
+        found = [(row, await _fault(services, row["name"], row["sha256"])) for row in rows]
         await database.write(store.checked, found, services.clock())
         after = rows[-1]["name"]
     faults = await database.read(store.faults)
@@ -49,15 +48,18 @@ async def _adopt(services: CoreServices, names: list[str]) -> None:
         some = set(names[begin : begin + AT_ONCE])
         for name in some - await database.read(store.known, some):
             with suppress(BlobMissing):
-                await database.write(store.add, name, await digest_of(await blobs.read(name)))
+                sha256 = await digest_of(await blobs.read(name))
+                await database.write(store.add, name, sha256)
+                if await _fault(services, name, sha256):  # deleted or replaced meanwhile
+                    await database.write(store.forget, name)
 
 
-async def _fault(services: CoreServices, row: RowMapping) -> str:
+async def _fault(services: CoreServices, name: str, sha256: str) -> str:
     try:
-        found = await digest_of(await services.blobs.read(row["name"]))
+        found = await digest_of(await services.blobs.read(name))
     except BlobMissing:
         return "lost"
-    return "" if found == row["sha256"] else "damaged"
+    return "" if found == sha256 else "damaged"
 
 
 async def _dispatches_hold(services: CoreServices, peer_id: str) -> bool:

@@ -83,6 +83,7 @@ async def lets_the_first_count_and_clears_one_folder(blobs: Blobs) -> None:
     for name in ("key/a/own", "key/ab/own"):
         await blobs.put_new(name, b"first")
         await blobs.put_new(name, b"second")
+    assert (await blobs.under("key/a"), await blobs.under("none")) == (["key/a/own"], [])
     for _ in range(2):
         await blobs.clear("key/a")
     assert await blobs.get("key/ab/own") == b"first"

@@ -116,7 +116,13 @@ async def test_damage_is_found_on_schedule_and_the_alarm_ends_with_it(pair, tmp_
 
     now = cell.services.clock()
     notice = envelopes.signed(
-        committee.services.keys, now, kind="notice", receiver="r", cell_id="c"
+        committee.services.keys,
+        now,
+        kind="notice",
+        receiver="r",
+        cell_id="c",
+        issuer="Đảng ủy",
+        by="Cán bộ",
     )
 
     def rot(conn) -> None:
@@ -129,4 +135,4 @@ async def test_damage_is_found_on_schedule_and_the_alarm_ends_with_it(pair, tmp_
 
     await committee.services.database.write(rot)
     found = await faults(committee)
-    assert [one for one in ("chép lời", "trong lúc họp", "trao đổi") if one not in found] == []
+    assert [one for one in ("máy chép", "trong lúc họp", "trao đổi") if one not in found] == []

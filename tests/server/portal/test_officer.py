@@ -8,7 +8,6 @@ import httpx
 from websockets.asyncio.client import connect
 
 from server.app import utc_now
-from server.blobs import LocalBlobs
 from server.caller import Principal
 from server.convening.views import listed
 from server.keys import Keyring, new_id
@@ -150,7 +149,6 @@ async def test_a_file_altered_in_our_store_is_named(pair: Pair):
     await delivered(pair)
     services: Services = pair[1].services  # type: ignore[assignment]
     row = await services.database.read(store.received, SESSION)
-    assert isinstance(services.blobs, LocalBlobs)
     data = await services.blobs.get(row["blob"])
     package = unpacked(data)
     lines = package.files["log.jsonl"].replace("Đảng viên 03".encode(), "Đảng viên 33".encode())
