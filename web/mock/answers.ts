@@ -155,6 +155,7 @@ const bySession: Record<string, (id: string) => unknown> = {
   keeping,
   space: () => ({ warning: '' }),
   issued,
+  papers: () => ({ papers: [] }),
   'tally-sheets': () => ({ sheets: [] }),
   purpose: () => ({ done: true }),
   recognition: () => ({ recognised: true, captions: true }),
