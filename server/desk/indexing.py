@@ -13,16 +13,18 @@ from server.blobs import BlobMissing
 from server.core import CoreServices
 from server.desk.figures import kept_of
 from server.http.errors import Unavailable
+from server.issuing.kinds import Course
+from server.issuing.owed import Owed, owed_by, sum_up
 from server.minutes.facts import told_by
 from server.reports.bundle import LOG, PackageUnusable, unpacked
 from server.search.passage import Passage
 from server.search.written import passages_of
 from server.session.log.chain import Entry
-from server.store import events, passages, submission, summaries
+from server.store import events, issuing, passages, submission, summaries
 from server.store.database import Connection, RowMapping
 from server.written import one_line
 
-RECKONING = 2  # raised when figures or passages are made otherwise: all are then made again
+RECKONING = 3  # raised when figures or passages are made otherwise: all are then made again
 AT_ONCE = 20  # sessions, before the worker's other jobs have it to themselves again
 AGAIN = timedelta(minutes=10)  # until a report whose file was away is looked for again
 log = structlog.get_logger()
@@ -33,6 +35,7 @@ class Derived:
     figures: Any = None
     passages: list[Passage] = field(default_factory=list)
     petitions: dict[str, str] = field(default_factory=dict)
+    owed: Owed | None = None
 
 
 class Indexer:
@@ -68,6 +71,9 @@ class Indexer:
             summaries.put(conn, row, RECKONING, found.figures)
             summaries.put_petitions(conn, session_id, found.petitions if row["peer_id"] else {})
             passages.put(conn, session_id, found.passages)
+            if row["peer_id"] and found.owed:
+                issuing.put_owed(conn, session_id, found.owed.versions, found.owed.due)
+                sum_up(conn, row["peer_id"], session_id)
 
         await self.services.database.write(write)
 
@@ -75,9 +81,12 @@ class Indexer:
 def _derived(session_id: str, entries: Iterable[Entry]) -> Derived:
     try:
         lines = [entry.logged() for entry in entries]
-        state = told_by(session_id, lines).whole
+        told = told_by(session_id, lines)
+        state, owed = told.whole, owed_by(Course(told.whole, told.ended))
         asked = {one_line(one.id)[:40]: one_line(one.text) for one in state.work.petitions.values()}
-        return Derived(kept_of(state).model_dump(mode="json"), passages_of(state, lines), asked)
+        return Derived(
+            kept_of(state).model_dump(mode="json"), passages_of(state, lines), asked, owed
+        )
     except Exception as error:  # another server wrote it; the desk says that it cannot be read
         log.warning("log_not_indexed", session=session_id, reason=type(error).__name__)
         return Derived()

@@ -21,6 +21,7 @@ from server.issuing.drafting import drafted
 from server.issuing.folder import Folder, Version, folder_of
 from server.issuing.kinds import FOR_MEMBERS, kind_of
 from server.issuing.models import IssuedDocuments, SignBody, Way
+from server.issuing.owed import SERVER_KEY
 from server.issuing.reminders import remind
 from server.recordings import accesses
 from server.reports.html import html
@@ -133,7 +134,7 @@ async def _turn(call: Call) -> tuple[Folder, Version, Signer]:
 async def _ways(call: Call) -> list[Way]:
     rules = await call.services.database.read(rules_on, call.actor.today)
     offered: dict[Way, bool] = {
-        "server": rules.flag("signature.server_key"),
+        "server": rules.flag(SERVER_KEY),
         "token": bool(call.services.config.signing.module),
         "outside": True,
     }

@@ -14,15 +14,18 @@ from server.core import CoreServices
 from server.issuing import offline
 from server.issuing.drafting import Issue, drafted, places
 from server.issuing.kinds import SEALED, Course, course_of, names_of, signers_of
+from server.issuing.owed import SERVER_KEY, sum_up
 from server.issuing.record import Record, sha256_of
 from server.portal.documents import ODD
 from server.reports.bundle import LOG, Package
 from server.reports.pdf import pdf
 from server.session.log.chain import Entry
+from server.session.log.times import VIETNAM
 from server.signatures.apart import in_turn
 from server.store import issuing as store
 from server.store import submission
 from server.store.database import RowMapping
+from server.store.rulings import rules_on
 from server.submission.corrections import version_of
 from server.submission.inbox import received_package
 from server.texts import formerly, say
@@ -42,11 +45,18 @@ async def judge(services: CoreServices, row: RowMapping) -> None:
         found = [Finding("unchecked", say("refused.issued_missing"))]
     else:
         trust_dir = services.config.signing.trust_dir
-        found = await in_turn(offline.signatures, record, data, now, trust_dir)
+        # By the day it came here: the hour of signing may be the word of the cell's own server.
+        rules = await services.database.read(
+            rules_on, row["received_at"].astimezone(VIETNAM).date()
+        )
+        found = await in_turn(
+            offline.signatures, record, data, now, trust_dir, rules.flag(SERVER_KEY)
+        )
         if not any(one.level == "broken" for one in found):
             found.append(await aside(content, record, await _report(services, row)))
     values = {"findings": [asdict(one) for one in found], "look_at": now + AGAIN}
     await services.database.write(store.put, row, values)
+    await services.database.write(sum_up, row["peer_id"], row["session_id"])
 
 
 async def _report(services: CoreServices, row: RowMapping) -> Package:

@@ -11,7 +11,9 @@ from server.verify.findings import Finding
 from voting.errors import VotingError
 
 
-def signatures(record: Record, pdf: bytes, now: datetime, trust_dir: Path | None) -> list[Finding]:
+def signatures(
+    record: Record, pdf: bytes, now: datetime, trust_dir: Path | None, server_key: bool = True
+) -> list[Finding]:
     """Waits about a second for the checking process."""
     if not record.is_of(pdf):
         return [Finding("broken", say("issuing.found.other_file"))]
@@ -28,7 +30,7 @@ def signatures(record: Record, pdf: bytes, now: datetime, trust_dir: Path | None
         for turn, one in enumerate(record.signers)
         if turn >= len(valid)
     ]
-    return told(valid) + missing
+    return told(valid, server_key) + missing
 
 
 def findings(

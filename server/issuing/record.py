@@ -87,8 +87,9 @@ def of_unsigned(pdf: bytes) -> dict[str, Any]:
     return {"unsigned_size": len(pdf), "unsigned_sha256": digest, "sha256": digest}
 
 
-def told(signatures: Iterable[Signed]) -> list[Finding]:
-    """Each as a sentence; a note where it rests on the cell's own server."""
+def told(signatures: Iterable[Signed], server_key: bool = True) -> list[Finding]:
+    """Each as a sentence; a note where it rests on the cell's own server. Where the rules allow
+    no `server_key`, one made with it does not show who signed."""
     found = []
     for one in signatures:
         words = (
@@ -98,4 +99,6 @@ def told(signatures: Iterable[Signed]) -> list[Finding]:
         )
         independent = one.independent and one.stamp_independent
         found.append(Finding("ok" if independent else "note", " ".join(words)))
+        if not (one.independent or server_key):
+            found.append(Finding("unchecked", say("portal.verdict.server_key", name=one.name)))
     return found

@@ -14,6 +14,7 @@ from server.submission.models import CellBoard, CellTile, DossierListed
 ORDER = ("late", "returned", "in_session", "due", "reported", "idle")
 # A running session that has not been heard of for so long is shown as it was, without counts.
 SILENT = timedelta(seconds=60)
+LATELY = timedelta(days=60)  # an accepted dossier stays among the tasks for its signatures
 MOST_DOSSIERS = 12  # listed with each cell
 
 # A tile without a session, or with one whose content is not for who looks.
@@ -54,6 +55,7 @@ def board(
     """`sessions` are rows of `store.submission.all_followed`."""
     tiles: dict[tuple[str, str], CellTile] = {}
     waiting: list[CellTile] = []
+    unsigned: list[CellTile] = []
     reported: set[tuple[str, str]] = set()
     dossiers = defaultdict[tuple[str, str], list[DossierListed]](list)
     names: dict[tuple[str, str], str] = {}
@@ -64,6 +66,12 @@ def board(
             dossiers[key].append(_dossier(row))
         past = row["starts_at"] < month
         names[key] = row["cell_name"]
+        if (
+            row["review"] == "accepted"
+            and _signatures(row, now)
+            and now - row["received_at"] < LATELY
+        ):
+            unsigned.append(_tile(row, deadline_days, now))
         if row["review"] == "accepted" and past:
             continue  # done, and of a month that is over
         tile = _tile(row, deadline_days, now)
@@ -95,6 +103,7 @@ def board(
         month=f"{local.month:02d}/{local.year}",
         tiles=sorted(shown, key=lambda tile: _rank(tile, now)),
         waiting=sorted((_with_contact(tile, known) for tile in waiting), key=_turn),
+        unsigned=tuple(unsigned),
         updated_at=now,
     )
 
@@ -174,10 +183,16 @@ def _tile(row: Mapping[str, Any], deadline_days: int, now: datetime) -> CellTile
         received_at=row["received_at"],
         number=status.get("number", "") if row["review"] is not None else "",
         to_review=row["review"] == "received",
+        signatures=_signatures(row, now),
         overdue=state == "due" and stage in GATHERING and now > row["starts_at"],
         corrected=row["review"] == "received" and bool(row["corrected"]),
         dossiers=[],
     )
+
+
+def _signatures(row: Mapping[str, Any], now: datetime) -> Any:
+    word = row.get("signatures") or ""
+    return "" if word == "missing" and now <= row["sign_by"] else word
 
 
 def _state(row: Mapping[str, Any], stage: Stage, deadline: datetime, now: datetime) -> Any:

@@ -25,6 +25,7 @@ def narrowed(board: CellBoard, sight: Sight, cells: Mapping[str, Cell]) -> CellB
     return board.model_copy(
         update={
             "tiles": [_narrowed(tile, sight, hidden) for tile in board.tiles],
+            "unsigned": tuple(tile for tile in board.unsigned if tile.session_id not in hidden),
             "waiting": [tile for tile in board.waiting if tile.session_id not in hidden],
         }
     )

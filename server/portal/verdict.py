@@ -12,11 +12,15 @@ from server.aside import aside, at_leisure
 from server.blobs import BlobMissing
 from server.dispatches import envelopes
 from server.dispatches.models import Dispatch
+from server.issuing.judging import entries_of
+from server.issuing.kinds import course_of
+from server.issuing.owed import Owed, faults, overdue, owed_by
 from server.portal import carried, permits, unsealing
 from server.portal.arrivals import findings as findings_of_lines
 from server.portal.arrivals import sort_lines
 from server.portal.beside import Beside, Other
 from server.portal.beside import findings as findings_beside
+from server.portal.documents import ODD as ODD_LOG
 from server.portal.documents import findings as findings_of_documents
 from server.portal.evidence import ODD, Budget, fetch_files, gathered, lines_of, renew
 from server.portal.recorded import Received
@@ -26,7 +30,7 @@ from server.recordings.models import Verdict
 from server.reports.bundle import LOG, PackageUnusable, check, unpacked
 from server.services import Services
 from server.session.law.replay import findings as findings_of_law
-from server.store import dispatches, peer_keys
+from server.store import dispatches, issuing, peer_keys
 from server.store import key_directory as directory
 from server.store import submission as store
 from server.store.database import RowMapping
@@ -120,7 +124,18 @@ async def package_verdict(
     )
     ours = services.keys.seals
     checks = await at_leisure(package_checks, data, dict(row), known, ours)
-    return verdict(checks, now)
+    issued = await read(issuing.versions, *session)
+    late = overdue(await at_leisure(_owed, data), issued, now)
+    checks += [Check(one.level, one.sentence) for one in (*faults(issued), *late)]
+    return verdict(checks, now).model_copy(update={"unsigned": bool(late)})
+
+
+def _owed(data: bytes) -> Owed | None:
+    """None of a log that cannot be read, which the other checks say."""
+    try:
+        return owed_by(course_of(entries_of(unpacked(data))))
+    except (*ODD, *ODD_LOG, IndexError, VotingError, PackageUnusable):
+        return None
 
 
 async def _earlier(services: Services, peer_id: str, session_id: str) -> list[list[Line]]:

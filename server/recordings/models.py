@@ -193,6 +193,7 @@ class Verdict(Model):
     intact: bool
     erased: bool = False  # nothing is wrong, but with content destroyed not all can be recomputed
     unchecked: int = 0  # what could not be had, or came too late: it never counts as intact
+    unsigned: bool = False  # documents that are owed signed have not come by their deadline
     notes: int
     checks: list[dict[str, Any]]  # {ok, level: ok|note|unchecked|erased|broken, sentence}
     checked_at: datetime

@@ -9,7 +9,7 @@ from sqlalchemy.exc import IntegrityError
 
 from server.store import register
 from server.store.issuing_tables import issued_document as document
-from server.store.issuing_tables import issued_draft, signing_key, signing_reminder
+from server.store.issuing_tables import issued_draft, signatures_owed, signing_key, signing_reminder
 from server.store.tables import member, message, notice, session, summons
 
 OURS = ""  # in the place of a sender's id
@@ -83,6 +83,20 @@ def delivered(conn: Connection, peer_id: str) -> Sequence[RowMapping]:
         document.c.send_at.is_(None),
     )
     return conn.execute(query).mappings().all()
+
+
+def put_owed(conn: Connection, session_id: str, names: Values, due: datetime) -> None:
+    conn.execute(delete(signatures_owed).filter_by(session_id=session_id))
+    _added(conn, signatures_owed, {"session_id": session_id, "owed": names, "sign_by": due})
+
+
+def owed(conn: Connection, session_id: str) -> RowMapping | None:
+    query = select(signatures_owed).filter_by(session_id=session_id).with_for_update()
+    return conn.execute(query).mappings().first()
+
+
+def sum_up(conn: Connection, session_id: str, word: str) -> None:
+    conn.execute(update(signatures_owed).filter_by(session_id=session_id).values(signatures=word))
 
 
 def accounts_of(conn: Connection, session_id: str) -> dict[str, str]:

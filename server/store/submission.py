@@ -20,6 +20,7 @@ from sqlalchemy import (
 from sqlalchemy.exc import IntegrityError
 
 from server.sight import Sight
+from server.store.issuing_tables import signatures_owed
 from server.store.need_to_know import within
 from server.store.peer_tables import (
     enrolment_code,
@@ -213,6 +214,10 @@ def all_followed(conn: Connection, since: datetime, seen: Sight) -> Sequence[Row
             )
             .exists()
             .label("corrected"),
+            *signatures_owed.c["signatures", "sign_by"],
+        )
+        .outerjoin_from(
+            followed, signatures_owed, signatures_owed.c.session_id == followed.c.session_id
         )
         .join(peer, peer.c.id == followed.c.peer_id)
         .outerjoin(

@@ -283,6 +283,7 @@ class CellTile(Model):
     results: tuple[tuple[str, str], ...] = ()  # announced while it runs: motion and arithmetic
     to_review: bool = False  # a dossier is here that no officer has accepted or returned
     corrected: bool = False  # what waits is the cell's answer to a return
+    signatures: Literal["", "missing", "unchecked", "broken"] = ""  # missing: past the deadline
     overdue: bool = False  # its hour is past, and it has not begun
     has_reported: bool = False  # on some session of this month, whatever the tile shows
     contact: str = ""  # whom to phone about it, as this committee wrote it down
@@ -300,6 +301,7 @@ class CellBoard(Model):
     # Each session that waits for the officer, whatever else its cell has: dossiers to review, then
     # reports that are late, then what was returned.
     waiting: list[CellTile]
+    unsigned: tuple[CellTile, ...] = ()  # accepted lately, with something amiss in `signatures`
     updated_at: datetime
 
 

@@ -5,6 +5,7 @@ import shutil
 from dataclasses import replace
 
 from server.caller import Actor
+from server.desk.indexing import Indexer
 from server.issuing import offline, signing
 from server.issuing.files import files_of
 from server.issuing.folder import folder_of
@@ -12,10 +13,13 @@ from server.issuing.judging import content
 from server.issuing.record import Record
 from server.issuing.reminders import remind_due
 from server.outgoing.sending import address, link_to
+from server.portal.live_board import current_board
+from server.portal.verdict import AT_ONCE, package_verdict
+from server.recordings.models import Verdict
 from server.reports.bundle import unpacked
 from server.signatures.personal import key_of
 from server.store import issuing as store
-from server.store import messages, receipts
+from server.store import messages, receipts, submission
 from server.store import tables as t
 from server.submission.delivery import package_blob
 from server.verify.enclosed import unzipped
@@ -38,6 +42,7 @@ from tests.server.submission.installations import (
     until,
 )
 from tests.server.submission.test_corrections import DOSSIER, corrected
+from tests.server.vault.test_destruction import ruled_off
 from voting.signing import PrivateKey
 
 
@@ -47,6 +52,20 @@ def code(answer) -> str:
 
 def levels(document) -> list[str]:
     return [one["level"] for one in document["versions"][0]["findings"]]
+
+
+async def headline(committee, days: int) -> tuple[Verdict, list[str]]:
+    """The verdict in so many days, and what the officer's tasks then say of signatures."""
+    services = later(committee, days=days)
+    await Indexer(services).index()
+    row = await services.database.read(submission.received, SESSION)
+    board = await current_board(services, "")
+    tasks = [one.signatures for one in (*board.waiting, *board.unsigned)]
+    return await package_verdict(services, row, services.clock(), AT_ONCE), tasks
+
+
+def said(verdict: Verdict, level: str) -> str:
+    return " ".join(one["sentence"] for one in verdict.checks if one["level"] == level)
 
 
 async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_a_restore(
@@ -114,6 +133,18 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
 
     async with cell.worker() as worker:
         await asked_after(worker, 2, accept=True)
+        verdict, tasks = await headline(committee, 1)
+        assert (verdict.unsigned, tasks) == (False, [])
+        verdict, tasks = await headline(committee, 3)
+        assert (verdict.unsigned, tasks) == (True, ["missing"])
+        assert "ký số của: báo cáo, phần bổ sung" in said(verdict, "note")
+        await ruled_off(committee, "signature.server_key")
+        ok(await officer.post(f"{RECEIVED}/minutes/1/check"))
+        verdict, tasks = await headline(committee, 0)
+        refused = [
+            f"{name} ký bằng khóa giữ" in said(verdict, "unchecked") for name in (SCRIBE, CHAIR)
+        ]
+        assert (refused, tasks) == ([False, True], ["unchecked"])
         before, files = ok(await officer.get(DOSSIER)), await files_of(committee.services, SESSION)
         await committee.stop()
         shutil.rmtree(data)
@@ -212,6 +243,8 @@ async def test_the_committee_believes_no_record_and_reminders_go_to_whose_turn_i
     await tended(committee.services)
     async with await committee.officer() as officer:
         assert levels(by_name(await officer.get(RECEIVED))["resolution"]) == ["broken"]
+    verdict, tasks = await headline(committee, 0)
+    assert ("Nghị quyết, bản số 1" in said(verdict, "broken"), tasks) == (True, ["broken"])
 
 
 async def test_a_summons_is_numbered_among_the_notices_before_anybody_meets(cell_side):

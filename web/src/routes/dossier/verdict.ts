@@ -18,12 +18,13 @@ const WEIGHT: Record<string, number> = { broken: 3, unchecked: 2, ok: 0 };
 export const worstFirst = (lines: Line[]): Line[] =>
   [...lines].sort((a, b) => (WEIGHT[b.level] ?? 1) - (WEIGHT[a.level] ?? 1));
 
-export type Word = 'broken' | 'erased' | 'unchecked' | 'noted' | 'intact';
+export type Word = 'broken' | 'erased' | 'unchecked' | 'unsigned' | 'noted' | 'intact';
 
 export function wordOf(verdict: Verdict): Word {
   if (linesOf(verdict).some((line) => line.level === 'broken')) return 'broken';
   if (verdict.erased) return 'erased';
   if (!verdict.intact) return 'unchecked';
+  if (verdict.unsigned) return 'unsigned';
   return verdict.notes ? 'noted' : 'intact';
 }
 

@@ -101,6 +101,7 @@
   <span>
     <b>{shortName(tile.name)}</b>
     <span>{line(tile)}</span>
+    {#if tile.signatures}<span>{t(`board.signatures.${tile.signatures}`)}</span>{/if}
     {#if tile.number && wanted}<span>{tile.number}</span>{/if}
   </span>
 {/snippet}

@@ -17,7 +17,7 @@
 
   const t = texts(desk);
   let whole = $state(false);
-  const tasks = $derived(board.waiting);
+  const tasks = $derived([...board.waiting, ...(board.unsigned ?? [])]);
   const say = texts(dispatches);
   const replies = new Loading<DeskTasks>('/api/officer/tasks');
   $effect(() => replies.follow());
@@ -52,10 +52,12 @@
             {#if tile.starts_at}{t('board.task.held', { day: day(tile.starts_at) })}{/if}
             {#if tile.state === 'late'}{t('board.task.late', { hours: tile.hours_late })}
             {:else if tile.state === 'returned'}{t('board.task.returned')}
+            {:else if !tile.to_review}{t('board.task.accepted')}
             {:else}{t(tile.corrected ? 'board.task.corrected' : 'board.task.new', {
                 time: hourOrDay(tile.received_at ?? board.updated_at, board.updated_at),
               })}{/if}{#if tile.number}. <span class="number">{tile.number}</span>{/if}
           </span>
+          {#if tile.signatures}<strong>{t(`board.signatures.${tile.signatures}`)}</strong>{/if}
         </div>
         {#if tile.state === 'late' && reminded.includes(tile.session_id)}
           <span class="meta" role="status">{say('reminded')}</span>
@@ -137,5 +139,8 @@
     min-width: 0;
     display: flex;
     flex-direction: column;
+  }
+  strong {
+    color: var(--warn);
   }
 </style>

@@ -114,6 +114,7 @@ export const desk = {
 
   'verdict.intact': 'Hồ sơ nguyên vẹn',
   'verdict.noted': 'Hồ sơ nguyên vẹn, {n} điểm lưu ý',
+  'verdict.unsigned': 'Hồ sơ nguyên vẹn, nhưng quá hạn ký văn bản',
   'verdict.broken': 'Hồ sơ có chỗ sai lệch',
   'verdict.unchecked': 'Chưa kiểm được hết',
   'verdict.go_on': 'Kiểm tiếp bản ghi',
@@ -209,6 +210,10 @@ export const desk = {
   'board.task.new': 'Hồ sơ mới, nhận {time}',
   'board.task.corrected': 'Đã bổ sung sau khi trả lại, nhận {time}',
   'board.task.late': 'Chậm báo cáo {hours} giờ',
+  'board.signatures.missing': 'Quá hạn ký văn bản',
+  'board.signatures.unchecked': 'Văn bản ký cần xem lại',
+  'board.signatures.broken': 'Văn bản ký có chỗ sai',
+  'board.task.accepted': 'Đã chấp nhận',
   'board.task.returned': 'Đã yêu cầu bổ sung',
   'board.open': 'Mở hồ sơ',
   'board.call': 'Gọi {name}',

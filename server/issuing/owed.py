@@ -1,0 +1,67 @@
+"""How a reported session's signatures stand as a whole, for the officer's verdict and board."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from server.issuing.folder import due_at
+from server.issuing.kinds import OWED, Course, names_of, title_of
+from server.session.log.times import stamp_vi
+from server.store import issuing as store
+from server.store.database import Connection
+from server.texts import say
+from server.verify.findings import Finding
+
+SERVER_KEY = "signature.server_key"
+Rows = Sequence[Mapping[Any, Any]]  # of issued documents, the oldest version first
+
+
+@dataclass(frozen=True, slots=True)
+class Owed:
+    versions: Mapping[str, int]  # by name, the least that will do
+    due: datetime
+
+
+def owed_by(course: Course) -> Owed | None:
+    """Nothing is owed of a session held under a version that could not sign."""
+    due, state = due_at(course), course.state
+    if due is None:
+        return None
+    signs = any(rule["key"] == SERVER_KEY for rule in state.convened.rules["rules"])
+    versions = {name: 1 for name in names_of(course) if signs and name in OWED}
+    if "addendum" in versions:
+        versions["addendum"] = state.corrections[-1].version
+    return Owed(versions, due)
+
+
+def missing(owed: Owed, rows: Rows) -> list[str]:
+    here = {row["name"]: row["version"] for row in rows}
+    return [name for name, version in owed.versions.items() if here.get(name, 0) < version]
+
+
+def overdue(owed: Owed | None, rows: Rows, now: datetime) -> list[Finding]:
+    """A note: what is here is intact all the same."""
+    if owed is None or now <= owed.due or not (names := missing(owed, rows)):
+        return []
+    titles = ", ".join(map(title_of, names)).lower()
+    return [Finding("note", say("portal.verdict.unsigned", titles=titles, due=stamp_vi(owed.due)))]
+
+
+def faults(rows: Rows) -> Iterator[Finding]:
+    """Of the newest version of each: a correction answers what was wrong with the one before."""
+    for name, row in {row["name"]: row for row in rows}.items():
+        for one in row["findings"]:
+            if one["level"] in ("broken", "unchecked"):
+                of = {"title": title_of(name), "version": row["version"]}
+                yield Finding(one["level"], say("issuing.found.of", **of, sentence=one["sentence"]))
+
+
+def sum_up(conn: Connection, peer_id: str, session_id: str) -> None:
+    """One word for the board, which is read too often to go through the documents."""
+    if kept := store.owed(conn, session_id):
+        rows = store.versions(conn, peer_id, session_id)
+        levels = {one.level for one in faults(rows)}
+        lacking = missing(Owed(kept["owed"], kept["sign_by"]), rows)
+        worst = (level for level in ("broken", "unchecked") if level in levels)
+        store.sum_up(conn, session_id, next(worst, "missing" if lacking else ""))
