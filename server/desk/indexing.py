@@ -17,6 +17,7 @@ from server.issuing.kinds import Course
 from server.issuing.owed import Owed, owed_by, sum_up
 from server.minutes.facts import told_by
 from server.reports.bundle import LOG, PackageUnusable, unpacked
+from server.search.issued import index_issued
 from server.search.passage import Passage
 from server.search.written import passages_of
 from server.session.log.chain import Entry
@@ -71,6 +72,7 @@ class Indexer:
             summaries.put(conn, row, RECKONING, found.figures)
             summaries.put_petitions(conn, session_id, found.petitions if row["peer_id"] else {})
             passages.put(conn, session_id, found.passages)
+            index_issued(conn, row["peer_id"], session_id)
             if row["peer_id"] and found.owed:
                 issuing.put_owed(conn, session_id, found.owed.versions, found.owed.due)
                 sum_up(conn, row["peer_id"], session_id)

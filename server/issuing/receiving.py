@@ -19,9 +19,10 @@ from server.issuing.writing import within_limits
 from server.portal import dossiers
 from server.portal.documents import ODD
 from server.recordings import accesses
+from server.search.issued import index_issued
 from server.store import issuing as store
 from server.store import peer_keys, submission
-from server.store.database import RowMapping
+from server.store.database import Connection, RowMapping
 from server.submission.corrections import version_of
 from server.submission.inbox import received_package
 from server.submission.parcels import body_of
@@ -52,8 +53,13 @@ async def take_issued(call: Call) -> Done:
     await services.blobs.put(record.blob(), pdf)
     values = record.columns(peer_id, sealed.decode()) | {"findings": [], "look_at": call.now}
     values |= {"attempts": old["attempts"] + 1} if old else {"attempts": 1, "received_at": call.now}
-    if not await services.database.write(store.put, old, values):
-        raise Unavailable("peer_busy")
+
+    def keep(conn: Connection) -> None:
+        if not store.put(conn, old, values):
+            raise Unavailable("peer_busy")
+        index_issued(conn, peer_id, record.session)
+
+    await services.database.write(keep)
     return Done()
 
 

@@ -12,6 +12,7 @@ from server.issuing.files import file_of, stored
 from server.issuing.folder import Folder, Version
 from server.issuing.kinds import by_office
 from server.issuing.record import Record, sha256_of, told
+from server.search.issued import index_issued
 from server.signatures import apart
 from server.signatures.authority import Authority
 from server.signatures.terms import Checked, Expected, Key, Signer, Stamping, Token, Unsound
@@ -77,6 +78,7 @@ async def sign(
     def keep(conn: Connection) -> None:
         if not store.put(conn, version.row, values):
             raise Conflict("issue_changed")
+        index_issued(conn, store.OURS, record.session)
         actor.audit(conn, "issued.sign", f"{record.title}: {folder.course.state.convened.title}")
 
     await services.database.write(keep)

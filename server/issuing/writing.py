@@ -15,6 +15,7 @@ from server.issuing.record import MOST_VERSIONS, Record, of_unsigned
 from server.minutes.numbers import register_years
 from server.reports.html import html
 from server.reports.pdf import pdf
+from server.search.issued import index_issued
 from server.store import issuing as store
 from server.store.database import Connection
 from server.store.rulings import rules_on
@@ -106,6 +107,7 @@ async def fix(
     def keep(conn: Connection) -> None:
         if not store.put(conn, None, values):
             raise Conflict("issue_changed")
+        index_issued(conn, store.OURS, record.session)
         actor.audit(conn, "issued.fix", f"{record.title}: {course.state.convened.title}")
 
     await services.database.write(keep)

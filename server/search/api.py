@@ -49,6 +49,8 @@ def reach_of(conn: Connection, call: Call) -> passages.Reach:
 
 def _link(row: RowMapping, reach: passages.Reach) -> str:
     session_id, moment = row["session_id"], f"?luc={round(row['at'].timestamp() * 1000)}"
+    if row["kind"] == "document":
+        return f"/ho-so/{session_id}" if row["peer_id"] else f"/phien/{session_id}/van-ban"
     if row["peer_id"]:
         return f"/ho-so/{session_id}{moment}"
     if row["cell_id"] in reach.leads and row["figures"]["recorded"]:

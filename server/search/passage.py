@@ -4,7 +4,9 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal
 
-Kind = Literal["minutes", "resolution", "motion", "opinion", "task", "conclusion", "petition"]
+Kind = Literal[
+    "minutes", "resolution", "motion", "opinion", "task", "conclusion", "petition", "document"
+]
 
 
 @dataclass(frozen=True, slots=True)
@@ -12,5 +14,5 @@ class Passage:
     kind: Kind
     text: str
     at: datetime
-    name: str = ""  # who said it, or is to do it
+    name: str = ""  # who said it, or is to do it; of a document, its kind
     told: bool = True  # to the whole cell; a note is so once the minutes were read with it

@@ -26,10 +26,11 @@ class Reach:
     shut_out: set[str]
 
 
-def put(conn: Connection, session_id: str, found: Iterable[Passage]) -> None:
-    """In place of all that the session had."""
+def put(conn: Connection, session_id: str, found: Iterable[Passage], issued: bool = False) -> None:
+    """In place of all that the session had from its log, or from what was `issued`."""
     of = {"session_id": session_id}
-    conn.execute(delete(passage).filter_by(**of))
+    theirs = passage.c.kind == "document"
+    conn.execute(delete(passage).filter_by(**of).where(theirs if issued else ~theirs))
     if rows := [of | row_of(one) for one in found]:
         conn.execute(insert(passage), rows)
 

@@ -108,8 +108,16 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
     signed = await authorities.signs(unsigned, "scribe")
     ok(await scribe("POST", f"{ISSUED}/minutes/1/signed", files={"file": signed}))
     assert "biên bản, nghị quyết, báo cáo" in await chair.notices()
+
+    async def finds(ask, text: str = "300 m muong") -> list[str]:
+        hits = ok(await ask("POST", "/api/search", json={"text": text}))["hits"]
+        return [hit["name"] for hit in hits]
+
+    await Indexer(cell.services).index()
+    assert (await finds(chair), await finds(member)) == (["Nghị quyết"], [])
     ok(await chair.sign("minutes"))
     ok(await chair.sign("resolution"))
+    assert (await finds(member), await finds(chair, "30 m muong")) == (["Nghị quyết"], [])
     assert code(await chair.sign("minutes")) == "sign_done"
     assert list(await member.documents()) == ["resolution"]
     assert "300 m" in (await member("GET", f"{ISSUED}/resolution/2.html")).text
@@ -138,6 +146,7 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
         verdict, tasks = await headline(committee, 3)
         assert (verdict.unsigned, tasks) == (True, ["missing"])
         assert "ký số của: báo cáo, phần bổ sung" in said(verdict, "note")
+        assert await finds(officer.request) == ["Nghị quyết"]
         await ruled_off(committee, "signature.server_key")
         ok(await officer.post(f"{RECEIVED}/minutes/1/check"))
         verdict, tasks = await headline(committee, 0)

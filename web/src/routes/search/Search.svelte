@@ -23,6 +23,7 @@
     'task',
     'conclusion',
     'petition',
+    'document',
   ] as const;
   type Kind = (typeof KINDS)[number];
 

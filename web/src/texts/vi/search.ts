@@ -17,5 +17,6 @@ export const search = {
   opinion: 'Ý kiến',
   task: 'Việc được giao',
   conclusion: 'Kết luận',
+  document: 'Văn bản ban hành',
   petition: 'Kiến nghị',
 } as const;
