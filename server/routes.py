@@ -7,6 +7,7 @@ from itertools import starmap
 from starlette.responses import Response
 
 from server.archive import api as archive
+from server.archive.disposal import Disposal, DisposalBody
 from server.aside import aside
 from server.convening import api as convening
 from server.convening import changes, copying
@@ -208,6 +209,9 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/sessions/{session_id}/papers", None, papers.ReportedPapers, Who.READER, papers.list_papers, rate=HEAVY),
     Route("GET", "/api/officer/sessions/{session_id}/papers/{name}", None, None, Who.READER, papers.read_paper, rate=HEAVY),
     Route("GET", "/api/officer/transfer-list", None, None, Who.OFFICER, archive.take_transfer_list, rate=HEAVY),
+    Route("POST", "/api/sessions/{session_id}/disposal", DisposalBody, Disposal, Who.SESSION_LEADER_STEPPED_UP, archive.dispose),
+    Route("POST", "/api/officer/sessions/{session_id}/disposal", DisposalBody, Disposal, Who.READER_STEPPED_UP, archive.dispose),
+    Route("POST", "/api/admin/archive/{session_id}", DisposalBody, Disposal, Who.ADMINISTRATOR_STEPPED_UP, archive.second_disposal),
     Route("GET", "/api/admin/archive", None, archive.StoreChecked, Who.ADMINISTRATOR, archive.show_checks),
     Route("POST", "/api/admin/archive", None, archive.StoreChecked, Who.ADMINISTRATOR, archive.check_now),
     # films

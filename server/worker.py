@@ -14,6 +14,7 @@ from datetime import timedelta
 
 import structlog
 
+from server.archive.disposing import dispose_due
 from server.archive.rounds import check_due
 from server.blobs import BlobMissing
 from server.composition import build_core
@@ -115,6 +116,7 @@ class Worker:
             (self._announce, REVIEWS),
             (self.keeper.look, REVIEWS),
             (self._check_archive, REVIEWS),
+            (self._dispose, REVIEWS),
             (self._film, PEOPLE),
             (self._email, PEOPLE),
             (self._sms, PEOPLE),
@@ -196,6 +198,9 @@ class Worker:
 
     async def _check_archive(self) -> None:
         await check_due(self.services)
+
+    async def _dispose(self) -> None:
+        await dispose_due(self.services, self.client)
 
     async def _film(self) -> None:
         await make_next(self.services)

@@ -18,8 +18,8 @@ def _kept(kind: str, years: int, what_vi: str) -> tuple[Rule, Rule]:
 
 
 ARCHIVE: tuple[Rule, ...] = (
-    *_kept("record", 70, "nhật ký, biên bản, nghị quyết và quyết định"),
-    *_kept("documents", 20, "báo cáo và các văn bản khác của buổi họp"),
+    *_kept("record", 70, "nhật ký, biên bản, báo cáo, nghị quyết và quyết định"),
+    *_kept("documents", 20, "kết luận, thông báo và các văn bản khác của buổi họp"),
     *_kept("papers", 10, "tài liệu họp"),
     _cautious(
         "papers_handed_over",

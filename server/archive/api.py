@@ -7,6 +7,7 @@ from typing import Literal
 from pydantic import Field
 from starlette.responses import HTMLResponse, Response
 
+from server.archive import disposal
 from server.archive.describing import KINDS, Retention, retention
 from server.archive.dossier import holdings_of, write_dossier
 from server.archive.package import package_of
@@ -50,6 +51,7 @@ class Filing(Model):
 
 class Archived(Model):
     retention: list[Retention]
+    disposals: list[disposal.Disposal]
     filings: list[Filing]
     checked_at: datetime | None
     faults: list[str]
@@ -70,6 +72,7 @@ class StoreChecked(Model):
     files: int
     last_at: datetime | None
     damaged: list[Damaged]
+    disposals: list[disposal.Disposal]  # that were asked for
     stored: int  # files that the ledger lists
     faults: list[str]  # of those, where no session names them
 
@@ -107,6 +110,7 @@ async def show(call: Call) -> Archived:
     owner = "officer" if row else f"cells/{kept['cell_id']}"
     return Archived(
         retention=retention(await read(_rules, call.now), kept["starts_at"]),
+        disposals=await read(disposal.of_session, kept["session_id"], call.actor),
         filings=[Filing(**{name: one[name] for name in Filing.model_fields}) for one in filings],
         checked_at=kept["checked_at"],
         faults=kept["faults"] or [],
@@ -125,6 +129,19 @@ async def note_filing(call: Call) -> Archived:
     told = {"place": call.body.place, "reference": reference[:300], "by": by, "at": call.now}
     await call.services.database.write(store.add_filing, call.path["session_id"], told)
     return await show(call)
+
+
+async def dispose(call: Call) -> disposal.Disposal:
+    """Holds a kind or lets it go; asks for, approves or calls off its destruction."""
+    await _received(call)
+    asked = call.path["session_id"], call.body, call.actor, False
+    return await call.services.database.write(disposal.act, *asked)
+
+
+async def second_disposal(call: Call) -> disposal.Disposal:
+    """An administrator as the second person."""
+    asked = call.path["session_id"], call.body, call.actor, True
+    return await call.services.database.write(disposal.act, *asked)
 
 
 async def take_transfer_list(call: Call) -> Response:
@@ -171,6 +188,7 @@ async def show_checks(call: Call) -> StoreChecked:
         sums = store.sums(conn, asked[1] if asked else None)
         whole, named = store.swept(conn), {fault for one in damaged for fault in one.faults}
         return StoreChecked(
+            disposals=disposal.pending(conn, call.actor),
             stored=whole["files"] if whole else 0,
             faults=[one for one in whole["faults"] if one not in named] if whole else [],
             every_days=_rules(conn, call.now).number(EVERY),

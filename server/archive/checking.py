@@ -22,10 +22,12 @@ from server.reports.bundle import PackageUnusable, log_lines, unpacked
 from server.session.log import events as e
 from server.store import (
     accesses,
+    disposals,
     events,
     films,
     handed_files,
     issuing,
+    papers,
     peer_keys,
     sessions,
     submission,
@@ -121,7 +123,10 @@ class Check:
 
     async def _documents(self) -> None:
         wanted = await self.read(store.report_files, self.session)
-        wanted |= {file_blob(one["id"]): one["sha256"] for one in papers_of(self._log).values()}
+        if not await self.read(disposals.destroyed, self.session, "papers"):
+            here = await self.read(papers.received, self._sender, self.session)
+            wanted |= {blob: sha256 for sha256, blob in here.items()}
+            wanted |= {file_blob(one["id"]): one["sha256"] for one in papers_of(self._log).values()}
         for record in map(Record.of, await self.read(issuing.versions, self._sender, self.session)):
             wanted[record.blob()] = record.sha256
         for blob, sha256 in wanted.items():

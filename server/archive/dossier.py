@@ -19,7 +19,7 @@ from server.portal import export as of_committee
 from server.reports import export as of_cell
 from server.services import Services
 from server.session.log.times import VIETNAM, to_text
-from server.store import papers, submission
+from server.store import disposals, papers, submission
 from server.store.database import RowMapping
 from server.store.rulings import rules_on
 from server.submission import statements
@@ -36,7 +36,9 @@ from server.verify.reports import PACKAGE
 from server.verify.source import DAMAGE, LOG
 from voting.signing import canonical_bytes
 
-Part = tuple[str, bytes | str]  # its name, and its content or why it is absent
+Content = bytes | dict[str, str]  # or why it is absent, as the seal says it
+Part = tuple[str, Content]
+LOST = {"reason": "lost"}
 
 
 class Holdings:
@@ -65,7 +67,12 @@ class Holdings:
         issued = await files_of(self.services, self.session)
         for stem in (name.removesuffix("json") for name in issued if name.endswith(".json")):
             for name in (f"{stem}json", f"{stem}pdf"):
-                yield parts.DOCUMENTS + name, issued.get(name, "lost")
+                yield parts.DOCUMENTS + name, issued.get(name, LOST)
+        if done := await self.services.database.read(
+            disposals.destroyed, self.session, "documents"
+        ):
+            for name in done["documents"]:
+                yield parts.DOCUMENTS + name, {"reason": "destroyed", "rule": done["rule"]}
         for name, paper in parts.papers_of(self.log).items():
             yield name, await self._paper(paper)
         if self.row:
@@ -91,22 +98,24 @@ class Holdings:
             found.append((parts.former_report(version), await self._stored(blob)))
         return found
 
-    async def _paper(self, paper: dict[str, Any]) -> bytes | str:
+    async def _paper(self, paper: dict[str, Any]) -> Content:
         blob = file_blob(paper["id"])
         if self.row:
             here = await self.services.database.read(
                 papers.received, self.row["peer_id"], self.session
             )
             if paper["sha256"] not in here:
-                return "at-the-cell"
+                return {"reason": "at-the-cell"}
             blob = here[paper["sha256"]]
+        if done := await self.services.database.read(disposals.destroyed, self.session, "papers"):
+            return {"reason": "destroyed", "rule": done["rule"]}
         return await self._stored(blob)
 
-    async def _stored(self, blob: str) -> bytes | str:
+    async def _stored(self, blob: str) -> Content:
         try:
             return await self.services.blobs.get(blob)
         except BlobMissing:
-            return "lost"
+            return LOST
 
     async def _receipts(self, row: RowMapping) -> list[dict[str, Any]]:
         given, of = ReportReceipt.model_validate_json(row["receipt"]), (self.session, row["sha256"])
@@ -154,8 +163,8 @@ async def _fill(bag: Bag, held: Holdings, with_recording: bool) -> None:
     metadata, keys, absent = await held.metadata(), held.services.keys, []
     bag.add(parts.METADATA, canonical_bytes(metadata))
     async for name, content in held.parts(with_recording):
-        if isinstance(content, str):
-            absent.append({"part": name, "reason": content})
+        if isinstance(content, dict):
+            absent.append({"part": name, **content})
         else:
             await asyncio.to_thread(bag.add, name, content)
     info = {

@@ -34,6 +34,7 @@ from server.session.law.kinds import content_bars
 from server.session.log.events import DocumentLine
 from server.session.log.state import State
 from server.store import convening as store
+from server.store import disposals
 from server.store.database import Connection
 from server.store.people import Line
 from server.store.rulings import rules_on
@@ -243,7 +244,8 @@ async def find_document(call: Call) -> Line:
     session_id, document_id = call.path["session_id"], call.path["document_id"]
     found = await call.services.database.read(store.document_by_id, session_id, document_id)
     if found is None:
-        raise NotFound()
+        gone = await call.services.database.read(disposals.destroyed, session_id, "papers")
+        raise NotFound("disposal_done" if gone else "not_found")
     return found
 
 

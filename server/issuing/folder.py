@@ -8,9 +8,9 @@ from server.aside import aside
 from server.core import CoreServices
 from server.http.errors import NotFound
 from server.issuing.drafting import line_of
-from server.issuing.kinds import SEALED, Course, course_of, names_of, signers_of, title_of
+from server.issuing.kinds import LESSER, SEALED, Course, course_of, names_of, signers_of, title_of
 from server.issuing.record import Record
-from server.store import accounts, events, reports
+from server.store import accounts, disposals, events, reports
 from server.store import issuing as store
 from server.store.database import Connection, RowMapping
 
@@ -43,7 +43,8 @@ class Folder:
         return any(self.versions.get(name) == [] for name in SEALED)
 
     def may_be_written(self, name: str) -> bool:
-        return name not in SEALED and not self.sealing and name in names_of(self.course)
+        possible = name in self.versions and name in names_of(self.course)
+        return possible and name not in SEALED and not self.sealing
 
     def person(self, account_id: str | None) -> str:
         return next((person for person, one in self.accounts.items() if one == account_id), "")
@@ -77,7 +78,8 @@ async def folder_of(services: CoreServices, session_id: str) -> Folder:
 
 def _folder(conn: Connection, course: Course) -> Folder:
     session_id = course.state.session
-    versions: dict[str, list[Version]] = {name: [] for name in names_of(course)}
+    gone = LESSER if disposals.destroyed(conn, session_id, "documents") else ()
+    versions: dict[str, list[Version]] = {name: [] for name in names_of(course) if name not in gone}
     for row in store.versions(conn, store.OURS, session_id):
         versions.setdefault(row["name"], []).append(Version.kept(row))
     for name in versions.keys() & SEALED:

@@ -17,6 +17,7 @@ from voting.decision import DecisionKind
 SEALED = ("minutes", "report", "addendum")  # signed as they stand in the sealed report
 OWED = (*SEALED, "resolution")  # the others are issued if the cell has use for them
 ANNEXES = ("attendance", "tally")  # of the minutes: without a number, signed like them
+LESSER = ("conclusion", "notice", "summons", *ANNEXES)  # may be destroyed when their term is over
 FOR_MEMBERS = ("resolution", "conclusion", "notice", "summons")  # read by all, once signed
 OFFICES = ("Bí thư", "Phó Bí thư")  # who may sign for the cell, as rosters name them
 _NO_DECISION = (DecisionKind.RESOLUTION, DecisionKind.ELECT_PRESIDIUM, DecisionKind.ELECT_COMMITTEE)

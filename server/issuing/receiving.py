@@ -12,7 +12,7 @@ from server.http.model import Done
 from server.issuing import files, listing
 from server.issuing.folder import Version
 from server.issuing.judging import entries_of, judge
-from server.issuing.kinds import OWED, course_of, kind_of, names_of, title_of
+from server.issuing.kinds import LESSER, OWED, course_of, kind_of, names_of, title_of
 from server.issuing.models import IssuedDocuments
 from server.issuing.record import Record, Sealed
 from server.issuing.writing import within_limits
@@ -20,8 +20,8 @@ from server.portal import dossiers
 from server.portal.documents import ODD
 from server.recordings import accesses
 from server.search.issued import index_issued
+from server.store import disposals, peer_keys, submission
 from server.store import issuing as store
-from server.store import peer_keys, submission
 from server.store.database import Connection, RowMapping
 from server.submission.corrections import version_of
 from server.submission.inbox import received_package
@@ -40,6 +40,8 @@ async def take_issued(call: Call) -> Done:
     sealed, _, pdf = (await body_of(call)).partition(b"\n")
     record = await aside(_opened, sealed, pdf, await read(peer_keys.keys_of, peer_id), call.now)
     await _require_report(call, record)
+    if record.name in LESSER and await read(disposals.destroyed, record.session, "documents"):
+        return Done()  # its term is over here
     rows = await read(store.versions, peer_id, record.session)
     old = _among(rows, record.name, str(record.version))
     if old is not None:

@@ -14,8 +14,8 @@ from server.http.model import Done, Model
 from server.portal import copies, dossiers
 from server.portal.evidence import ODD, lines_of
 from server.recordings import accesses
+from server.store import disposals, parcels, submission
 from server.store import papers as store
-from server.store import parcels, submission
 from server.store.database import RowMapping
 from server.submission.inbox import received_package
 from server.submission.models import PapersHeld
@@ -55,8 +55,9 @@ async def take_paper(call: Call) -> Done:
     if all(one.sha256 != sha256 for one in await _logged(services, report)):
         raise BadInput("paper_unknown")
     blob = f"paper/{report['session_id']}/{sha256}.pdf"
-    await copies.require_room(services, data)
-    await services.blobs.put(blob, data)
+    if not await _destroyed(call):  # else it is only noted, so that it is not sent again
+        await copies.require_room(services, data)
+        await services.blobs.put(blob, data)
     await services.database.write(store.add, *of, sha256, blob)
     await services.database.write(parcels.drop, report["peer_id"], sha256)
     return Done()
@@ -65,7 +66,7 @@ async def take_paper(call: Call) -> Done:
 async def list_papers(call: Call) -> ReportedPapers:
     report, read = await dossiers.received(call), call.services.database.read
     here = await read(store.received, report["peer_id"], report["session_id"])
-    kept = {"state": "here"}
+    kept = {"state": "destroyed" if await _destroyed(call) else "here"}
     logged = await _logged(call.services, report)
     return ReportedPapers(
         papers=[one.model_copy(update=kept) if one.sha256 in here else one for one in logged]
@@ -78,6 +79,8 @@ async def read_paper(call: Call) -> Response:
     paper = next((one for one in await _logged(services, report) if one.sha256 == sha256), None)
     if paper is None or sha256 not in here:
         raise NotFound
+    if await _destroyed(call):
+        raise NotFound("disposal_done")
     try:
         data = await services.blobs.get(here[sha256])
     except BlobMissing:
@@ -86,6 +89,12 @@ async def read_paper(call: Call) -> Response:
         raise Unavailable("paper_damaged")
     await accesses.record_sitting(call, "read", about=f"“{paper.name}”")
     return Response(data, 200, saved_as(paper.name), "application/pdf")
+
+
+async def _destroyed(call: Call) -> bool:
+    return bool(
+        await call.services.database.read(disposals.destroyed, call.path["session_id"], "papers")
+    )
 
 
 async def _logged(services: CoreServices, report: RowMapping) -> list[ReportedPaper]:

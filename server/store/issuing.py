@@ -65,6 +65,18 @@ def put(conn: Connection, old: Values | None, values: Values) -> bool:
     return conn.execute(update(document).filter_by(**same).values(**values)).rowcount == 1
 
 
+def of_session(conn: Connection, session_id: str) -> Sequence[RowMapping]:
+    return conn.execute(select(document).filter_by(session_id=session_id)).mappings().all()
+
+
+def drop(conn: Connection, peer_id: str, session_id: str, names: Sequence[str]) -> None:
+    """Versions and drafts; the register keeps their numbers."""
+    versions = delete(document).filter_by(peer_id=peer_id, session_id=session_id)
+    conn.execute(versions.where(document.c.name.in_(names)))
+    drafts = delete(issued_draft).filter_by(session_id=session_id)
+    conn.execute(drafts.where(issued_draft.c.name.in_(names)))
+
+
 def to_send(conn: Connection, now: datetime) -> Sequence[RowMapping]:
     query = select(document).where(document.c.send_at <= now).order_by(document.c.send_at)
     return conn.execute(query.limit(20)).mappings().all()

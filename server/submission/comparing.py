@@ -11,6 +11,7 @@ import structlog
 from server.blobs import BlobMissing
 from server.core import CoreServices
 from server.http.model import Done
+from server.issuing.kinds import LESSER
 from server.store import holdings as store
 from server.store import issuing, parcels, submission
 from server.store.database import RowMapping
@@ -60,7 +61,8 @@ class Comparing:
                 log.error("report_not_restored", session=row["session_id"], reason=str(error))
         there, again = set(held.documents), {"send_at": self.services.clock(), "received_at": None}
         for row in documents:
-            if row["sha256"] not in there:
+            unwanted = row["name"] in LESSER and row["session_id"] in held.disposed
+            if row["sha256"] not in there and not unwanted:
                 await database.write(issuing.put, row, again)
 
     async def _make_good(self, to: To, row: RowMapping, state: str | None) -> None:

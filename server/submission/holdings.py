@@ -5,8 +5,8 @@ from typing import Any
 from server.http.call import Call
 from server.http.errors import BadInput, NotFound
 from server.http.model import Done
+from server.store import disposals, issuing, receipts, submission
 from server.store import holdings as store
-from server.store import issuing, receipts, submission
 from server.store.database import Connection
 from server.submission import statements
 from server.submission.models import Holdings, OwnWords
@@ -15,7 +15,12 @@ from server.submission.models import Holdings, OwnWords
 async def show_holdings(call: Call) -> Holdings:
     read, peer_id = call.services.database.read, call.principal.peer_id or ""
     documents = [row["sha256"] for row in await read(issuing.delivered, peer_id)]
-    return Holdings(reports=await read(store.held, peer_id), documents=documents)
+    return Holdings(
+        reports=await read(store.held, peer_id),
+        documents=documents,
+        on_hold=tuple(await read(disposals.on_hold, peer_id)),
+        disposed=tuple(await read(disposals.without_documents, peer_id)),
+    )
 
 
 async def take_own_words(call: Call) -> Done:

@@ -208,6 +208,8 @@ class Holdings(Model):
 
     reports: dict[str, str]
     documents: list[str]
+    on_hold: tuple[str, ...] = ()  # sessions of which nothing is to be destroyed
+    disposed: tuple[str, ...] = ()  # sessions whose lesser documents it has destroyed
 
 
 class PapersHeld(Model):

@@ -52,7 +52,9 @@ class Forwarding:
         """After each receipt and now and then; while people meet, the line is theirs."""
         read, clock = self.services.database.read, self.services.clock
         reports = await read(store.reports)
-        if (reports == self._reports and clock() < self._due) or await read(sessions.running):
+        if reports == self._reports and clock() < self._due:
+            return
+        if await read(sessions.running):
             return
         self._reports, self._due = reports, clock() + EVERY
         try:

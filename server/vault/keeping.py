@@ -26,8 +26,8 @@ def standing(conn: Connection, session_id: str, today: date) -> tuple[Standing, 
         raise NotFound("no_recording")
     reviews = [one["state"] for one in vault.logged(conn, session_id, "report-reviewed")]
     term, accepted = Term.of(rules_on(conn, today)), "accepted" in (row["review"], *reviews)
-    deeds = row["hold"], row["asked"], row["approved"]
-    return Standing(term, row["since"], accepted, *deeds, bool(row["certificate"])), row
+    done = row["hold"], row["asked"], row["approved"]
+    return Standing(term, row["since"], accepted, *done, bool(row["certificate"])), row
 
 
 def act(conn: Connection, session_id: str, body: KeepingBody, actor: Actor, admin: bool) -> Keeping:
@@ -35,23 +35,43 @@ def act(conn: Connection, session_id: str, body: KeepingBody, actor: Actor, admi
     standing(conn, session_id, actor.today)  # no row for what is no session
     vault.locked(conn, session_id)
     (now, row), account = standing(conn, session_id, actor.today), actor.account_id or ""
-    name, reason = accesses.name_of(conn, account), one_line(body.reason)
-    deed = {"account": account, "name": name, "time": to_text(actor.now), "reason": reason}
-    role = _role(conn, row, account, admin)
+    deed, role = deed_of(conn, actor, body), role_of(conn, row, account, admin)
     vault.change(conn, session_id, decide(now, body.act, role, deed, actor.today))
-    subject = f"{row['cell_name']}, {row['title']}"
-    actor.audit(conn, f"recording.{body.act}", f"{subject}: {reason}" if reason else subject)
-    others = {*_keepers(conn, row), *(p["id"] for p in people.holders(conn, "administrator", None))}
-    words = {"name": name, "title": row["title"], "cell": row["cell_name"], "reason": reason}
-    notice = {"code": f"recording_{body.act}", "params": words, "created_at": actor.now}
-    accounts.notify(
-        conn, [{"id": actor.new_id(), "account_id": to, **notice} for to in others - {account}]
-    )
+    announce(conn, actor, row, f"recording.{body.act}", f"{row['cell_name']}, {row['title']}", deed)
     return shown(conn, session_id, actor, admin)
 
 
+def deed_of(conn: Connection, actor: Actor, body: KeepingBody) -> Deed:
+    account = actor.account_id or ""
+    name, reason = accesses.name_of(conn, account), one_line(body.reason)
+    return {"account": account, "name": name, "time": to_text(actor.now), "reason": reason}
+
+
+def announce(
+    conn: Connection, actor: Actor, row: RowMapping, what: str, subject: str, deed: Deed
+) -> None:
+    """In the administrator's log, and to the others who have a say."""
+    reason = deed["reason"]
+    actor.audit(conn, what, f"{subject}: {reason}" if reason else subject)
+    others = {*_keepers(conn, row), *(p["id"] for p in people.holders(conn, "administrator", None))}
+    words = {"name": deed["name"], "title": row["title"], "cell": row["cell_name"]}
+    words |= {"subject": subject, "reason": reason}
+    notice = {"code": what.replace(".", "_"), "params": words, "created_at": actor.now}
+    accounts.notify(
+        conn,
+        [{"id": actor.new_id(), "account_id": to, **notice} for to in others - {deed["account"]}],
+    )
+
+
 def shown(conn: Connection, session_id: str, actor: Actor, admin: bool) -> Keeping:
-    (now, row), account = standing(conn, session_id, actor.today), actor.account_id or ""
+    now, row = standing(conn, session_id, actor.today)
+    return in_words(conn, now, row, actor, admin, _sentences(now, row))
+
+
+def in_words(
+    conn: Connection, now: Standing, row: RowMapping, actor: Actor, admin: bool, said: Iterator[str]
+) -> Keeping:
+    account = actor.account_id or ""
     states = {
         "destroyed": now.destroyed,
         "held": now.hold,
@@ -62,12 +82,12 @@ def shown(conn: Connection, session_id: str, actor: Actor, admin: bool) -> Keepi
     return Keeping.model_validate(
         {
             **{name: row[name] for name in ("title", "cell_name")},
-            "session_id": session_id,
+            "session_id": row["id"],
             "ended_at": row["since"],
             "kept_until": now.until,
             "state": next((state for state, holds in states.items() if holds), "kept"),
-            "sentences": list(_sentences(now, row)),
-            "acts": open_acts(now, _role(conn, row, account, admin), account, actor.today),
+            "sentences": list(said),
+            "acts": open_acts(now, role_of(conn, row, account, admin), account, actor.today),
         }
     )
 
@@ -83,7 +103,7 @@ def listed(conn: Connection, actor: Actor) -> Keepings:
     return Keepings(rule=_rule(term), recordings=[one for one in found if one.state != "kept"])
 
 
-def _role(conn: Connection, row: RowMapping, account: str, admin: bool) -> Role:
+def role_of(conn: Connection, row: RowMapping, account: str, admin: bool) -> Role:
     return "keeper" if account in _keepers(conn, row) else "administrator" if admin else "reader"
 
 
@@ -106,9 +126,7 @@ def _sentences(now: Standing, row: RowMapping) -> Iterator[str]:
     yield _rule(now.term)
     if now.until and now.term.months:
         yield say("vault.until", day=f"{now.until:%d/%m/%Y}")
-    for what, deed in (("hold", now.hold), ("asked", now.asked), ("approved", now.approved)):
-        if deed:
-            yield _deed(what, deed)
+    yield from deeds(now)
     if row["waits"]:
         yield row["waits"]
 
@@ -119,5 +137,7 @@ def _rule(term: Term) -> str:
     return f"{length} {source}"
 
 
-def _deed(what: str, deed: Deed) -> str:
-    return say(f"vault.{what}", day=date_vi(from_text(deed["time"])), **deed)
+def deeds(now: Standing) -> Iterator[str]:
+    for what, deed in (("hold", now.hold), ("asked", now.asked), ("approved", now.approved)):
+        if deed:
+            yield say(f"vault.{what}", day=date_vi(from_text(deed["time"])), **deed)

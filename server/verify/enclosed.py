@@ -205,6 +205,9 @@ class Enclosed:
                 record = self._document(part, report, signatures)
                 if record["version"] >= newest.get(record["name"], record)["version"]:
                     newest[record["name"]] = record
+        for part in sorted(self.absent.keys() - self._there):
+            if part.startswith(DOCUMENTS) and f"{part[:-3]}json" not in self._there:
+                self._destroyed(part, f"văn bản {part}")
         numbered = [
             kind for one in said(self.log, "documents-numbered") for kind, _ in one["numbers"]
         ]

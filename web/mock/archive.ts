@@ -22,6 +22,7 @@ const AT = '2026-12-05T02:00:00Z';
 export function archive(): Archived {
   const kept = { until: null, source: '', uncertain: true };
   return {
+    disposals: [],
     retention: [
       { ...kept, kind: 'record', label: 'Nhật ký, biên bản, nghị quyết', words: 'Vĩnh viễn' },
       { ...kept, kind: 'papers', label: 'Tài liệu họp', words: '10 năm, đến hết năm 2036' },
@@ -36,5 +37,15 @@ export function archive(): Archived {
 export function checks(): StoreChecked {
   const lost = { session_id: 's1', cell_name: 'Chi bộ bản Nà Lúa', starts_at: AT };
   const damaged = [{ ...lost, faults: ['Mất: report/s1.zip.'] }];
-  return { every_days: 30, sessions: 12, waiting: 1, files: 4210, last_at: AT, damaged };
+  return {
+    every_days: 30,
+    sessions: 12,
+    waiting: 1,
+    files: 4210,
+    last_at: AT,
+    damaged,
+    stored: 310,
+    faults: [],
+    disposals: [],
+  };
 }

@@ -21,6 +21,7 @@ export function board(): CellBoard {
   const open = shown.filter((tile) => tile.state === 'late' || tile.state === 'returned');
   return {
     committee: 'Đảng ủy xã Mường Tha',
+    unsigned: [],
     month: '12/2026',
     updated_at: at('20:31:00'),
     tiles: shown,
@@ -68,6 +69,7 @@ function tiles(): CellTile[] {
       received_at: state === 'reported' || state === 'returned' ? at('19:58:00') : null,
       contact: state === 'late' ? 'Lò Thị Hoa' : '',
       phone: state === 'late' ? '0912000111' : '',
+      signatures: '',
       overdue: false,
       has_reported: state === 'reported',
       followed: name !== 'Chợ Cũ' && name !== 'Cầu Mây',
@@ -135,6 +137,7 @@ export function dossier(): Dossier {
 export function verdict(): Verdict {
   return {
     intact: true,
+    unsigned: false,
     erased: false,
     unchecked: 0,
     notes: 1,

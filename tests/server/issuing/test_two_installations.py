@@ -42,7 +42,7 @@ from tests.server.submission.installations import (
     until,
 )
 from tests.server.submission.test_corrections import DOSSIER, corrected
-from tests.server.vault.test_destruction import ruled_off
+from tests.server.vault.test_destruction import ruled
 from voting.signing import PrivateKey
 
 
@@ -147,7 +147,7 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
         assert (verdict.unsigned, tasks) == (True, ["missing"])
         assert "ký số của: báo cáo, phần bổ sung" in said(verdict, "note")
         assert await finds(officer.request) == ["Nghị quyết"]
-        await ruled_off(committee, "signature.server_key")
+        await ruled(committee, "false", "signature.server_key")
         ok(await officer.post(f"{RECEIVED}/minutes/1/check"))
         verdict, tasks = await headline(committee, 0)
         refused = [

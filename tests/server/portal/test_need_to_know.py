@@ -84,6 +84,7 @@ BODIES: dict[str, Any] = {
     "filings": {"place": "other", "reference": "Thử việc"},
     "purpose": {"purpose": "Thử việc"},
     "dispatches": {"kind": "finding", "text": "Thử việc"},
+    "disposal": {"act": "ask", "reason": "Thử việc", "kind": "papers"},
     "keeping": {"act": "ask", "reason": "Thử việc"},
 }
 
@@ -92,7 +93,7 @@ def status_of(method: str, url: str, follows: bool) -> int:
     """For an officer who may see the dossier."""
     if url.endswith("/review"):
         return 409  # its report is another
-    if method == "POST" and url.endswith("/keeping"):
+    if method == "POST" and url.endswith(("/keeping", "/disposal")):
         return 409 if follows else 403  # not due; and a grant is only for looking
     if "/issued/" in url or "/papers/" in url or (method == "GET" and "/films/" in url):
         return 404  # nobody has made it

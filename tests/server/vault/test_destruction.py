@@ -44,12 +44,12 @@ async def accepted(pair: Pair) -> None:
 
 
 async def without_term(side: Installation) -> None:
-    await ruled_off(side, FOR_TERM)
+    await ruled(side, "false", FOR_TERM)
 
 
-async def ruled_off(side: Installation, *rules: str) -> None:
+async def ruled(side: Installation, value: str, *rules: str) -> None:
     day = f"{side.services.clock():%Y-%m-%d}"
-    decided = {"settings": [{"key": key, "value": "false"} for key in rules], "effective_from": day}
+    decided = {"settings": [{"key": key, "value": value} for key in rules], "effective_from": day}
     document = {"issuer": "Đảng ủy xã Thử", "number": "12-QĐ/ĐU", "date": day}
     async with await side.officer("administrator") as administrator:
         ok(await administrator.post("/api/admin/rulings", json=decided | document))

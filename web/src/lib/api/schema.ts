@@ -2899,6 +2899,74 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/peer/papers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list held */
+        get: operations["get_peer_papers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/peer/papers/{session_id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** take paper */
+        post: operations["post_peer_papers_session_id"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/papers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** list papers */
+        get: operations["get_officer_sessions_session_id_papers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/papers/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** read paper */
+        get: operations["get_officer_sessions_session_id_papers_name"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/officer/transfer-list": {
         parameters: {
             query?: never;
@@ -2910,6 +2978,57 @@ export interface paths {
         get: operations["get_officer_transfer_list"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/sessions/{session_id}/disposal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** dispose */
+        post: operations["post_sessions_session_id_disposal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/officer/sessions/{session_id}/disposal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** dispose */
+        post: operations["post_officer_sessions_session_id_disposal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/admin/archive/{session_id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** second disposal */
+        post: operations["post_admin_archive_session_id"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4920,6 +5039,8 @@ export interface components {
         Archived: {
             /** Retention */
             retention: components["schemas"]["Retention"][];
+            /** Disposals */
+            disposals: components["schemas"]["Disposal"][];
             /** Filings */
             filings: components["schemas"]["Filing"][];
             /** Checked At */
@@ -5152,6 +5273,11 @@ export interface components {
             /** Waiting */
             waiting: components["schemas"]["CellTile"][];
             /**
+             * Unsigned
+             * @default []
+             */
+            unsigned: components["schemas"]["CellTile"][];
+            /**
              * Updated At
              * Format: date-time
              */
@@ -5263,6 +5389,12 @@ export interface components {
              * @default false
              */
             corrected: boolean;
+            /**
+             * Signatures
+             * @default
+             * @enum {string}
+             */
+            signatures: "" | "missing" | "unchecked" | "broken";
             /**
              * Overdue
              * @default false
@@ -5507,6 +5639,11 @@ export interface components {
             command_id: string;
             /** Text */
             text: string;
+            /**
+             * By Section
+             * @default false
+             */
+            by_section: boolean;
         };
         /**
          * Correction
@@ -5972,6 +6109,53 @@ export interface components {
              * @default []
              */
             replies: string[];
+        };
+        /** Disposal */
+        Disposal: {
+            /** Session Id */
+            session_id: string;
+            /** Title */
+            title: string;
+            /** Cell Name */
+            cell_name: string;
+            /** Ended At */
+            ended_at: string | null;
+            /** Kept Until */
+            kept_until: string | null;
+            /**
+             * State
+             * @enum {string}
+             */
+            state: "kept" | "held" | "due" | "asked" | "approved" | "destroyed";
+            /** Sentences */
+            sentences: string[];
+            /** Acts */
+            acts: ("hold" | "release" | "ask" | "approve" | "withdraw")[];
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "documents" | "papers";
+            /** Label */
+            label: string;
+        };
+        /** DisposalBody */
+        DisposalBody: {
+            /**
+             * Act
+             * @enum {string}
+             */
+            act: "hold" | "release" | "ask" | "approve" | "withdraw";
+            /**
+             * Reason
+             * @default
+             */
+            reason: string;
+            /**
+             * Kind
+             * @enum {string}
+             */
+            kind: "documents" | "papers";
         };
         /** Document */
         Document: {
@@ -6723,6 +6907,16 @@ export interface components {
             };
             /** Documents */
             documents: string[];
+            /**
+             * On Hold
+             * @default []
+             */
+            on_hold: string[];
+            /**
+             * Disposed
+             * @default []
+             */
+            disposed: string[];
         };
         /**
          * Installation
@@ -7614,6 +7808,17 @@ export interface components {
             replaced: boolean;
         };
         /**
+         * PapersHeld
+         * @description The papers that who asks need not send: session and SHA-256 of each.
+         */
+        PapersHeld: {
+            /** Papers */
+            papers: [
+                string,
+                string
+            ][];
+        };
+        /**
          * PasskeyAnswer
          * @description What `navigator.credentials` gave, written likewise.
          */
@@ -8329,6 +8534,26 @@ export interface components {
              */
             signature: string;
         };
+        /** ReportedPaper */
+        ReportedPaper: {
+            /** Name */
+            name: string;
+            /** Pages */
+            pages: number;
+            /** Sha256 */
+            sha256: string;
+            /**
+             * State
+             * @default at_the_cell
+             * @enum {string}
+             */
+            state: "here" | "at_the_cell" | "destroyed";
+        };
+        /** ReportedPapers */
+        ReportedPapers: {
+            /** Papers */
+            papers: components["schemas"]["ReportedPaper"][];
+        };
         /**
          * RescheduleBody
          * @description Another time and place of a convened session.
@@ -8837,7 +9062,7 @@ export interface components {
              * Kind
              * @default null
              */
-            kind: ("minutes" | "resolution" | "motion" | "opinion" | "task" | "conclusion" | "petition") | null;
+            kind: ("minutes" | "resolution" | "motion" | "opinion" | "task" | "conclusion" | "petition" | "document") | null;
             /**
              * Skip
              * @default 0
@@ -8856,7 +9081,7 @@ export interface components {
              * Kind
              * @enum {string}
              */
-            kind: "minutes" | "resolution" | "motion" | "opinion" | "task" | "conclusion" | "petition";
+            kind: "minutes" | "resolution" | "motion" | "opinion" | "task" | "conclusion" | "petition" | "document";
             /** Name */
             name: string;
             /**
@@ -9478,6 +9703,12 @@ export interface components {
             last_at: string | null;
             /** Damaged */
             damaged: components["schemas"]["Damaged"][];
+            /** Disposals */
+            disposals: components["schemas"]["Disposal"][];
+            /** Stored */
+            stored: number;
+            /** Faults */
+            faults: string[];
         };
         /**
          * Suggestion
@@ -9820,6 +10051,11 @@ export interface components {
              * @default 0
              */
             unchecked: number;
+            /**
+             * Unsigned
+             * @default false
+             */
+            unsigned: boolean;
             /** Notes */
             notes: number;
             /** Checks */
@@ -15779,6 +16015,127 @@ export interface operations {
             };
         };
     };
+    get_peer_papers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PapersHeld"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_papers_session_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Done"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_sessions_session_id_papers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportedPapers"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    get_officer_sessions_session_id_papers_name: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     get_officer_transfer_list: {
         parameters: {
             query?: never;
@@ -15794,6 +16151,111 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_sessions_session_id_disposal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DisposalBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Disposal"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_officer_sessions_session_id_disposal: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DisposalBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Disposal"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_admin_archive_session_id: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                session_id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DisposalBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Disposal"];
+                };
             };
             /** @description Refused */
             default: {

@@ -12,6 +12,7 @@
   import Select from '$lib/ui/Select.svelte';
   import Trouble from '$lib/ui/Trouble.svelte';
   import { archive } from '$texts/vi/archive';
+  import Standing from '../keeping/Standing.svelte';
   import FactorPrompt from '../member/FactorPrompt.svelte';
   import { save } from './save';
 
@@ -66,11 +67,15 @@
     <section>
       <h3>{t('kept')}</h3>
       {#each kept.retention as one (one.kind)}
+        {@const disposal = kept.disposals.find(({ kind }) => kind === one.kind)}
         <p>
           {one.label}: <b>{one.words}</b>
           <span class="meta">{one.uncertain ? t('kept.uncertain') : `(${one.source})`}</span>
-          {#if over(one.until)}{t('kept.over')}{/if}
+          {#if !disposal && over(one.until)}{t('kept.over')}{/if}
         </p>
+        {#if disposal}<div class="disposal">
+            <Standing kept={disposal} url="{base}/disposal" onchanged={open} />
+          </div>{/if}
       {/each}
     </section>
     <section>
@@ -110,6 +115,9 @@
     gap: 8px;
     margin-bottom: 12px;
     overflow-wrap: anywhere;
+  }
+  .disposal {
+    padding: 0 0 8px 16px;
   }
   .buttons {
     display: flex;

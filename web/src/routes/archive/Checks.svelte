@@ -9,6 +9,7 @@
   import Card from '$lib/ui/Card.svelte';
   import Trouble from '$lib/ui/Trouble.svelte';
   import { archive } from '$texts/vi/archive';
+  import Standing from '../keeping/Standing.svelte';
 
   const t = texts(archive);
   const PATH = '/api/admin/archive';
@@ -16,8 +17,8 @@
   let found = $state.raw<StoreChecked | null>(null);
   const show = (told: StoreChecked) => (found = told);
 
+  const look = () => void get<StoreChecked>(PATH).then(show, () => {});
   $effect(() => {
-    const look = () => void get<StoreChecked>(PATH).then(show, () => {});
     look();
     const timer = setInterval(look, 10_000);
     return () => clearInterval(timer);
@@ -49,6 +50,12 @@
     <Trouble text={acting.trouble} />
     <div><Button small busy={acting.busy} onclick={again}>{t('checks.now')}</Button></div>
   </Card>
+  {#each found.disposals as kept (kept.session_id + kept.kind)}
+    <Card>
+      <h3>{kept.cell_name}, {kept.title}: {kept.label}</h3>
+      <Standing {kept} url="{PATH}/{kept.session_id}" onchanged={look} />
+    </Card>
+  {/each}
 {/if}
 
 <style>

@@ -1,18 +1,20 @@
-<!-- How one recording is kept, and the acts that are open to whoever looks. -->
+<!-- How a recording, or another kind, is kept, and the acts that are open to whoever looks. -->
 <script lang="ts">
   import { Acting } from '$lib/acting.svelte';
   import { post } from '$lib/api/client';
-  import type { Keeping } from '$lib/api/types';
+  import type { Disposal, Keeping } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
-  import { keeping } from '$texts/vi/keeping';
+  import { disposal, keeping } from '$texts/vi/keeping';
   import Proving from '../member/Proving.svelte';
 
   type Act = Keeping['acts'][number];
-  let { kept, url, onchanged }: { kept: Keeping; url: string; onchanged: () => void } = $props();
-  const t = texts(keeping);
+  let { kept, url, onchanged }: { kept: Keeping | Disposal; url: string; onchanged: () => void } =
+    $props();
+  const of = $derived('kind' in kept ? kept : null);
+  const t = $derived(texts({ ...keeping, ...(of && disposal) }));
   const acting = new Acting();
   let act = $state<Act | null>(null);
   let reason = $state('');
@@ -23,7 +25,7 @@
   }
 
   async function send() {
-    await post(url, { act, reason });
+    await post(url, { act, reason, kind: of?.kind });
     act = null;
     onchanged();
   }
@@ -47,7 +49,7 @@
     onact={send}
     onclose={() => (act = null)}
   >
-    <p><b>{kept.cell_name}, {kept.title}</b></p>
+    <p><b>{kept.cell_name}, {kept.title}{of ? `: ${of.label}` : ''}</b></p>
     <p>{t(`about.${act}`)}</p>
     {#if act !== 'approve' && act !== 'withdraw'}
       <Field label={t('reason')} bind:value={reason} rows={3} maxlength={500} />

@@ -17,7 +17,7 @@
 
   const t = texts(desk);
   let whole = $state(false);
-  const tasks = $derived([...board.waiting, ...(board.unsigned ?? [])]);
+  const tasks = $derived([...board.waiting, ...board.unsigned]);
   const say = texts(dispatches);
   const replies = new Loading<DeskTasks>('/api/officer/tasks');
   $effect(() => replies.follow());

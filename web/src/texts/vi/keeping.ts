@@ -26,3 +26,13 @@ export const keeping = {
   none: 'Không có bản ghi nào hết thời hạn lưu, chờ hủy hay đang giữ lại.',
   who: 'Bí thư, phó bí thư hoặc cán bộ theo dõi đề nghị hủy ở trang bản ghi. Người quản trị có thể là người thứ hai duyệt.',
 } as const;
+
+/** Where the words differ for papers and documents. */
+export const disposal = {
+  'act.ask': 'Đề nghị hủy',
+  'act.approve': 'Duyệt hủy',
+  'about.release': 'Phần này trở lại thời hạn lưu thông thường.',
+  'about.approve':
+    'Các tệp của phần này ở máy này sẽ bị xóa, không lấy lại được. Nhật ký, biên bản, báo cáo, nghị quyết và quyết định vẫn còn.',
+  'about.withdraw': 'Phần này được lưu tiếp. Muốn hủy thì phải đề nghị và duyệt lại.',
+} as const;

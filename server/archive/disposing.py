@@ -1,0 +1,118 @@
+"""The worker destroys the papers or documents that two people have given up.
+
+One transaction takes away the rows and writes down which files are to go; so whatever a crash
+leaves is given out no more, and is deleted at the next step.
+"""
+
+from contextlib import suppress
+from datetime import datetime
+from typing import Any
+
+from server.archive.disposal import standing, subject_of
+from server.blobs import BlobMissing
+from server.convening.files import file_blob, page_blob
+from server.core import CoreServices
+from server.http.errors import Conflict, Refused
+from server.issuing.kinds import LESSER
+from server.issuing.owed import sum_up
+from server.issuing.record import Record, sha256_of
+from server.search.issued import index_issued
+from server.session.log.times import VIETNAM, to_text
+from server.store import convening, issuing, papers, people, submission, vault
+from server.store import disposals as store
+from server.store.database import Connection
+from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.models import Holdings
+from server.texts import say
+from server.vault.keys import is_cell
+
+
+async def dispose_due(services: CoreServices, client: PeerClient) -> None:
+    database = services.database
+    for row in await database.read(store.pending):
+        if not row["approved"]:
+            continue
+        of, done = (row["session_id"], row["kind"]), row["destroyed"]
+        try:
+            if not done:
+                await _require_no_hold_above(services, client, row["session_id"])
+                done = await database.write(_strike, *of, services.clock())
+            await _wipe(services, row["session_id"], done)
+        except (Refused, PeerAway) as error:
+            why = error.message if isinstance(error, Refused) else say("vault.waits.away")
+            await database.write(store.change, *of, {"waits": why})
+        else:
+            await database.write(store.change, *of, {"wiped_at": services.clock()})
+
+
+async def _require_no_hold_above(
+    services: CoreServices, client: PeerClient, session_id: str
+) -> None:
+    committee = await services.database.read(submission.committee)
+    if committee is None or not is_cell(services):
+        return
+    try:
+        held = await client.get(
+            To(committee["id"], committee["url"]), "/api/peer/holdings", Holdings
+        )
+    except PeerRefused as refusal:
+        if refusal.status == 404:
+            return  # a version that knows no holds
+        raise PeerAway(refusal.code) from None
+    if session_id in held.on_hold:
+        raise Conflict("disposal_held_above")
+
+
+def _strike(conn: Connection, session_id: str, kind: str, at: datetime) -> dict[str, Any]:
+    """If the rules and the two people still say so. Raises Conflict."""
+    vault.locked(conn, session_id)
+    today = at.astimezone(VIETNAM).date()
+    now, row = standing(conn, session_id, kind, today)
+    if obstacle := now.obstacle(today):
+        raise obstacle
+    if not (now.asked and now.approved) or now.destroyed:
+        raise Conflict("keeping_changed")
+    who = {"asked": now.asked["name"], "approved": now.approved["name"]}
+    rule = say("archive.disposal.rule", source=now.kept.source, words=now.kept.words, **who)
+    struck = (_papers if kind == "papers" else _documents)(conn, row["peer_id"], session_id)
+    done = {"time": to_text(at), "rule": rule, **struck}
+    store.change(conn, session_id, kind, {"destroyed": done, "waits": ""})
+    people.write_audit(conn, at, None, "disposal.destroy", subject_of(now, row))
+    return done
+
+
+def _papers(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
+    blobs = list(papers.received(conn, peer_id, session_id).values())
+    for one in () if peer_id else convening.documents(conn, session_id, None):
+        blobs += [file_blob(one["id"]), *(page_blob(one["id"], n + 1) for n in range(one["pages"]))]
+        convening.delete_document(conn, one["id"])
+    return {"blobs": blobs, "documents": {}}
+
+
+def _documents(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
+    rows = issuing.versions(conn, peer_id, session_id)
+    records = [Record.of(row) for row in rows if row["name"] in LESSER]
+    issuing.drop(conn, peer_id, session_id, LESSER)
+    index_issued(conn, peer_id, session_id)
+    sum_up(conn, peer_id, session_id)
+    return {
+        "blobs": [one.blob(form) for one in records for form in ("pdf", "html", "docx")],
+        "documents": {
+            one.file_name("pdf"): [one.unsigned_size, one.unsigned_sha256] for one in records
+        },
+    }
+
+
+async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -> None:
+    """A document also lies as it was before each signature: those files begin with its bytes."""
+    blobs, doomed = services.blobs, set(done["blobs"])
+    for name in await blobs.under("issued") if done["documents"] else ():
+        if name.startswith(f"issued/{session_id}-"):
+            with suppress(BlobMissing):
+                data = await blobs.get(name)
+                if any(sha256_of(data[:size]) == one for size, one in done["documents"].values()):
+                    doomed.add(name)
+    rows = await services.database.read(issuing.of_session, session_id)
+    # What a sender said of one document's bytes must not take another document along.
+    for name in doomed - {Record.of(row).blob() for row in rows}:
+        await blobs.delete(name)

@@ -1,0 +1,115 @@
+"""Papers and lesser documents at the end of their term, at the cell and at the committee."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from server.archive.disposing import dispose_due
+from server.store import issuing
+from server.store import tables as t
+from server.store.peer_tables import followed
+from server.submission.client import PeerClient
+from server.submission.comparing import Comparing
+from server.submission.fingerprints import fingerprint
+from server.verify.command import verify_dossier
+from server.verify.dossier import Means
+from tests.server.archive.kept import forwarded, held
+from tests.server.archive.test_archive import CHECKS, OURS, faults
+from tests.server.archive.test_papers import THEIRS
+from tests.server.issuing.office import ISSUED, tended
+from tests.server.submission.installations import SESSION, ok, review, until
+from tests.server.vault.test_destruction import ruled
+from tests.server.vault.test_sealing import escorted
+
+pytestmark = pytest.mark.real_time
+KINDS = ("documents", "papers")
+
+
+async def do(ask, base: str, act: str, kind: str = "papers") -> str:
+    body = {"act": act, "kind": kind, "reason": "Hết thời hạn"}
+    answer = (await ask("POST", f"{base}/disposal", json=body)).json()
+    return answer.get("state") or answer["code"]
+
+
+async def aged(cell, committee) -> None:
+    for site, table in ((cell, t.session), (committee, followed)):
+        long_ago = table.update().values(starts_at=datetime(2000, 1, 3, tzinfo=UTC))
+        await site.services.database.write(lambda conn, query: conn.execute(query), long_ago)
+
+
+async def left(site) -> list[int]:
+    """Files of papers and of documents, after the worker's next step."""
+    async with PeerClient(site.services.keys, site.services.clock) as client:
+        await dispose_due(site.services, client)
+    under = site.services.blobs.under
+    return [len(await under("document") + await under("paper")), len(await under("issued"))]
+
+
+async def test_two_people_destroy_a_kind_after_its_term_and_nothing_else(pair, tmp_path):
+    cell, committee = pair
+    _, (chair, deputy, scribe, _) = await held(cell)
+    ok(await scribe.issue("resolution"))
+    ok(await scribe.issue("notice", more="Quét đường"))
+    ok(await chair.sign("notice"))
+    await tended(cell.services)
+    await escorted(cell)
+    assert await do(chair, OURS, "ask") == "disposal_not_due"
+    for site in pair:
+        await ruled(site, "false", *(f"archive.{kind}_permanent" for kind in KINDS))
+    assert await do(chair, OURS, "ask") == "disposal_not_due"
+    await aged(*pair)
+    assert await do(chair, OURS, "ask") == "disposal_unruled"
+    for site in pair:
+        await ruled(site, "5", *(f"archive.{kind}_years" for kind in KINDS))
+    assert await do(chair, OURS, "ask") == "disposal_not_accepted"
+
+    async with (
+        await committee.officer() as officer,
+        await committee.officer("administrator") as admin,
+    ):
+        ok(await review(officer, True))
+        async with cell.worker():
+            await until(lambda: cell.events("report-reviewed"))
+        await aged(*pair)  # each line of a log sets the hour anew
+        for kind in KINDS:
+            assert await do(chair, OURS, "ask", kind) == "asked"
+        assert await do(chair, OURS, "approve") == "destruction_by_two"
+        assert ("đề nghị hủy: Tài liệu" in await deputy.notices(), await left(cell)) == (
+            True,
+            [1, 7],
+        )
+        assert await do(officer.request, THEIRS, "hold") == "held"
+        for kind in KINDS:
+            assert await do(deputy, OURS, "approve", kind) == "approved"
+        assert (await left(cell), await left(committee)) == ([1, 7], [1, 1])
+        assert "cấp trên đang giữ lại" in (await chair("GET", f"{OURS}/archive")).text
+
+        assert await do(officer.request, THEIRS, "release") == "due"
+        for kind in KINDS:
+            await do(officer.request, THEIRS, "ask", kind)
+        for one in ok(await admin.get(CHECKS))["disposals"]:
+            ok(
+                await admin.post(
+                    f"{CHECKS}/{SESSION}", json={"act": "approve", "kind": one["kind"]}
+                )
+            )
+        assert await left(committee) == [0, 0]
+        await forwarded(cell)
+        async with PeerClient(cell.services.keys, cell.services.clock) as client:
+            await Comparing(cell.services, client).compare()
+        assert not await cell.services.database.read(issuing.to_send, cell.services.clock())
+        assert (await left(committee), await left(cell)) == ([0, 0], [0, 3])  # the resolution's
+
+        for site, ask, base in ((cell, chair, OURS), (committee, officer.request, THEIRS)):
+            (tmp_path / "dossier.zip").write_bytes((await ask("GET", f"{base}/dossier")).content)
+            verdict = verify_dossier(
+                tmp_path / "dossier.zip",
+                Means(known=[fingerprint(site.services.keys.seal.public.spki)]),
+            )
+            named = [one for one in verdict.reasons if "12-QĐ/ĐU" in one]
+            assert (verdict.word, len(named), await faults(site)) == ("destroyed", 2, ""), (
+                verdict.reasons
+            )
+    assert ok(await chair("POST", "/api/search", json={"text": "quét đường"}))["hits"] == []
+    assert (await chair("GET", f"{ISSUED}/notice")).status_code == 404
+    assert await do(chair, OURS, "withdraw") == "disposal_done"
