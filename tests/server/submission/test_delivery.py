@@ -1,5 +1,6 @@
 """From the close of a session to the upper committee's signed receipt, over real HTTP."""
 
+import asyncio
 import io
 import json
 import time
@@ -11,6 +12,7 @@ from typing import Any
 import httpx
 import pytest
 
+from server.http.errors import Unavailable
 from server.keys import Keyring
 from server.reports.bundle import packed, seal, unpacked
 from server.session.log.events import SYSTEM, UPPER, ReportReviewed, ReportSealed
@@ -99,6 +101,36 @@ async def test_nothing_is_lost_while_the_committee_is_away(pair: Pair):
         assert "chưa trả lời" in message["error"]
         await committee.start()
         assert await until(lambda: cell_side.events("report-received"))
+
+
+async def test_a_committee_that_is_full_and_then_too_slow_gives_one_receipt(
+    pair: Pair, monkeypatch
+):
+    cell_side, committee = pair
+    put, room, woken = committee.services.blobs.put, asyncio.Event(), asyncio.Event()
+
+    async def troubled(name: str, data: bytes) -> None:
+        if not room.is_set():
+            raise Unavailable("disk_full")
+        await woken.wait()
+        await put(name, data)
+
+    async def told(words: str) -> bool:
+        message = await cell_side.services.database.read(store.report_message, SESSION)
+        return bool(message) and words in message["error"]
+
+    monkeypatch.setattr(committee.services.blobs, "put", troubled)
+    async with cell_side.worker():
+        await cell_side.hold(closed(cell_side))
+        await until(lambda: told("hết chỗ"))
+        with monkeypatch.context() as impatient:
+            impatient.setattr("server.submission.client.TIMEOUT.read", 1)
+            room.set()
+            await until(lambda: told("chưa trả lời"))
+        woken.set()  # it signs for a report whose sender has hung up
+        (received,) = await until(lambda: cell_side.events("report-received"))
+    assert received.event.number == "BN 0001"
+    assert await committee.services.database.read(store.next_number) == 2
 
 
 async def test_a_new_worker_takes_up_what_a_killed_one_left(pair: Pair):
