@@ -156,6 +156,7 @@ def _filled(parts: Sequence[Part], texts: Mapping[str, str]) -> Iterator[Block]:
 def _resolution(course: Course, _name: str) -> Iterator[Part]:
     facts = course.ended
     yield from session_told(facts)
+    yield Free("opening")
     yield Section("review", [Free("review"), *review_table(facts)])
     yield Section("resolved", [*passages.passed(facts, DecisionKind.RESOLUTION), Free("plan")])
     yield Section("tasks", [*passages.tasks(facts), Free("carrying_out")])

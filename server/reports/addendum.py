@@ -22,7 +22,7 @@ from server.minutes.document import (
 from server.minutes.facts import Facts
 from server.minutes.minutes import comrade, footer, grouped, sentence
 from server.session.log.state import State
-from server.texts import say
+from server.texts import in_former_words, say
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,13 +76,13 @@ def _blocks(facts: Facts, made: Sequence[CorrectionFacts]) -> Iterable[Block]:
     yield paragraph(text("unchanged", seq=facts.head_seq, head=grouped(facts.head[:16])))
     for one in made:
         yield Heading(text("heading", number=one.version - 1, version=one.version))
+        reason, *more = [one.reason] if in_former_words() else _lines(one.reason) or [""]
         yield paragraph(
-            text("returned", committee=facts.committee, reason=sentence(one.reason)),
-            text("why"),
+            text("returned", committee=facts.committee, reason=sentence(reason)), text("why")
         )
-        for part in one.text.split("\n"):
-            if part.strip():
-                yield paragraph(sentence(part.strip()))
+        yield from (paragraph(sentence(line)) for line in more)
+        for turn, line in enumerate(_lines(one.text)):
+            yield paragraph(sentence(line), "" if turn or in_former_words() else text("answer"))
         yield paragraph(
             text(
                 "by",
@@ -93,3 +93,7 @@ def _blocks(facts: Facts, made: Sequence[CorrectionFacts]) -> Iterable[Block]:
                 sha256=grouped(one.corrects[:16]),
             )
         )
+
+
+def _lines(words: str) -> list[str]:
+    return [line.strip() for line in words.split("\n") if line.strip()]

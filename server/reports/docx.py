@@ -14,6 +14,7 @@ from docx.shared import Mm, Pt
 
 from server.minutes.document import Block, Document, Heading, Paragraph, Signature, Table
 from server.reports.glyphs import printable
+from server.reports.pdf import footer_of
 from server.texts import say
 
 WIDTH = 165  # mm between the margins
@@ -23,8 +24,9 @@ STYLES = {
     "Normal": (14, "", Align.LEFT, 0, 0),
     "Body Text": (14, "", Align.JUSTIFY, 3, 3),
     "Heading 1": (14, "b", Align.JUSTIFY, 6, 3),
+    "Enacting": (14, "b", Align.CENTER, 9, 9),
     "Title": (16, "b", Align.CENTER, 18, 0),
-    "Subtitle": (14, "b", Align.CENTER, 0, 0),
+    "Subtitle": (14, "b", Align.CENTER, 0, 6),
     "Header": (13, "", Align.CENTER, 0, 0),
     "Footer": (8, "", Align.CENTER, 0, 0),
     "Letterhead": (13, "", Align.CENTER, 0, 0),
@@ -34,7 +36,7 @@ STYLES = {
     "Salutation": (14, "i", Align.CENTER, 6, 6),
     "Table Head": (11, "b", Align.LEFT, 2, 2),
     "Table Text": (11, "", Align.LEFT, 2, 2),
-    "Recipients Head": (12, "bu", Align.LEFT, 0, 0),
+    "Recipients Head": (12, "iu", Align.LEFT, 0, 0),
     "Recipients": (12, "", Align.LEFT, 0, 0),
     "Signature": (14, "b", Align.CENTER, 0, 0),
     "Signer": (14, "b", Align.CENTER, 57, 0),
@@ -51,10 +53,10 @@ def docx(document: Document, at: datetime) -> bytes:
     _styles(file)
     # Or a justified line that ends in a break is spread over the page, however few its words.
     file.settings.element.find(qn("w:compat")).insert(0, OxmlElement("w:doNotExpandShiftReturn"))
-    _pages(file.sections[0], document.footer)
+    _pages(file.sections[0], footer_of(document))
     issuer = [(document.superior, "Letterhead"), (document.issuer, "Issuer")]
     issuer += [("*", "Letterhead"), (document.number, "Letterhead")]
-    _beside(file, issuer, [(say("reports.party"), "Party"), (document.place_date, "Date")])
+    _beside(file, issuer, [(say("reports.party"), "Party"), (document.place_date, "Date")], 115)
     for words, style in (
         (document.title, "Title"),
         (document.subject, "Subtitle"),
@@ -64,12 +66,12 @@ def docx(document: Document, at: datetime) -> bytes:
         if words:
             file.add_paragraph(_text(words), style)
     for block in document.blocks:
-        _block(file, block)
+        _block(file, block, "Enacting" if document.kind == "decision" else "Heading 1")
     last = file.paragraphs[-1].paragraph_format
     last.keep_with_next, last.space_after = True, Pt(18)  # signatures never stand alone
     left = [(line, "Recipients Head") for line in document.recipients[:1]]
     left += [(line, "Recipients") for line in document.recipients[1:]]
-    _beside(file, left or _signature(document.left), _signature(document.right))
+    _beside(file, left or _signature(document.left), _signature(document.right), 100)
     buffer = io.BytesIO()
     file.save(buffer)
     return buffer.getvalue()
@@ -95,26 +97,31 @@ def _styles(file: Any) -> None:
         form.line_spacing = 1
         if alignment == Align.JUSTIFY:
             form.first_line_indent, form.line_spacing = Mm(10), Pt(18)
+    file.styles["Enacting"].paragraph_format.keep_with_next = True
+    # Word's own 1.9 mm leave too little of a narrow column, and it breaks words to fit.
+    for margin in file.styles["Table Grid"].element.xpath(".//w:tblCellMar/*[@w:w != 0]"):
+        margin.set(qn("w:w"), str(Mm(0.8).twips))
 
 
 def _pages(section: Any, footer: str) -> None:
     section.page_width, section.page_height = Mm(210), Mm(297)
     section.top_margin = section.bottom_margin = Mm(20)
     section.left_margin, section.right_margin = Mm(30), Mm(15)
+    section.header_distance = section.footer_distance = Mm(9)
     section.different_first_page_header_footer = True  # numbered from the second page on
     section.header.paragraphs[0]._p.append(OxmlElement("w:fldSimple", {qn("w:instr"): "PAGE"}))
     for foot in (section.footer, section.first_page_footer):
         foot.paragraphs[0].text = _text(footer)
 
 
-def _block(file: Any, block: Block) -> None:
+def _block(file: Any, block: Block, heading: str) -> None:
     match block:
         case Paragraph(runs):
             paragraph = file.add_paragraph(style="Body Text")
             for run in runs:
                 paragraph.add_run(_text(run.text), "Strong" if run.bold else None)
         case Heading(words):
-            file.add_paragraph(_text(words), "Heading 1")
+            file.add_paragraph(_text(words), heading)
         case Table(weights, head, rows):
             table = _table(file, weights)
             table.style = "Table Grid"
@@ -143,8 +150,8 @@ def _row(table: Any, cells: Iterable[list[Line]], *marks: str) -> None:
             paragraph._p.style = style.replace(" ", "")
 
 
-def _beside(file: Any, left: list[Line], right: list[Line]) -> None:
-    _row(_table(file, (100, 115)), (left, right), "w:cantSplit")
+def _beside(file: Any, left: list[Line], right: list[Line], weight: int) -> None:
+    _row(_table(file, (100, weight)), (left, right), "w:cantSplit")
 
 
 def _signature(signature: Signature | None) -> list[Line]:

@@ -85,7 +85,10 @@
 // What is sealed keeps its bytes, for the committee makes it anew and compares.
 #let sealed = doc.kind in ("minutes", "report", "addendum")
 #for part in doc.blocks.slice(0, -1) {
-  if part.type == "heading" and not sealed { block(sticky: true, shown(part)) } else { shown(part) }
+  if part.type == "heading" and doc.kind == "decision" {
+    set par(justify: false)
+    block(sticky: true, width: 100%, spacing: 1.2em, align(center, text(weight: "bold", part.text)))
+  } else if part.type == "heading" and not sealed { block(sticky: true, shown(part)) } else { shown(part) }
 }
 // The last paragraph stays with the signatures: a page of signatures alone proves nothing.
 #block(breakable: false, width: 100%, {

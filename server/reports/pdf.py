@@ -24,10 +24,14 @@ def _fonts() -> "typst.Fonts":
 
 def pdf(document: Document, at: datetime) -> bytes:
     """The file, dated `at`; the same document and time always give the same bytes."""
-    data = printable(_data(document))
-    if UNKNOWN in canonical_bytes(data).decode():
-        data["footer"] += " " + say("reports.unprintable")
+    data = printable(_data(document) | {"footer": footer_of(document)})
     return typeset((HERE / "page.typ").read_bytes(), data, at)
+
+
+def footer_of(document: Document) -> str:
+    """It says so where a character could not be printed."""
+    lacking = UNKNOWN in canonical_bytes(printable(_data(document))).decode()
+    return f"{document.footer} {say('reports.unprintable')}" if lacking else document.footer
 
 
 def typeset(source: bytes, data: object, at: datetime) -> bytes:

@@ -7,6 +7,7 @@ from docx import Document
 
 from server.minutes.document import paragraph
 from server.reports.docx import docx
+from server.texts import say
 from tests.server.issuing.samples import documents, empty
 from tests.server.session.meeting import START
 
@@ -18,3 +19,4 @@ def test_any_text_gives_a_file_and_short_lines_are_not_spread():
     file = Document(BytesIO(docx(document, START)))
     assert file.paragraphs[-1].text == "Một việc\nHai việc"
     assert file.settings.element.xpath("w:compat/w:doNotExpandShiftReturn")
+    assert say("reports.unprintable") in file.sections[0].footer.paragraphs[0].text
