@@ -9,7 +9,13 @@ PAYLOAD_LIST, TAG_LIST, SEAL = "manifest-sha256.txt", "tagmanifest-sha256.txt", 
 PAYLOAD = "data/"
 MOST_NAMED = 10
 _LINE = re.compile(r"([0-9a-f]{64})  (.+)")
-_OF_THE_SYSTEM = re.compile(r"(.*/)?(\._[^/]*|\.DS_Store|Thumbs\.db|desktop\.ini)")
+# A folder's icon on a Mac is `Icon\r`, which other systems spell as they can.
+_OF_THE_SYSTEM = re.compile(
+    r"(.*/)?(\._[^/]*|\.DS_Store|\.localized|Icon[\r\uf00d_]?|\.directory"
+    r"|(eh)?Thumbs\.db|desktop\.ini|[^/]*[:\uf03a]Zone\.Identifier)"
+    r"|(\.Spotlight-V100|\.fseventsd|\.Trashes|System Volume Information)/.*",  # of a USB stick
+    re.IGNORECASE,
+)
 
 
 class Within:
