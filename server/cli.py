@@ -306,7 +306,7 @@ def verify(options: argparse.Namespace) -> int:
     from datetime import UTC, datetime
     from functools import partial
 
-    from server.issuing.judging import in_dossier
+    from server.issuing.comparing import in_dossier
     from server.session.law.replay import findings
     from server.verify.command import main as verify_main
 

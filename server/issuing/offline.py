@@ -1,12 +1,15 @@
 """Checks a signed document with its record, without an installation or a network."""
 
+from collections.abc import Sequence
 from datetime import datetime
 from pathlib import Path
 
 from server.issuing.record import Record, told
+from server.session.log.times import stamp_vi
 from server.signatures import apart
-from server.signatures.terms import UNDECIDED, Unsound
+from server.signatures.terms import UNDECIDED, Signed, Unsound
 from server.texts import say
+from server.verify.enclosed import CLOCKS_DIFFER
 from server.verify.findings import Finding
 from voting.errors import VotingError
 
@@ -30,7 +33,20 @@ def signatures(
         for turn, one in enumerate(record.signers)
         if turn >= len(valid)
     ]
-    return told(valid, server_key) + missing
+    return (_back_dated(record, valid) or told(valid, server_key)) + missing
+
+
+def _back_dated(record: Record, valid: Sequence[Signed]) -> list[Finding]:
+    """An earlier date would make a revoked certificate good again. The cell's own stamps come from
+    the clock that dated the document; against an authority's, that clock may be the wrong one."""
+    before, one_clock = record.issued_at, not any(one.stamp_independent for one in valid)
+    for one in valid:
+        at = datetime.fromisoformat(one.at)
+        if at < before - CLOCKS_DIFFER:
+            words = say("issuing.found.stamp_early", name=one.name, at=stamp_vi(at))
+            return [Finding("broken" if one_clock else "unchecked", words)]
+        before = max(before, at)
+    return []
 
 
 def findings(

@@ -7,11 +7,22 @@ import pickle
 import subprocess
 import sys
 from datetime import datetime
+from typing import Any
 
 import structlog
 
 from server.aside import Turns
-from server.signatures.terms import Checked, Expected, Key, Signed, Stamping, Token, Unsound
+from server.signatures.terms import (
+    Checked,
+    Expected,
+    Key,
+    Printed,
+    Signed,
+    Stamping,
+    Stretch,
+    Token,
+    Unsound,
+)
 
 PATIENCE = 120.0  # seconds
 in_turn = Turns("signatures")
@@ -30,7 +41,18 @@ def preserve(pdf: bytes, expected: Expected, by: Stamping, turn: int | None) -> 
     return _run("preserve", pdf, expected, by, turn)
 
 
+def read(pdf: bytes) -> Printed:
+    answer, _ = _asked("read", pdf)
+    return tuple(tuple(Stretch(*one) for one in page) for page in answer["pages"])
+
+
 def _run(task: str, *given: object) -> Checked:
+    answer, pdf = _asked(task, *given)
+    signatures = tuple(Signed(**one) for one in answer["signatures"])
+    return Checked(pdf, signatures, datetime.fromisoformat(answer["good_until"]))
+
+
+def _asked(task: str, *given: object) -> tuple[dict[str, Any], bytes]:
     # None of our secrets; a token's library may have settings of its own.
     env = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_", "AWS_"))}
     try:
@@ -51,5 +73,4 @@ def _run(task: str, *given: object) -> Checked:
         if answer["fault"] == "failed":
             log.warning("signing_failed", task=task, reason=answer["cause"])
         raise Unsound(answer["fault"], **answer["params"])
-    signatures = tuple(Signed(**one) for one in answer["signatures"])
-    return Checked(pdf, signatures, datetime.fromisoformat(answer["good_until"]))
+    return answer, pdf

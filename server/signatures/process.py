@@ -10,15 +10,16 @@ import sys
 from dataclasses import asdict
 from typing import Any
 
-from server.signatures import checking, signing
+from server.signatures import printed
 from server.signatures.terms import Unsound
 
 MEMORY, CPU = 1 << 30, 60  # bytes, seconds
-TASKS: dict[str, Any] = {
-    "check": checking.check,
-    "sign": signing.sign,
-    "preserve": signing.preserve,
-}
+
+
+def task_of(name: str) -> Any:
+    from server.signatures import checking, signing  # most of a second, which reading is spared
+
+    return {"check": checking.check, "sign": signing.sign, "preserve": signing.preserve}[name]
 
 
 def main() -> None:
@@ -35,9 +36,13 @@ def main() -> None:
 
 def _done(task: str, given: tuple[Any, ...]) -> tuple[dict[str, Any], bytes]:
     try:
-        done = asyncio.run(TASKS[task](*given))
+        if task == "read":
+            return {"pages": printed.read(*given)}, b""
+        done = asyncio.run(task_of(task)(*given))
     except Unsound as fault:
         return {"fault": fault.code, "params": fault.params}, b""
+    except ImportError:  # no fault of the file
+        raise
     except Exception as error:  # parsers raise anything at a file that is not what it says
         code = "failed" if task == "sign" else "unreadable"
         return {"fault": code, "params": {}, "cause": type(error).__name__}, b""

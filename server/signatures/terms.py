@@ -3,12 +3,21 @@
 from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
+from typing import NamedTuple
 
 from server.texts import say
 
 MOST_BYTES = 16 << 20  # of a signed file, with the revocation lists in it
 # These say nothing against a signature: who checks lacks something.
-UNDECIDED = ("untrusted", "no_list", "no_stamp", "stamp_lapsed", "trust_unreadable", "failed")
+UNDECIDED = (
+    "untrusted",
+    "no_list",
+    "no_stamp",
+    "stamp_lapsed",
+    "trust_unreadable",
+    "failed",
+    "beyond_page",
+)
 
 
 class Unsound(Exception):
@@ -80,3 +89,16 @@ class Checked:
     pdf: bytes
     signatures: tuple[Signed, ...]
     good_until: datetime  # when the certificate of the last time stamp ends
+
+
+class Stretch(NamedTuple):
+    """Letters on one line, without their spaces; points from the lower left of the page."""
+
+    text: str
+    left: float
+    right: float
+    y: float
+    covered: bool  # by an annotation, such as the box of a signature
+
+
+Printed = tuple[tuple[Stretch, ...], ...]  # page by page, in the order of the file

@@ -43,6 +43,7 @@ _WHO = {
     "của cấp trên, hoặc đã sai từ khi chi bộ gửi lên. Mời đồng chí so với hồ sơ của chi bộ.",
 }
 _NO_LAW = "Từng thao tác có đúng mọi điều kiện mà chương trình họp đặt ra hay không."
+_NO_WORDING = "Lời văn và thẩm quyền ký của các văn bản, vì nhật ký không còn đủ nội dung."
 _NO_SIGNATURES = (
     "Chữ ký số của từng người trong các tệp PDF, chứng thư và dấu thời gian. "
     "Lời văn của nghị quyết và các văn bản lập sau buổi họp có đúng với nhật ký không."
@@ -164,7 +165,10 @@ def _contents(data: Source, seal: Mapping[str, Any] | None, means: Means, verdic
     _made_for(seal["record"], evidence, findings)
     absent = {one["part"]: one for one in seal["record"]["absent"]}
     Enclosed(data, evidence, absent, findings).check(means.signatures or unlooked)
-    if means.judge is None or any(line.data is None for line in evidence.log):
+    emptied = any(line.data is None for line in evidence.log)
+    if emptied:
+        verdict.skipped.append(_NO_WORDING)
+    if means.judge is None or emptied:
         verdict.skipped.append(_NO_LAW)
     else:
         findings.found += means.judge(export.read(LOG))

@@ -257,8 +257,10 @@ class Enclosed:
 def _pdf_fault(record: Mapping[str, Any], pdf: bytes, report: Source | None) -> str:
     if hashlib.sha256(pdf).hexdigest() != record["sha256"]:
         return "có tệp PDF khác với lúc niêm phong"
-    if report is None or record["name"] not in ("minutes", "report"):
+    if report is None or record["name"] not in ("minutes", "report", "addendum"):
         return ""
+    if record["name"] == "addendum" and record["version"] < read_json(report, MANIFEST)["version"]:
+        return ""  # of a report that was returned again
     unsigned = pdf[: record["unsigned_size"]] if record["signed"] else pdf
     same = unsigned == report.read(f"{record['name']}.pdf")
     return "" if same else "không phải bản trong báo cáo đã niêm phong"

@@ -87,7 +87,7 @@ def _check(
         findings.verdict(
             word_faults(source, log, account.minutes_hash),
             "Biên bản và báo cáo có đủ kết luận, ý kiến, kết quả và họ tên như nhật ký ghi"
-            f"{agreed}; lời văn của bản PDF không được so.",
+            f"{agreed}; mục này không so lời văn của bản PDF.",
         )
 
 

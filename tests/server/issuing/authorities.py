@@ -77,7 +77,7 @@ class Authorities:
         return folder
 
     async def signs(
-        self, pdf: bytes, label: str, box=(100, 60, 250, 80), edit=None, **how
+        self, pdf: bytes, label: str, box=(100, 60, 250, 80), edit=None, pss=False, **how
     ) -> bytes:
         """As a program on somebody's computer does: a plain signature in a field of its own."""
         writer, field = IncrementalPdfFileWriter(BytesIO(pdf)), f"ky{len(pdf)}"
@@ -88,6 +88,7 @@ class Authorities:
             fields.SigFieldSpec(field, -1, box),
         )
         signer = in_memory(self.key(label))
+        signer.prefer_pss = pss
         return (await signers.async_sign_pdf(writer, about, signer, None, place)).getvalue()
 
 
@@ -120,6 +121,7 @@ def _certificates() -> dict:
         "next": one("tsa", 30),
         "scribe": one("scribe", 2, revoked=1),
         "chair": one("chair", 2),
+        "chair-revoked": one("chair", 2, revoked=-1),
         "other": one("other", 2),
         "expired": one("scribe", -1),
         "early": one("scribe", 2, since=1),

@@ -2,11 +2,13 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from unittest.mock import patch
 
 from server.issuing.drafting import Issue, drafted, places
 from server.issuing.kinds import SEALED, Course, course_of, names_of, signers_of
 from server.minutes.document import Document
 from server.minutes.minutes import minutes
+from server.reports import pdf
 from server.reports.report import report
 from server.session.log import events as e
 from server.signatures.terms import Signer
@@ -14,6 +16,19 @@ from tests.server.session.meeting import START, Meeting, convened, meeting
 
 LONG = "Công Tằng Tôn Nữ Nguyễn Thị Hoàng Phương Thảo"
 WRITTEN = 'Làm 300 m mương, #panic("x") <b>&amp; *không* $1$ 🙂.\n- Dòng thứ hai.'
+OTHER_LAYOUT = "#set page(margin: (x: 25mm, y: 30mm)); #set text(13pt); #set par(justify: false)"
+
+
+def set_otherwise(document: Document, rules: str) -> bytes:
+    """With these rules of typst after our own."""
+    typeset, mark = pdf.typeset, b"#let lines("
+
+    def otherwise(source: bytes, *given) -> bytes:
+        assert mark in source
+        return typeset(source.replace(mark, rules.encode() + b"\n" + mark), *given)
+
+    with patch.object(pdf, "typeset", otherwise):
+        return pdf.pdf(document, START)
 
 
 def large() -> Meeting:

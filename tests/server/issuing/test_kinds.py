@@ -6,10 +6,12 @@ import pypdfium2
 import pytest
 from docx import Document as opened
 
+from server.issuing.wording import difference
 from server.reports.docx import docx
 from server.reports.html import html
 from server.reports.pdf import pdf
 from server.signatures.places import place_of
+from server.signatures.printed import read
 from tests.server.issuing.samples import LONG, documents, empty, large
 from tests.server.session.hall import classified, hall, people
 from tests.server.session.meeting import START
@@ -41,6 +43,7 @@ def test_what_was_decided_stands_in_each_kind(many):
 def test_pdf_and_docx_have_the_same_words_and_a_free_place_for_each_signature(many):
     for document, signers in (*many, *documents(empty())):
         made = pdf(document, START)
+        assert difference(document, read(made)) is None
         pages = [page.get_textpage() for page in pypdfium2.PdfDocument(made)]
         body = opened(io.BytesIO(docx(document, START))).element.body
         printed = "".join("".join(page.get_text_bounded(*WITHIN) for page in pages).split())

@@ -23,7 +23,7 @@ async def test_the_command_makes_each_version_anew(pair, monkeypatch, tmp_path, 
     path.write_bytes((await chair("GET", f"/api/sessions/{SESSION}/dossier")).content)
     status = await asyncio.to_thread(cli.main, ["verify", str(path)])
     told = capsys.readouterr().out
-    assert status == 2, told
+    assert status == 1, told
     assert "bản số 1: Số liệu và nội dung đã biểu quyết đúng" in told
     assert "Viết thêm: “Làm 30 m mương.”" in told
-    assert "bản số 2: Soạn lại từ nhật ký không ra đúng bản này" in told
+    assert "bản số 2: Văn bản không ghi đúng nội dung đã biểu quyết" in told

@@ -6,9 +6,11 @@ from io import BytesIO
 
 import pkcs11
 import pytest
+from asn1crypto import pem
 from pkcs11.util.x509 import decode_x509_certificate
 from pyhanko.pdf_utils import generic
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
+from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign.fields import MDPPerm
 
 from server.issuing.kinds import course_of, signers_of
@@ -94,6 +96,8 @@ async def test_another_program_signs_then_a_token_and_poppler_agrees(
     said = run("pdfsig", "-nocert", "2.pdf")
     assert said.count("Signature is Valid") == 2, said
     assert said.count("Total document signed") == 1  # by the last time stamp
+    (tmp_path / "2.pdf").write_bytes(done.pdf.replace(b"(ky", b"(kz"))
+    assert "Signature is Valid" not in run("pdfsig", "-nocert", "2.pdf")
 
 
 def another_page(writer) -> None:
@@ -186,3 +190,21 @@ async def test_a_signature_outlives_its_certificate_as_long_as_stamps_are_renewe
     renewed = await preserve(done.pdf, after(9, lists=True), stamping, None)
     assert renewed.good_until == in_years(30)
     assert (await check(renewed.pdf, after(25))).signatures == done.signatures
+
+    # OpenSSL follows the same chain back: each link at the time that the next one vouches for.
+    monkeypatch.chdir(tmp_path)
+    roots = (pem.armor("CERTIFICATE", authorities.key(one).certificate) for one in ("root", "ca"))
+    (tmp_path / "roots").write_bytes(b"".join(roots))
+
+    def holds(link, years: int) -> bool:
+        _, length, start, more = link.byte_range
+        (tmp_path / "data").write_bytes(renewed.pdf[:length] + renewed.pdf[start : start + more])
+        (tmp_path / "link").write_bytes(link.pkcs7_content)
+        stamp = link.sig_object_type == "/DocTimeStamp"
+        how = "ts -token_in -data" if stamp else "cms -binary -inform DER -content"
+        rest = f"data -verify -in link -CAfile roots -attime {in_years(years).timestamp():.0f}"
+        return not subprocess.run(f"openssl {how} {rest}".split(), capture_output=True).returncode
+
+    links = PdfFileReader(BytesIO(renewed.pdf)).embedded_signatures
+    assert [holds(*one) for one in zip(links, (0, 9, 25), strict=True)] == [True] * 3
+    assert [holds(one, 25) for one in links] == [False, False, True]

@@ -239,7 +239,7 @@ async def test_the_committee_believes_no_record_and_reminders_go_to_whose_turn_i
         ({"head": "0" * 64}, "broken"),
         ({"texts": {"plan": "Khác"}}, "unchecked"),
     ):
-        assert content(record.model_copy(update=change), report).level == level, change
+        assert content(record.model_copy(update=change), pdf, report).level == level, change
 
     def sent(key=cell.services.keys.seal, file=pdf, **change):
         sealed = record.model_copy(update={"signed": 1} | change).sealed(key)

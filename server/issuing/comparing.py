@@ -1,0 +1,126 @@
+"""Holds a signed document against the log: who had to sign, and what it must say."""
+
+import json
+from collections.abc import Sequence
+from datetime import datetime
+from pathlib import Path
+
+from server.issuing import offline
+from server.issuing.drafting import Issue, drafted, places
+from server.issuing.kinds import SEALED, Course, course_of, kind_of, names_of, signers_of
+from server.issuing.record import Record
+from server.issuing.wording import difference, lacks
+from server.minutes.document import Document
+from server.minutes.facts import NotEnded
+from server.minutes.minutes import minutes
+from server.reports.addendum import addendum, corrections
+from server.reports.report import report
+from server.session.log.chain import Entry
+from server.session.log.fold import BrokenLog
+from server.signatures import apart
+from server.signatures.terms import Printed, Unsound
+from server.texts import formerly, say
+from server.verify.documents import quoted
+from server.verify.findings import Finding, Level
+from voting.errors import VotingError
+
+QUOTED = 200  # characters of each passage that was added
+_ODD = (ValueError, LookupError, TypeError, AttributeError, RuntimeError, NotEnded, BrokenLog)
+
+
+def entries_in(log: bytes) -> list[Entry]:
+    return [Entry(**json.loads(raw)) for raw in log.split(b"\n")[:-1]]
+
+
+def in_dossier(
+    sealed: bytes, file: bytes, log: bytes, now: datetime, trust_dir: Path | None = None
+) -> list[Finding]:
+    """Signatures and wording; `log` is empty where some of it was destroyed.
+
+    That minutes, report and addendum are the sealed ones is the caller's to check.
+    """
+    found = offline.findings(sealed, file, now, trust_dir)
+    if not log or any(one.level == "broken" for one in found):
+        return found
+    record = Record.of({"sealed": sealed})
+    one = compared(record, file, log)
+    of = {"title": record.title, "version": record.version}
+    return [*found, Finding(one.level, say("issuing.found.of", **of, sentence=one.sentence))]
+
+
+def compared(record: Record, file: bytes, log: bytes, as_sealed: str = "") -> Finding:
+    """Whether what was signed is what the log gives, for those whom the log entitles.
+
+    `as_sealed`: its hash in a report whose words are checked apart. Waits for the reading process.
+    """
+    try:
+        return _against(record, file, entries_in(log), as_sealed)
+    except Unsound as fault:
+        return Finding("unchecked", fault.sentence)
+    except (*_ODD, VotingError):
+        return _found("unchecked", "not_drafted")
+
+
+def _against(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: str) -> Finding:
+    name = record.name
+    if record.seq > len(entries) or entries[record.seq - 1].hash != record.head:
+        return _found("broken", "other_log")
+    if name in ("summons", "addendum"):
+        entries = entries[: record.seq]
+    course = course_of(entries)
+    numbered = dict(course.state.numbers).get(name, record.number)
+    if name not in names_of(course) or numbered != record.number:
+        return _found("broken", "other_log")
+    if record.signers != signers_of(course, name, [one.person for one in record.signers]):
+        return _found("broken", "other_signers")
+    if name in SEALED and as_sealed:
+        same = as_sealed == record.unsigned_sha256
+        return _found("ok", "sealed") if same else _found("broken", "not_sealed")
+    return _worded(record, entries, course, apart.read(file))
+
+
+def document_of(record: Record, course: Course) -> Document:
+    match record.name:
+        case "minutes":
+            return minutes(course.ended, course.read)
+        case "report":
+            return report(course.ended)
+        case "addendum":
+            return addendum(course.ended, corrections(course.state))
+    at, written = record.issued_at, (record.texts, record.reason)
+    issue = Issue(record.name, record.version, record.number, at, record.signers, *written)
+    return drafted(course, issue)
+
+
+def _worded(record: Record, entries: Sequence[Entry], course: Course, printed: Printed) -> Finding:
+    document = document_of(record, course)
+    passage = difference(document, printed)
+    if passage is None or _in_former_words(record, entries, printed):
+        if record.name in SEALED:
+            return _found("ok", "worded")
+        return _found("ok", "drafted", *_added(record, course))
+    # Another version may word the rest otherwise; what was voted, every version quotes.
+    for vote in course.ended.votes if kind_of(record.name) in ("resolution", "decision") else ():
+        if lacks(document, printed, vote.text):
+            return Finding("broken", say("issuing.found.not_voted", words=quoted(vote.text)))
+    return _found("unchecked", "not_drafted", say("issuing.found.from", words=quoted(passage)))
+
+
+def _in_former_words(record: Record, entries: Sequence[Entry], printed: Printed) -> bool:
+    with formerly():
+        return difference(document_of(record, course_of(entries)), printed) is None
+
+
+def _added(record: Record, course: Course) -> list[str]:
+    """On the page nothing tells the secretary's words from those that were voted."""
+    written = (
+        " ".join(record.texts[one.key].split())
+        for one in places(course, record.name)
+        if record.texts.get(one.key, one.proposed) != one.proposed
+    )
+    cut = (words[:QUOTED] + "…" * (len(words) > QUOTED) for words in written if words)
+    return [say("issuing.found.added", words=words) for words in cut]
+
+
+def _found(level: Level, key: str, *more: str) -> Finding:
+    return Finding(level, " ".join((say(f"issuing.found.{key}"), *more)))
