@@ -187,7 +187,7 @@ web/node_modules/.installed: web/package-lock.json
 	cd web && npm ci --no-audit --no-fund --loglevel=error
 	touch node_modules/.installed
 
-web/dist/index.html: web/node_modules/.installed web/package.json $(WEB_SOURCES)
+web/dist/index.html: web/node_modules/.installed web/package.json requirements.txt $(WEB_SOURCES) | .venv/bin/python
 	echo 'Dựng giao diện...'
 	cd web && npm run --silent build
 	touch dist/index.html

@@ -5,12 +5,17 @@ import gzip
 import io
 import zipfile
 from functools import lru_cache
-from importlib.resources import files
 from pathlib import Path
 
 from server.http.errors import NotFound
 
-PACKAGES = ("server.verify", "voting", "rfc8785")
+ROOT = Path(__file__).parents[2]
+# The folders of all that `chibo verify` imports or reads; the libraries come with the web build.
+FOLDERS = (
+    "http issuing minutes people recordings reports reports/fonts session session/law session/log "
+    "signatures texts verify"
+)
+ENDINGS = (".py", ".toml", ".ttf", ".txt")
 
 
 @lru_cache(maxsize=1)
@@ -22,10 +27,10 @@ def verifier_page(dist: Path) -> bytes:
         raise NotFound("verifier_not_built") from None
     program = io.BytesIO()
     with zipfile.ZipFile(program, "w") as archive:
-        for package in PACKAGES:
-            for file in sorted(files(package).iterdir(), key=lambda one: one.name):
-                if file.name.endswith(".py"):
-                    name = f"{package.replace('.', '/')}/{file.name}"
-                    archive.writestr(zipfile.ZipInfo(name), file.read_bytes())
+        for folder in ("voting", "server", *(f"server/{one}" for one in FOLDERS.split())):
+            for file in sorted((ROOT / folder).iterdir()):
+                if file.suffix in ENDINGS:
+                    name = zipfile.ZipInfo(f"{folder}/{file.name}")
+                    archive.writestr(name, file.read_bytes(), zipfile.ZIP_DEFLATED)
     carried = base64.b64encode(program.getvalue())
     return built + b'\n<script type="text/plain" id="program">' + carried + b"</script>\n"

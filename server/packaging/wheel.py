@@ -4,6 +4,7 @@ Called by hatchling, on the machine where the wheel is built. In the wheel, ever
 checkout, so that the program finds it in the same way.
 """
 
+import os
 import re
 import shutil
 import subprocess
@@ -36,6 +37,7 @@ def make_pages(web: Path) -> Path:
     built = web / "dist/index.html"
     sources = [path for part in ("src", "public", "scripts") for path in (web / part).rglob("*")]
     sources += [web / "index.html", web / "package-lock.json", web / "vite.config.ts"]
+    sources += web.parent.glob("requirements.txt")
     if built.exists() and built.stat().st_mtime >= max(path.stat().st_mtime for path in sources):
         return built.parent
     if not shutil.which("npm") or node_version() < NODE:
@@ -43,8 +45,9 @@ def make_pages(web: Path) -> Path:
             f"Cần Node.js {NODE} trở lên và npm để dựng giao diện: https://nodejs.org. Máy này "
             "không cài được thì chạy `make wheel` ở máy khác, rồi cài tệp .whl đã dựng."
         )
+    env = os.environ | {"PYTHON": sys.executable}  # its pip fetches for web/scripts/wheels.js
     for command in (["ci", "--no-audit", "--no-fund"], ["run", "build"]):
-        if subprocess.run(["npm", *command], cwd=web).returncode:
+        if subprocess.run(["npm", *command], cwd=web, env=env).returncode:
             sys.exit(f"Không dựng được giao diện: `npm {command[0]}` hỏng, lý do ở các dòng trên.")
     return built.parent
 

@@ -1,10 +1,11 @@
 """The table of docs/dossier-format.md: the command, and the saved page without a network."""
 
 import asyncio
+import os
 import re
 from collections.abc import AsyncIterator, Iterator
 from datetime import UTC, datetime
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 
 import pytest
@@ -12,16 +13,19 @@ import pytest_asyncio
 from playwright.async_api import Page, async_playwright
 
 from server import cli
-from server.issuing.judging import in_dossier
+from server.issuing.comparing import in_dossier
 from server.session.law.replay import findings
-from server.signatures import apart
-from server.signatures.process import TASKS
+from server.signatures import apart, printed
+from server.signatures.authority import Authority
+from server.signatures.process import task_of
 from server.vault.custody import statements_of
 from server.verify.command import verify_dossier
 from server.verify.dossier import WORDS, Means
-from server.verify.findings import fingerprint
+from server.verify.findings import MARK, fingerprint
 from tests.server.archive.forger import DEEDS, Forger, Truth, files_in, flipped, zipped
 from tests.server.archive.kept import acknowledged, destroy_recording, held, recorder_of
+from tests.server.archive.signer import SIGNED, outside
+from tests.server.issuing.authorities import Authorities, running
 from tests.server.issuing.office import tended
 from tests.server.submission.installations import (
     SESSION,
@@ -35,16 +39,24 @@ from tests.server.submission.test_corrections import corrected
 
 pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
 TABLE = (Path(__file__).parents[2] / "docs/dossier-format.md").read_text().partition("| row |")[2]
-ROWS = re.findall(r"^\| `(.+?)` \| (.+?) \| .+? \| (\w+)(;.*?)? \| (.+) \|$", TABLE, re.M)
-signatures = cache(lambda record, pdf, log: in_dossier(record, pdf, log, datetime.now(UTC)))
+ROWS = re.findall(r"^\| `(.+?)` \| (.+?) \| .+? \| (\w+) \| (.+) \|$", TABLE, re.M)
+EVERY = DEEDS | SIGNED
+signatures = cache(lambda trust, *given: in_dossier(*given, datetime.now(UTC), trust))
 
 
 @pytest.fixture(scope="module", autouse=True)
 def _signing_in_this_process() -> Iterator[None]:
     """A process of its own for each signature and check would be most of this file's time."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(apart, "_run", lambda task, *given: asyncio.run(TASKS[task](*given)))
+        patch.setattr(apart, "_run", lambda task, *given: asyncio.run(task_of(task)(*given)))
+        patch.setattr(apart, "read", cache(printed.read))
         yield
+
+
+@pytest.fixture(scope="module")
+def others(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Authorities]:
+    with running(tmp_path_factory.mktemp("authorities")) as found:
+        yield found
 
 
 @pytest.fixture(scope="module")
@@ -53,7 +65,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def truth(folder: Path) -> Truth:
+async def truth(folder: Path, others: Authorities) -> Truth:
     """Reported, returned, corrected, signed and accepted. Both servers are off afterwards."""
     cell = Installation.prepare(folder / "cell", "cell", "Chi bộ bản Thử", "installation1")
     committee = Installation.prepare(folder / "committee", "committee", "Đảng ủy xã Thử")
@@ -88,7 +100,8 @@ async def truth(folder: Path) -> Truth:
     await committee.stop()
     keys = {"cell": cell.services.keys.seal, "committee": committee.services.keys.seal}
     dossiers = {"cell": ours.content, "committee": theirs.content, "destroyed": after.content}
-    return Truth(dossiers, keys, meeting.keys["p04"], recorder_of(cell))
+    own = Authority(cell.services.keys)
+    return Truth(dossiers, keys, meeting.keys["p04"], recorder_of(cell), own, others)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
@@ -101,35 +114,57 @@ async def page(truth: Truth, folder: Path) -> AsyncIterator[Page]:
         await browser.close()
 
 
+async def rely(page: Page, trust: Path | None) -> None:
+    if trust and await page.is_hidden("#distrust"):
+        await page.set_input_files("#roots", [trust / name for name in os.listdir(trust)])
+        await page.wait_for_selector("#distrust")
+    elif not trust and await page.is_visible("#distrust"):
+        await page.click("#distrust")
+
+
 async def test_the_table_has_every_deed():
-    assert [row[0] for row in ROWS] == list(DEEDS)
+    assert [row[0] for row in ROWS] == list(EVERY)
 
 
-@pytest.mark.parametrize(("row", "who", "word", "but", "says"), ROWS, ids=[r[0] for r in ROWS])
+@pytest.mark.parametrize(("row", "who", "word", "says"), ROWS, ids=[r[0] for r in ROWS])
 async def test_command_and_page_give_the_verdict_of_the_table(
-    truth: Truth, page: Page, folder: Path, row: str, who: str, word: str, but: str, says: str
+    truth: Truth, page: Page, folder: Path, row: str, who: str, word: str, says: str
 ):
     forger, path = Forger(truth, who if who == "committee" else "cell"), folder / f"{row}.zip"
     known = [forger.rows[-1]["hash"]] if row.endswith("-known") else []
-    made = DEEDS[row](forger)
+    trust = truth.others.trusted(folder / "trust") if row.endswith("-trusted") else None
+    made = await asyncio.to_thread(EVERY[row], forger)
     path.write_bytes(made if isinstance(made, bytes) else made.sealed())
-    verdict = await asyncio.to_thread(verify_dossier, path, Means(findings, signatures, known))
+    means = Means(findings, partial(signatures, trust), known)
+    verdict = await asyncio.to_thread(verify_dossier, path, means)
     named = [
         one.sentence for one in verdict.findings.found if one.level != "ok" or word == "complete"
     ]
     assert (verdict.word, verdict.headline) == (word, WORDS[word]), verdict.reasons
-    assert says in " ".join(named + verdict.reasons)
+    assert says in " ".join(named + verdict.reasons), named
 
     await page.fill("#known", "".join(known))
+    await rely(page, trust)
     await page.set_input_files("#files", path)
     card = page.locator("article[data-word]", has_text=path.name)
     shown = await card.text_content(timeout=200_000)
-    if not but:
-        assert await card.get_attribute("data-word") == word, shown
-        assert await card.locator("h2 + ul li").all_text_contents() == verdict.reasons
-    if but or word in ("complete", "gaps"):
-        assert "Trang này không kiểmChữ ký số của từng người" in shown
-        assert (await card.locator("h2").text_content()).startswith("Những phần đã kiểm")
+    assert await card.get_attribute("data-word") == word, shown
+    assert await card.locator("h2").text_content() == verdict.headline
+    assert await card.locator("h2 + ul li").all_text_contents() == verdict.reasons
+    checks = [f"{MARK[one.level]}: {one.sentence}" for one in verdict.findings.found]
+    assert await card.locator("details li").all_text_contents() == checks
+
+
+async def test_the_page_says_which_signature_it_cannot_check(
+    truth: Truth, page: Page, folder: Path
+):
+    made = await asyncio.to_thread(outside, Forger(truth, "cell"), md_algorithm="sha224")
+    path = folder / "rare.zip"
+    path.write_bytes(made.sealed())
+    await page.set_input_files("#files", path)
+    card = page.locator("article[data-word]", has_text=path.name)
+    assert "trang này không kiểm được (sha224_rsa)" in await card.text_content(timeout=200_000)
+    assert await card.get_attribute("data-word") == "unknown"
 
 
 async def test_no_file_can_be_changed_or_removed(truth: Truth, tmp_path: Path):

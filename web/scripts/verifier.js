@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { build } from 'vite';
+import { wheels } from './wheels.js';
 
 const at = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url));
 const pyodide = (name) => readFileSync(at(`node_modules/pyodide/${name}`));
@@ -16,19 +17,25 @@ async function script(name) {
 }
 
 const page = await script('page');
-const worker = [pyodide('pyodide.asm.js'), pyodide('pyodide.js'), await script('worker')];
+// A page that is opened from a disk can start no worker that is a module.
+const runtime = String(pyodide('pyodide.asm.mjs'))
+  .replaceAll('import.meta.url', '"file:///"')
+  .replace(/export default \w+;?/, '');
+const lock = JSON.parse(pyodide('pyodide-lock.json'));
+const worker = ['"use strict"', runtime, pyodide('pyodide.js'), await script('worker')];
 const parts = {
   worker: gzipSync(worker.join('\n;\n')),
   wasm: gzipSync(pyodide('pyodide.asm.wasm')),
   stdlib: pyodide('python_stdlib.zip'),
-  lock: Buffer.from(JSON.stringify({ ...JSON.parse(pyodide('pyodide-lock.json')), packages: {} })),
+  lock: Buffer.from(JSON.stringify({ ...lock, packages: {} })),
+  ...Object.fromEntries(wheels(lock.info).map((bytes, n) => [`program${n}`, bytes])),
 };
 // No connection is allowed: the browser itself sees to it that a dossier goes nowhere.
 const own = `'sha256-${createHash('sha256').update(page).digest('base64')}'`;
 const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src ${own} 'wasm-unsafe-eval'; worker-src blob:`;
 const html = [
   '<!doctype html><html lang="vi"><meta charset="utf-8">',
-  '<!-- Holds Pyodide (MPL-2.0, source: github.com/pyodide/pyodide), Python (PSF), noble-curves (MIT), rfc8785 (Apache-2.0). -->',
+  '<!-- Holds Pyodide (MPL-2.0, source: github.com/pyodide/pyodide), Python (PSF), noble-curves (MIT), Tinos (OFL), and Python wheels, each with its licence inside. -->',
   `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
   readFileSync(at('src/verifier/page.html')),
   `<script>${page}</script>`,

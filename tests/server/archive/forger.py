@@ -12,6 +12,8 @@ from recording.manifest import Chain
 from recording.signing import Signer
 from server.archive.bagging import Bag
 from server.reports.bundle import packed, unpacked
+from server.signatures.authority import Authority
+from tests.server.issuing.authorities import Authorities
 from voting.rules import rules_of_log
 from voting.signing import PrivateKey, canonical_bytes, statement_hash, to_base64url
 
@@ -34,6 +36,8 @@ class Truth:
     keys: dict[str, PrivateKey]
     device: PrivateKey
     recorder: Signer
+    authority: Authority  # the cell's own
+    others: Authorities
 
 
 def files_in(dossier: bytes) -> Files:
@@ -148,7 +152,36 @@ class Forger:
 
 def repacked(f: Forger) -> bytes:
     moved = {"Hồ sơ\\2026\\" + name.replace("/", "\\"): data for name, data in f.bag.items()}
-    return zipped(moved | {"__MACOSX/._bagit.txt": b"x", "Hồ sơ\\2026\\data\\Thumbs.db": b"x"})
+    added = ("Thumbs.db", "Desktop.ini", ".DS_Store", "Icon\r", "Icon\uf00d", "._metadata.json")
+    beside = ("__MACOSX/._bagit.txt", "__MACOSX/Hồ sơ/._Icon\r", ".fseventsd/fseventsd-uuid")
+    litter = (*beside, *(f"Hồ sơ/2026/data/{name}" for name in added))
+    return zipped(moved | dict.fromkeys(litter, b"x"))
+
+
+def check_in(f: Forger, key: PrivateKey, **fields: Any) -> Forger:
+    """Of the member whose key is known; the log ends there."""
+    while f.said("checked-in")["person"] != "p04":
+        f.cut("checked-in")
+    new = f.said("checked-in")["statement"] | fields
+    return f.line("checked-in", statement=new, signature=key.sign(new))
+
+
+def of_other_session(f: Forger, kind: str, purpose: str) -> Forger:
+    """What the committee truly signed, for another session."""
+    told = {name: one for name, one in f.said(kind).items() if name not in ("key_id", "signature")}
+    theirs = told | {"purpose": purpose, "session": "s2"}
+    return f.line(kind, signature=f.truth.keys["committee"].sign(theirs))
+
+
+def header(f: Forger, **fields: str) -> Forger:
+    f.rows[f.at("concluded")] |= fields
+    return f.chained()
+
+
+def unlawful(f: Forger) -> Forger:
+    """Before any witness: only the law knows what the minutes had to say."""
+    f.drop(REPORT, *(name for name in f.data if name.startswith(("report/", "documents/"))))
+    return f.cut("minutes-agreed").line("minutes-read", text="Khác.", hash=sha256("Khác.".encode()))
 
 
 def seal_dated(f: Forger) -> bytes:
@@ -232,16 +265,32 @@ DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
     "own-seal": lambda f: f.sealed(STRANGER),
     "own-committee": own_committee,
     "seal-dated": seal_dated,
+    "seal-spliced": lambda f: f.sealed(session="s2"),
     "line-changed": lambda f: f.put(LOG, f.data[LOG].replace(b"disapprove", b"approve")),
+    "line-spliced": lambda f: header(f, session="s2"),
+    "line-dated": lambda f: header(f, time=LONG_AGO),
+    "unlawful": unlawful,
     "ballot-changed": lambda f: f.ballot(f.key, choice="approve"),
     "ballot-removed": lambda f: f.times("ballot-cast", 0),
     "ballot-replayed": lambda f: f.times("ballot-cast", 2),
     "check-in-replayed": lambda f: f.times("checked-in", 2),
+    "check-in-changed": lambda f: check_in(f, f.key, counter=9),
+    "check-in-removed": lambda f: f.times("checked-in", 0),
+    "check-in-spliced": lambda f: check_in(f, f.truth.device, session="s2"),
     "ballot-spliced": lambda f: f.ballot(f.truth.device, session="s2"),
     "ballot-resigned": lambda f: f.ballot(f.truth.device, choice="approve"),
     "other-rules": other_rules,
     "head-dated": lambda f: f.line("head-witnessed", received_at=LONG_AGO),
+    "head-removed": lambda f: f.times("head-witnessed", 0),
+    "head-replayed": lambda f: f.line("head-witnessed", seq=1, head=f.rows[0]["hash"]),
+    "head-spliced": lambda f: of_other_session(f, "head-witnessed", "countersignature"),
+    "receipt-dated": lambda f: f.line("report-received", received_at=LONG_AGO),
+    "receipt-replayed": lambda f: f.line(
+        "report-received", **Forger(f.truth, "cell").cut("report-received").said("report-received")
+    ),
     "keys-swapped": lambda f: f.edit("evidence/keys.json", committees=[STRANGERS]),
+    "keys-removed": lambda f: f.drop("evidence/keys.json"),
+    "device-swapped": lambda f: f.line("device-certified", key_id=STRANGER.key_id, **STRANGERS),
     "log-cut": lambda f: f.cut("closed"),
     "rolled-back": lambda f: f.cut("report-received"),
     "rolled-back-known": lambda f: f.cut("report-received"),
@@ -249,12 +298,16 @@ DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
     "emptied": lambda f: f.emptied("concluded"),
     "report-resealed": report_resealed,
     "report-replayed": lambda f: f.put(REPORT, f.data[RETURNED]),
+    "report-removed": lambda f: f.drop(REPORT),
     "former-replaced": lambda f: f.put(RETURNED, f.data[REPORT]),
     "copy-changed": lambda f: f.flip("report/minutes.pdf"),
     "paper-changed": lambda f: f.flip(PAPER),
     "paper-removed": lambda f: f.drop(PAPER),
+    "paper-spliced": lambda f: f.put("papers/02.pdf", f.data[PAPER]),
     "paper-lost": lambda f: f.drop(PAPER).sealed(absent=[{"part": PAPER, "reason": "lost"}]),
     "metadata-changed": lambda f: f.edit("metadata.json", date=LONG_AGO),
+    "metadata-removed": lambda f: f.drop("metadata.json"),
+    "metadata-spliced": lambda f: f.edit("metadata.json", identifier="s2"),
     "document-changed": lambda f: f.flip(f"{RESOLUTION}.pdf"),
     "document-resealed": document_resealed,
     "document-removed": lambda f: f.drop(f"{RESOLUTION}.pdf", f"{RESOLUTION}.json"),
@@ -268,10 +321,14 @@ DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
     "other-format": lambda f: f.sealed(format="chibo-dossier/2"),
     "media-changed": lambda f: f.flip(VOICE),
     "media-removed": lambda f: f.drop(VOICE),
+    "media-replayed": lambda f: f.put(VOICE, f.data[VOICE.replace("mic1", "mic4")]),
     "unconsented": unconsented,
     "manifest-resigned": manifest_resigned,
+    "manifest-cut": lambda f: f.put(MANIFEST, b"".join(f.data[MANIFEST].splitlines(True)[:-1])),
+    "manifest-removed": lambda f: f.drop(*(name for name in f.data if "/recording/" in name)),
     "upper-log": lambda f: f.line("concluded", text="Chi bộ nhận khuyết điểm."),
     "upper-document": lambda f: f.record(RESOLUTION),
+    "upper-paper": lambda f: f.put(PAPER, b"%PDF-1.7 khac"),
     "upper-receipt": upper_receipt,
     "upper-media": lambda f: f.drop(VOICE),
 }

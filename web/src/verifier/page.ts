@@ -36,12 +36,13 @@ async function start() {
     wasm: await unpacked('wasm'),
     stdlib: carried('stdlib'),
     lock: carried('lock'),
-    program: carried('program'),
+    program: [...document.querySelectorAll('[id^=program]')].map(({ id }) => carried(id)),
   };
   return { worker: new Worker(URL.createObjectURL(script)), parts };
 }
 
 let started: ReturnType<typeof start> | undefined;
+let trust: Question['trust'] = { edition: 0, files: new Map() };
 
 async function verdictOf(file: File): Promise<Verdict> {
   const { worker, parts } = await (started ??= start());
@@ -49,7 +50,7 @@ async function verdictOf(file: File): Promise<Verdict> {
     worker.onmessage = ({ data }) =>
       data.told ? resolve(JSON.parse(data.told)) : reject(data.error);
     worker.onerror = (event) => reject(event.message);
-    worker.postMessage({ parts, file, known: find<HTMLTextAreaElement>('known').value });
+    worker.postMessage({ parts, file, trust, known: find<HTMLTextAreaElement>('known').value });
   });
 }
 
@@ -65,8 +66,7 @@ function failed(error: unknown): Verdict {
 
 function show(verdict: Verdict, card: HTMLElement) {
   card.lastChild?.replaceWith(make('h2', verdict.headline), list(verdict.reasons));
-  if (verdict.skipped.length)
-    card.append(make('h3', words.skipped), list(verdict.skipped), make('p', words['skipped.how']));
+  if (verdict.skipped.length) card.append(make('h3', words.skipped), list(verdict.skipped));
   card.append(make('details', make('summary', words.checks), list(verdict.checks)));
   card.dataset.word = verdict.word;
 }
@@ -81,20 +81,44 @@ function check(files: File[]) {
   for (const file of files) {
     const card = make('article', make('p', file.name), make('p', words.checking));
     find('verdicts').append(card);
-    turn = turn.then(async () => show(await verdictOf(file).catch(failed), card));
+    turn = turn.then(
+      async () => card.isConnected && show(await verdictOf(file).catch(failed), card),
+    );
   }
+}
+
+/** Only by its own button: a root that is dropped along with a dossier may be the forger's. */
+async function rely(files: File[], kept: Map<string, ArrayBuffer>) {
+  const endings = find<HTMLInputElement>('roots').accept.split(',');
+  const unfit: string[] = [];
+  for (const file of files) {
+    const fits = endings.some((one) => file.name.toLowerCase().endsWith(one));
+    // Read now: the stick that it lies on may make way for the dossier's.
+    const bytes = fits && (await file.arrayBuffer().catch(() => false as const));
+    if (bytes) kept.set(file.name, bytes);
+    else unfit.push(`${file.name}: ${words['trust.unfit']}`);
+  }
+  trust = { edition: trust.edition + 1, files: kept };
+  find('trusted').replaceChildren(list([...kept.keys(), ...unfit]));
+  find('distrust').hidden = !kept.size;
+  check(chosen);
+}
+
+function offer(button: string, input: HTMLInputElement, take: (files: File[]) => void) {
+  find(button).onclick = () => input.click();
+  input.onchange = () => {
+    take([...(input.files ?? [])]);
+    input.value = '';
+  };
 }
 
 for (const element of document.querySelectorAll<HTMLElement>('[data-text]'))
   element.textContent = words[element.dataset.text as keyof typeof words];
 find('save').hidden = location.protocol === 'file:';
 find('again').onclick = () => check(chosen);
-const input = find<HTMLInputElement>('files');
-find('choose').onclick = () => input.click();
-input.onchange = () => {
-  check([...(input.files ?? [])]);
-  input.value = '';
-};
+offer('choose', find('files'), check);
+offer('trust', find('roots'), (files) => rely(files, new Map(trust.files)));
+find('distrust').onclick = () => rely([], new Map());
 addEventListener('dragover', (event) => event.preventDefault());
 addEventListener('drop', (event) => {
   event.preventDefault();

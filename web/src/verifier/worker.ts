@@ -1,40 +1,23 @@
 /** Runs the verifier of `chibo verify`, its very source, in Python compiled for the browser. */
-import { p256 } from '@noble/curves/nist.js';
-import { hexToBytes } from '@noble/curves/utils.js';
-import type { loadPyodide as Load } from 'pyodide';
+import type { loadPyodide as Load, PyodideConfig } from 'pyodide';
+import absent from './absent.py?raw';
+import answering from './answering.py?raw';
+import apart from './apart.py?raw';
 import curve from './curve.py?raw';
+import { byBrowser, confirmed, ecdsa, point } from './signatures';
 
 // scripts/verifier.js puts Pyodide's own scripts before this one.
 declare const loadPyodide: typeof Load;
+declare const _createPyodideModule: NonNullable<PyodideConfig['createPyodideModule']>;
 
 export interface Question {
-  /** What the page carries, by name. */
-  parts: Record<'wasm' | 'stdlib' | 'lock' | 'program', Blob>;
+  /** What the page carries, by name; `program` is ZIP files of Python. */
+  parts: Record<'wasm' | 'stdlib' | 'lock', Blob> & { program: Blob[] };
   file: File;
   known: string;
+  /** The reader's certificates and revocation lists; `edition` rises when they change. */
+  trust: { edition: number; files: Map<string, ArrayBuffer> };
 }
-
-function orElse<T>(work: () => T, otherwise: T): T {
-  try {
-    return work();
-  } catch {
-    return otherwise;
-  }
-}
-
-/** All in hex. WebCrypto answers only later, and Python cannot wait for it. */
-const signatures = {
-  point: (point: string) => orElse(() => p256.Point.fromHex(point).toHex(false), ''),
-  verifies: (signature: string, digest: string, point: string) =>
-    orElse(
-      () =>
-        p256.verify(hexToBytes(signature), hexToBytes(digest), hexToBytes(point), {
-          prehash: false,
-          lowS: false,
-        }),
-      false,
-    ),
-};
 
 async function start(parts: Question['parts']) {
   // Pyodide asks for its files by address; none leaves this page.
@@ -45,23 +28,31 @@ async function start(parts: Question['parts']) {
   const python = await loadPyodide({
     indexURL: 'file:///',
     lockFileContents: await parts.lock.text(),
+    createPyodideModule: _createPyodideModule,
   });
-  python.registerJsModule('p256', signatures);
-  python.unpackArchive(await parts.program.arrayBuffer(), 'zip');
-  python.FS.writeFile('voting/curve.py', curve);
+  python.registerJsModule('signatures', { byBrowser, ecdsa, point });
+  for (const part of parts.program) python.unpackArchive(await part.arrayBuffer(), 'zip');
+  const own = { absent, answering, 'server/signatures/apart': apart, 'voting/curve': curve };
+  for (const [name, source] of Object.entries(own)) python.FS.writeFile(`${name}.py`, source);
+  python.pyimport('absent').install();
   python.FS.mkdir('/given');
   return python;
 }
 
 let started: ReturnType<typeof start> | undefined;
 
-async function answer({ parts, file, known }: Question): Promise<string> {
+async function answer({ parts, file, known, trust }: Question): Promise<string> {
   const python = await (started ??= start(parts));
+  const folder = `/trust/${trust.edition}`;
+  python.FS.mkdirTree(folder);
+  for (const [name, bytes] of trust.files)
+    python.FS.writeFile(`${folder}/${name}`, new Uint8Array(bytes));
   // Read from the disk as it is needed: a dossier with its recording may be gigabytes.
   const given = { blobs: [{ name: 'ho-so.zip', data: file }] };
   python.FS.mount(python.FS.filesystems.WORKERFS, given, '/given');
   try {
-    return python.pyimport('server.verify.browser').answer('/given/ho-so.zip', known);
+    const { answer, forget } = python.pyimport('answering');
+    return await confirmed(() => answer('/given/ho-so.zip', known, folder), forget);
   } finally {
     python.FS.unmount('/given');
   }

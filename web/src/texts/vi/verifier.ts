@@ -6,9 +6,12 @@ export const verifier = {
   drop: 'hoặc kéo tệp ho-so-….zip thả vào đây',
   checking: 'Đang kiểm. Buổi họp dài có thể mất vài phút.',
   checks: 'Xem từng mục đã kiểm',
-  skipped: 'Trang này không kiểm',
-  'skipped.how':
-    'Để kiểm cả những phần đó, mời đồng chí nhờ người quản trị chạy lệnh chibo verify.',
+  skipped: 'Không kiểm được',
+  'trust.help':
+    'Nếu chữ ký số hoặc dấu thời gian do nơi khác cấp, mời đồng chí chọn chứng thư gốc và danh sách thu hồi của nơi đó. Xin lấy từ chính nơi cấp, không lấy từ người đưa hồ sơ.',
+  trust: 'Chọn chứng thư gốc',
+  'trust.unfit': 'không dùng được, cần tệp .cer, .crt, .pem, .p7b hoặc .crl',
+  distrust: 'Bỏ các chứng thư đã chọn',
   known:
     'Để biết hồ sơ có đúng của nơi lập không, mời đồng chí gõ mã đối chiếu do chi bộ hoặc cấp trên đọc cho, mỗi mã một dòng.',
   again: 'Kiểm lại với mã này',

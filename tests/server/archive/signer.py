@@ -1,0 +1,108 @@
+"""The rows of docs/dossier-format.md in which a PDF is set, signed or stamped anew."""
+
+import asyncio
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import UTC, datetime
+from io import BytesIO
+from unittest.mock import patch
+
+from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
+from pyhanko.pdf_utils.reader import PdfFileReader
+
+from server.issuing.comparing import document_of, entries_in
+from server.issuing.kinds import course_of
+from server.issuing.record import Record
+from server.signatures import checking
+from server.signatures.signing import preserve, sign
+from tests.server.archive.forger import LOG, MINUTES, RESOLUTION, Forger, flipped
+from tests.server.issuing.authorities import in_years
+from tests.server.issuing.samples import OTHER_LAYOUT, set_otherwise
+from tests.server.issuing.test_signatures import another_page
+
+PDF = f"{RESOLUTION}.pdf"
+
+
+def record_of(f: Forger, stem: str = RESOLUTION) -> Record:
+    return Record.of({"sealed": f.data[f"{stem}.json"]})
+
+
+def unsigned(f: Forger) -> bytes:
+    return f.data[PDF][: record_of(f).unsigned_size]
+
+
+def signed(f: Forger, pdf: bytes, at: datetime | None = None, name: str = "") -> Forger:
+    """As the resolution, by the cell's own authority, which signs for any name at any date."""
+    at, own, record = at or datetime.now(UTC), f.truth.authority, record_of(f)
+    who = replace(record.signers[0], name=name or record.signers[0].name)
+    expected = replace(record.expected(at, None), unsigned_size=len(pdf), signers=(who,))
+    done = asyncio.run(sign(pdf, expected, own.stamping("", at), 0, own.personal(who.name, at)))
+    return f.put(PDF, done.pdf).record(RESOLUTION, unsigned_size=len(pdf))
+
+
+def reset(f: Forger, rules: str) -> Forger:
+    document = document_of(record_of(f), course_of(entries_in(f.data[LOG])))
+    return signed(f, set_otherwise(document, rules))
+
+
+def usurped(f: Forger) -> Forger:
+    (chair,) = f.json(f"{RESOLUTION}.json")["record"]["signers"]
+    f.record(RESOLUTION, signers=[chair | {"person": "p04", "name": "Đảng viên 04"}])
+    return signed(f, unsigned(f))
+
+
+def appended(f: Forger) -> Forger:
+    writer = IncrementalPdfFileWriter(file := BytesIO(f.data[PDF]))
+    another_page(writer)
+    writer.write_in_place()
+    return f.put(PDF, file.getvalue()).record(RESOLUTION)
+
+
+def in_place_of(f: Forger, stem: str, other: str) -> Forger:
+    size = record_of(f, other).unsigned_size
+    return f.put(f"{stem}.pdf", f.data[f"{other}.pdf"]).record(stem, unsigned_size=size)
+
+
+def unstamped(f: Forger) -> Forger:
+    *_, start, length = PdfFileReader(BytesIO(f.data[PDF])).embedded_signatures[0].byte_range
+    return f.put(PDF, f.data[PDF][: start + length]).record(RESOLUTION)
+
+
+def outside(
+    f: Forger, label: str = "chair", at: datetime | None = None, edit=bytes, **how
+) -> Forger:
+    """With an RSA key and a stamp of the independent authority, on a server that takes anything."""
+    others, at = f.truth.others, at or datetime.now(UTC)
+    expected = record_of(f).expected(at, others.trusted(others.folder / "forger", at))
+    stamping = f.truth.authority.stamping(f"{others.url}/tsa", at)
+    pdf = edit(asyncio.run(others.signs(unsigned(f), label, **how)))
+    with patch.object(others, "now", at), patch.object(checking, "_require_whole"):
+        return f.put(PDF, asyncio.run(preserve(pdf, expected, stamping, 0)).pdf).record(RESOLUTION)
+
+
+def without_the_key(pdf: bytes) -> bytes:
+    """Every hash is right; only the arithmetic of RSA tells."""
+    value = PdfFileReader(BytesIO(pdf)).embedded_signatures[0].signer_info["signature"].native
+    return pdf.replace(*(one.hex().upper().encode() for one in (value, flipped(value))))
+
+
+SIGNED: dict[str, Callable[[Forger], Forger]] = {
+    "other-layout": lambda f: reset(f, OTHER_LAYOUT),
+    "reworded": lambda f: reset(f, f'#show "{f.said("motion-proposed")["text"]}": [Bán nhà]'),
+    "overlaid": lambda f: reset(
+        f, '#show "300": box[#text(white)[3#[]0#h(0pt)0]#place(bottom)[900]]'
+    ),
+    "appended": appended,
+    "addendum-replaced": lambda f: in_place_of(f, "documents/addendum-v2", MINUTES),
+    "signature-removed": lambda f: f.put(PDF, unsigned(f)).record(RESOLUTION),
+    "signature-replayed": lambda f: in_place_of(f, RESOLUTION, "documents/report-v1"),
+    "other-signer": lambda f: signed(f, unsigned(f), name="Đảng viên 04"),
+    "usurped": usurped,
+    "stamp-removed": unstamped,
+    "stamp-dated": lambda f: signed(f, unsigned(f), in_years(-0.01)),
+    "outside": outside,
+    "outside-trusted": outside,
+    "pss-trusted": lambda f: outside(f, pss=True),
+    "stamp-dated-trusted": lambda f: outside(f, "chair-revoked", in_years(-1.5)),
+    "forged-trusted": lambda f: outside(f, edit=without_the_key),
+}

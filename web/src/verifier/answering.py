@@ -1,0 +1,36 @@
+"""What the page calls: `chibo verify` with the same means, and its verdict as JSON."""
+
+import json
+import logging
+from datetime import UTC, datetime, timedelta
+from functools import lru_cache, partial
+from pathlib import Path
+
+from server.issuing.comparing import in_dossier
+from server.session.law.replay import findings
+from server.signatures import apart
+from server.verify.command import verify_dossier
+from server.verify.dossier import Means, cannot_tell
+from server.verify.findings import MARK
+
+NO_DOSSIER = (
+    "Tệp này không phải hồ sơ lưu trữ của một buổi họp. Mời đồng chí chọn tệp ho-so-….zip, tải "
+    "bằng nút “Tải hồ sơ lưu trữ”."
+)
+# For so long the clock stands, and a document that is met again is not checked again.
+SITTING = timedelta(minutes=10)
+_now = lru_cache(lambda: datetime.now(UTC))
+forget = apart.check.cache_clear
+logging.disable()
+
+
+def answer(path: str, known: str, trust: str) -> str:
+    """`known`: fingerprints and hashes, one a line. `trust`: a folder that never changes."""
+    if abs(datetime.now(UTC) - _now()) > SITTING:
+        _now.cache_clear()
+    signatures = partial(in_dossier, now=_now(), trust_dir=Path(trust))
+    means = Means(findings, signatures, [line for line in known.splitlines() if line.strip()])
+    verdict = verify_dossier(Path(path), means) or cannot_tell(NO_DOSSIER)
+    told = {name: getattr(verdict, name) for name in ("word", "headline", "reasons", "skipped")}
+    checks = [f"{MARK[one.level]}: {one.sentence}" for one in verdict.findings.found]
+    return json.dumps(told | {"checks": checks})
