@@ -54,6 +54,7 @@ REVIEWS = 30.0  # seconds
 DISPATCHES = 10.0  # seconds, between two questions whether the committee has sent anything
 PEOPLE = 2.0  # seconds, between two looks at what they are to be told
 RETRY = 5.0  # seconds, after something failed that may pass by itself
+RECEIPT_FIRST = timedelta(seconds=10)
 ENDED_LATELY = timedelta(days=7)
 log = structlog.get_logger()
 
@@ -90,6 +91,7 @@ class Worker:
         self.deliverer = Deliverer(services, self.app, self.client, chance)
         self.tending = Tending(services, self.client, chance)
         self.forwarding = Forwarding(services, self.client, chance)
+        self.indexer = Indexer(services)
         self.comparing = Comparing(services, self.client)
         self.witness = Witness(services, self.app, self.client)
         self.keeper = Keeper(services, self.client)
@@ -107,7 +109,7 @@ class Worker:
             (self._witness, LOOK),
             (self._reviews, REVIEWS),
             (Courier(self.services, self.client).exchange, DISPATCHES),
-            (Indexer(self.services).index, PEOPLE),
+            (self._index, PEOPLE),
             (self.comparing.when_due, REVIEWS),
             (self.forwarding.when_due, PEOPLE),
             (self.tending.send_due, PEOPLE),
@@ -195,6 +197,13 @@ class Worker:
     async def _send(self) -> None:
         if await self.deliverer.send_due():
             self._something_taken.set()
+
+    async def _index(self) -> None:
+        """Not while a chair waits for the receipt: both would fold the log on one processor."""
+        lately = self.services.clock() - RECEIPT_FIRST
+        awaited = await self.services.database.read(report_store.unreported, lately)
+        if not awaited:
+            await self.indexer.index()
 
     async def _check_archive(self) -> None:
         await check_due(self.services)

@@ -4,9 +4,10 @@ It takes the log up to the session's end and nothing else, so that the same log 
 documents at any time and on any machine. Names and numbers come from here only.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import reduce
 
 from server.minutes.course_facts import CourseFacts, course_facts
 from server.minutes.vote_facts import VoteFacts as VoteFacts
@@ -226,6 +227,12 @@ def told_by(session: str, log: Sequence[Logged]) -> Told:
         facts(read, at) if read is not None and agreed else None,
         state,
     )
+
+
+def told_on(told: Told, later: Iterable[Logged]) -> Told:
+    """The same with the lines that followed, without folding a long log again."""
+    state = reduce(apply, later, told.whole)
+    return Told(replace(told.ended, numbers=state.numbers), told.read, state)
 
 
 def facts(state: State, ended_at: datetime, log: Sequence[Logged] = ()) -> Facts:

@@ -20,7 +20,7 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from server.minutes.facts import Facts, told_by
+from server.minutes.facts import Facts, Told, told_by
 from server.minutes.minutes import minutes
 from server.minutes.numbers import shown
 from server.reports.addendum import CorrectionFacts, addendum, corrections
@@ -94,21 +94,25 @@ def seal(
     entries: Sequence[Entry],
     key: PrivateKey,
     written: Mapping[str, bytes] | None = None,
+    course: Told | None = None,
 ) -> Package:
     """Renders and signs the report of an ended session. Raises NotEnded."""
-    manifest, files = contents(session, entries, written)
+    manifest, files = contents(session, entries, written, course)
     return Package(manifest, files, key.key_id, key.sign(manifest))
 
 
 def contents(
-    session: str, entries: Sequence[Entry], written: Mapping[str, bytes] | None = None
+    session: str,
+    entries: Sequence[Entry],
+    written: Mapping[str, bytes] | None = None,
+    course: Told | None = None,
 ) -> tuple[dict[str, Any], dict[str, bytes]]:
     """Manifest and files as the log gives them. Raises NotEnded.
 
     `written` are files of the version before: what was sealed once is not worded anew.
+    `course` is what these very entries tell, where the caller has it.
     """
-    logged = [entry.logged() for entry in entries]
-    course = told_by(session, logged)
+    course = course or told_by(session, [entry.logged() for entry in entries])
     told, whole, made = course.ended, course.whole, corrections(course.whole)
     head = whole.numbered or (told.head_seq, told.head)
     if made:

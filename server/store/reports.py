@@ -20,7 +20,7 @@ def running(conn: Connection) -> Sequence[str]:
     return conn.execute(query).scalars().all()
 
 
-def unreported(conn: Connection) -> Sequence[str]:
+def unreported(conn: Connection, since: datetime | None = None) -> Sequence[str]:
     """Sessions that were opened and have ended, and whose newest report is not acknowledged."""
     done = (
         select(func.count())
@@ -36,6 +36,8 @@ def unreported(conn: Connection) -> Sequence[str]:
         session.c.opened_at.is_not(None),
         done < session.c.corrections + 1,
     )
+    if since:
+        query = query.where(session.c.closed_at >= since)
     return conn.execute(query.order_by(session.c.closed_at)).scalars().all()
 
 

@@ -14,15 +14,15 @@ import structlog
 
 from server.core import CoreServices
 from server.http.model import Done
+from server.minutes.facts import Told, told_by, told_on
 from server.minutes.numbers import kinds_of, register_years
 from server.reports.bundle import FORMS, KINDS, Package, packed, seal, unpacked
 from server.session.log.chain import Entry
 from server.session.log.events import DocumentsNumbered, ReportReceived, ReportSealed
-from server.session.log.fold import fold
 from server.session.log.state import State
 from server.session.log.times import VIETNAM, to_text
 from server.store import events as event_store
-from server.store import register
+from server.store import register, vault
 from server.store import reports as report_store
 from server.store import submission as store
 from server.store.database import Connection, RowMapping
@@ -91,7 +91,6 @@ class Deliverer:
         if (session_id, version) not in self._sealed:
             files = await database.read(report_store.file_row, session_id, "minutes", "json")
             if files is None or files["blob"] != _file_blob(session_id, version, "minutes.json"):
-                await self._number(session_id)
                 await self._render(session_id, version)
             await self._tell_sealed(session_id, blob)
             self._sealed.add((session_id, version))
@@ -109,11 +108,9 @@ class Deliverer:
         rows = await self.services.database.read(store.due, self.services.clock())
         return sum([await self._send(row) for row in rows])
 
-    async def _number(self, session_id: str) -> None:
+    async def _number(self, session_id: str, state: State) -> None:
         """Numbers from the register, told to the log before anything is written with them."""
-        entries = await self.services.database.read(event_store.entries_after, session_id, 0)
-        state = await asyncio.to_thread(_folded, session_id, entries)
-        if state is None or state.numbers or state.report_sealed or state.ended_at is None:
+        if state.numbers or state.report_sealed or state.ended_at is None:
             return
         day = state.ended_at.astimezone(VIETNAM).date()
         rules = await self.services.database.read(rules_on, day)
@@ -127,12 +124,15 @@ class Deliverer:
         """Files first, then their rows: rows without files never exist."""
         services = self.services
         entries = await services.database.read(event_store.entries_after, session_id, 0)
-        key = services.keys.seal
+        told = await asyncio.to_thread(_told, session_id, entries)
+        await self._number(session_id, told.whole)
+        later = await services.database.read(event_store.entries_after, session_id, len(entries))
+        told, key = told_on(told, (entry.logged() for entry in later)), services.keys.seal
         written: dict[str, bytes] = {}
         if version > 1:
             former = await self._package(package_blob(session_id, version - 1))
             written = {n: data for n, data in former.files.items() if n.startswith(FINAL)}
-        package = await asyncio.to_thread(seal, session_id, entries, key, written)
+        package = await asyncio.to_thread(seal, session_id, entries + later, key, written, told)
         rows = []
         for name, data in package.files.items():
             kind, _, form = name.partition(".")
@@ -162,9 +162,8 @@ class Deliverer:
         self, session_id: str, kind: type[ReportSealed | ReportReceived], sha256: str
     ) -> bool:
         """Whether the log tells this of the report with that SHA-256."""
-        entries = await self.services.database.read(event_store.entries_after, session_id, 0)
-        told = (entry.logged().event for entry in entries if entry.type == kind.TYPE)
-        return any(isinstance(event, kind) and event.sha256 == sha256 for event in told)
+        told = await self.services.database.read(vault.logged, session_id, kind.TYPE)
+        return any(one["sha256"] == sha256 for one in told)
 
     async def _tell_sealed(self, session_id: str, blob: str) -> None:
         package = await self._package(blob)
@@ -249,8 +248,8 @@ class Deliverer:
         await self.services.database.write(store.finish_message, message["id"])
 
 
-def _folded(session_id: str, entries: Sequence[Entry]) -> State | None:
-    return fold(session_id, [entry.logged() for entry in entries])
+def _told(session_id: str, entries: Sequence[Entry]) -> Told:
+    return told_by(session_id, [entry.logged() for entry in entries])
 
 
 def check_receipt(receipt: ReportReceipt, row: Mapping[str, Any]) -> None:
