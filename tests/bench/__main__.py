@@ -20,6 +20,7 @@ from tests.bench import (
     lines,
     media,
     pairs,
+    receipt,
     screens,
     soak,
     words,
@@ -29,7 +30,8 @@ from tests.bench.engines import ENGINES
 from tests.bench.results import keep
 
 PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
-    ballots.NAME: lambda options: ballots.measure(options.members, options.sessions),
+    ballots.NAME: lambda options: ballots.measure(options.members),
+    receipt.NAME: lambda options: receipt.measure(options.members, options.sessions),
     flood.NAME: lambda options: flood.measure(options.members),
     screens.NAME: lambda _options: screens.measure(),
     media.NAME: lambda options: media.measure(options.seconds, options.rounds, options.room),
@@ -55,7 +57,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.bench", description=__doc__)
     parser.add_argument("parts", nargs="*", help=f"of {', '.join(PARTS)}; all if none is given")
     parser.add_argument("--members", type=int, default=ballots.MEMBERS)
-    parser.add_argument("--sessions", type=int, default=ballots.SESSIONS)
+    parser.add_argument("--sessions", type=int, default=receipt.SESSIONS, help="of receipt")
     parser.add_argument("--seconds", type=float, default=media.SECONDS)
     parser.add_argument("--rounds", type=int, default=media.ROUNDS)
     parser.add_argument(

@@ -1,34 +1,30 @@
-"""P5 and P6: ballots by the hundred in a large cell's vote, and how soon the receipt is there."""
+"""P5: ballots by the hundred in a large cell's vote."""
 
 import asyncio
 import tempfile
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import asdict
 from itertools import count
 from pathlib import Path
 from typing import Any
 
 from server.demo.run import own_name
-from tests.bench.cell import Cell, Held, large_cell
+from tests.bench.cell import Cell, large_cell
 from tests.bench.postgres import private_cluster
-from tests.bench.results import percentile, spread
+from tests.bench.results import percentile
 from tests.faults.meeting import CHOICES, Keeper
 
 NAME = "ballots"
-MEMBERS, BALLOTS, SESSIONS = 50, 500, 5
-# Of the longest session: a log longer than that of two hours, in which checkpoints each minute,
-# countersignatures and fifty members who vote ten times, write, drop and return make about 2,000.
-LONG = 3000
+MEMBERS, BALLOTS = 50, 500
 
 
-def measure(members: int = MEMBERS, sessions: int = SESSIONS) -> dict[str, Any]:
-    """On each kind of database: a flood of ballots, one with a kill, and further sessions."""
+def measure(members: int = MEMBERS) -> dict[str, Any]:
+    """On each kind of database: a flood of ballots, and one with a kill."""
     found: dict[str, Any] = {"members": members, "ballots": BALLOTS, "databases": {}}
     for kind in ("SQLite", "PostgreSQL"):
         with tempfile.TemporaryDirectory(prefix="chibo-bench-") as name, databases(kind) as env:
-            found["databases"][kind] = asyncio.run(_sessions(Path(name), members, sessions, env))
+            found["databases"][kind] = asyncio.run(_sessions(Path(name), members, env))
         print(as_table({**found}), flush=True)
     return found
 
@@ -43,22 +39,16 @@ def databases(brand: str) -> Iterator[dict[str, str]]:
         yield {own_name("CHIBO_DATABASE_URL", kind): url for kind, url in urls.items()}
 
 
-async def _sessions(
-    folder: Path, members: int, sessions: int, env: Mapping[str, str]
-) -> dict[str, Any]:
+async def _sessions(folder: Path, members: int, env: Mapping[str, str]) -> dict[str, Any]:
     plain: dict[str, Any] = {}
     killed: dict[str, Any] = {}
-    held: list[Held] = []
     async with large_cell(folder, members, **env) as cell:
-        held.append(await cell.hold(folder, lambda voters: _flood(voters, plain)))
-        held.append(await cell.hold(folder, lambda voters: _flood(voters, killed, killing=cell)))
-        held.append(await cell.hold(folder, lambda voters: _flood(voters, {}, LONG)))
-        for _ in range(sessions - len(held)):
-            held.append(await cell.hold(folder))
-    return {"plain": plain, "killed": killed, "held": [asdict(one) for one in held]}
+        await cell.hold(folder, lambda voters: cast_all(voters, plain))
+        await cell.hold(folder, lambda voters: cast_all(voters, killed, killing=cell))
+    return {"plain": plain, "killed": killed}
 
 
-async def _flood(
+async def cast_all(
     voters: list[Keeper], found: dict[str, Any], most: int = BALLOTS, killing: Cell | None = None
 ) -> None:
     """All voters at once, each again as soon as acknowledged, until `most` are sent. The
@@ -104,14 +94,4 @@ def as_table(found: Mapping[str, Any]) -> str:
             numbers = [flood["acknowledged"], flood["voters"], rate]
             numbers += [f"{flood[key]:.2f}" for key in ("median", "p99", "longest")]
             lines.append(f"| {name} | {' | '.join(map(str, numbers))} | 0 |")
-    lines += [
-        "",
-        "| database | sessions | close to receipt, seconds | longest log, lines | its receipt |",
-        "|---|---|---|---|---|",
-    ]
-    for kind, each in found["databases"].items():
-        longest = max(each["held"], key=lambda one: one["lines"])
-        others = [one["receipt"] for one in each["held"] if one is not longest]
-        numbers = [len(others), spread(others), longest["lines"], f"{longest['receipt']:.2f}"]
-        lines.append(f"| {kind} | {' | '.join(map(str, numbers))} |")
     return "\n".join(lines)

@@ -14,6 +14,7 @@ from tests.bench import (
     lines,
     media,
     pairs,
+    receipt,
     screens,
     soak,
     words,
@@ -25,6 +26,7 @@ DOCUMENT = ROOT / "docs/benchmarks.md"
 TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     table.NAME: table.as_table,
     ballots.NAME: ballots.as_table,
+    receipt.NAME: receipt.as_table,
     flood.NAME: flood.as_table,
     screens.NAME: screens.as_table,
     media.NAME: media.as_table,
