@@ -13,6 +13,12 @@
 #define WRAP (16777216 * 0.064) /* seconds after which arrival times begin anew */
 #define JUMP 60                 /* seconds by which no line delays */
 #define MAX_STATUSES 4096
+#define REPORT_EVERY 0.9        /* seconds between a calm line's reports that Python sees */
+
+#define RR 201
+#define SDES 202
+#define RTPFB 205
+#define TWCC 15
 
 /* As in signaling/sfu/sent.py. */
 #define REPORTED (1u << 29)
@@ -117,8 +123,8 @@ static int add(told_t *told, uint32_t size, double sent, double arrived)
 }
 
 /* Sums up what the feedback tells that was not known, and notes that it is known now. Returns 0 and
- * changes nothing if it is malformed or needs more thought. */
-int told_read(told_t *told, const uint8_t *body, int size)
+ * notes nothing if it is malformed, needs more thought, or ends the `calm`. */
+static int sum_up(told_t *told, const uint8_t *body, int size, const calm_t *calm)
 {
     double arrivals[MAX_STATUSES];
     int total = arrivals_read(arrivals, body, size), index;
@@ -135,6 +141,8 @@ int told_read(told_t *told, const uint8_t *body, int size)
         if (found && !add(told, found, told->times[(first + index) & told->mask], arrivals[index]))
             return 0;
     }
+    if (calm && (told->lost || !told->arrived || told->quickest > calm->ceiling))
+        return 0;
     for (index = 0; index < total; index++) {
         found = news(told, first + index, following, arrivals[index]);
         if (found)
@@ -142,4 +150,58 @@ int told_read(told_t *told, const uint8_t *body, int size)
                 found | (isnan(arrivals[index]) ? MISSED : REPORTED);
     }
     return 1;
+}
+
+int told_read(told_t *told, const uint8_t *body, int size)
+{
+    return sum_up(told, body, size, NULL);
+}
+
+static int calm_feedback(calm_t *calm, const uint8_t *body, int size, double now)
+{
+    told_t sum = calm->told;
+    const told_t *before = &calm->told;
+    if (!sum_up(&sum, body, size, calm))
+        return 0;
+    if (before->known) {
+        sum.known += before->known;
+        sum.packets += before->packets;
+        sum.octets += before->octets;
+        sum.quickest = fmin(sum.quickest, before->quickest);
+        sum.last = fmax(sum.last, before->last);
+    }
+    calm->told = sum;
+    calm->at = now;
+    return 1;
+}
+
+/* Whether a compound packet is receiver reports without loss, and nothing else but names. */
+static int reports_no_loss(const uint8_t *data, int size)
+{
+    int at, end, block;
+    for (at = 0; at + 4 <= size; at = end) {
+        end = at + 4 + 4 * get16(data + at + 2);
+        if (end > size || (data[at + 1] != RR && data[at + 1] != SDES))
+            return 0;
+        for (block = at + 8; data[at + 1] == RR && block + 24 <= end; block += 24)
+            if (data[block + 4])
+                return 0;
+    }
+    return 1;
+}
+
+/* Takes RTCP that only says that all is still well. Returns 0 if Python has
+ * to: anything else, and now and then a report, which tells the round trip. */
+int calm_takes(calm_t *calm, const uint8_t *data, int size, double now)
+{
+    if (size < 12 || data[0] >> 6 != 2)
+        return 0;
+    if (data[1] == RTPFB && (data[0] & 31) == TWCC && 4 + 4 * get16(data + 2) == size)
+        return calm_feedback(calm, data + 12, size - 12, now);
+    if (!reports_no_loss(data, size))
+        return 0;
+    if (now < calm->next_report)
+        return 1;
+    calm->next_report = now + REPORT_EVERY;
+    return 0;
 }

@@ -93,6 +93,7 @@ void vp8_put(uint8_t *payload, const vp8_t *vp8, uint16_t picture, uint8_t tl0);
 void forward(media_t *media, relay_t *relay, const packet_t *packets, const int64_t *seqs,
              int count, double now);
 packet_t *run_room(media_t *media, const transport_t *from, uint32_t ssrc);
+int calm_takes(calm_t *calm, const uint8_t *data, int size, double now);
 void run_end(media_t *media);
 int relay_receive(media_t *media, relay_t *relay, const packet_t *packet, double now);
 

@@ -27,6 +27,7 @@
 
 typedef struct relay relay_t;
 typedef struct outlet outlet_t;
+typedef struct calm calm_t;
 
 /* A known incoming SSRC of a transport, with the payload type of its media. */
 typedef struct {
@@ -46,6 +47,7 @@ typedef struct {
     int tail;
     uint64_t sent_bytes, rejected;
     int transport_cc, level;
+    calm_t *calm; /* NULL while Python wants to see all feedback */
     stream_t *streams;
     int stream_count;
     int arrival_count;
@@ -171,6 +173,13 @@ typedef struct {
     int64_t octets;
     double quickest, last, sent, latest;
 } told_t;
+
+/* The feedback of a line on which all is well, summed up until Python asks: nothing is lost, and
+ * the quickest packet of each took no longer than `ceiling`. The last one came `at`. */
+struct calm {
+    told_t told;
+    double ceiling, at, next_report;
+};
 
 typedef struct media media_t;
 typedef struct port port_t;

@@ -192,7 +192,10 @@ static int ingest(media_t *media, transport_t *transport, uint8_t *data, int siz
             return 0;
         }
     }
-    if (!is_rtcp) {
+    if (is_rtcp) {
+        if (transport->calm && calm_takes(transport->calm, data, size, now))
+            return 0;
+    } else {
         packet = run_room(media, transport, get32(data + 8));
         if (!packet_parse(packet, data, size) || take(media, transport, packet, now, item->waited))
             return 0;

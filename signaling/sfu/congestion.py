@@ -24,6 +24,7 @@ CUT = 0.85  # of the delivered rate, so that the queue runs empty
 HEAVY_LOSS = 0.1  # above the usual loss of the line
 HOPELESS = 0.4  # loss at which even the smallest picture is too much
 LOSS_FLOOR = 250_000  # bit/s below which lesser loss without a queue does not lower the budget
+CLEAN = 0.01  # usual loss below which there is nothing left to learn
 LEARN = 0.01  # weight of each look (ten a second) in the usual loss
 TRIAL = 1.5  # seconds, beyond the round trip, of sending less to see whether the loss is our doing
 STALL = 1.5  # seconds without feedback while sending: the line is gone
@@ -110,6 +111,13 @@ class LineEstimator:
     def trusted(self, now: float) -> bool:
         """Whether the client sends this kind of feedback."""
         return self._heard is not None and (self.stalled or now - self._heard < SILENCE)
+
+    def calm_below(self, now: float) -> float | None:
+        """The delay up to which feedback without loss changes nothing; None while any may."""
+        wide = self.limit is None and not self.stalled and self.trusted(now)
+        clean = self._queue <= EMPTY and self.usual_loss < CLEAN and not self._gauge.loss()
+        least = self._gauge.least
+        return least + EMPTY if wide and clean and least != float("inf") else None
 
     def on_outcomes(self, outcomes: Sequence[Outcome], now: float) -> None:
         """Takes what one feedback packet told."""

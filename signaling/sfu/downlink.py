@@ -26,6 +26,7 @@ from signaling.wire import rtcp
 
 CHOOSE_INTERVAL = 0.1  # seconds between looks at liveness and bandwidth
 REST = 0.5  # seconds without upkeep on a wide line on which nothing changes
+LONG_REST = 1.5  # the same while pictures give way
 AGAIN = 0.5  # seconds after which frames a second and what they cost count anew
 REPORT_INTERVAL = 0.2  # seconds in which the publishers' clocks are gathered, to leave together
 REPORTS = 40  # sender reports in one packet
@@ -52,7 +53,7 @@ class Downlink:
         self._by_ssrc: dict[int, DownTrack] = {}
         self._ssrcs: set[int] = set()
         self._log = SentLog()
-        self._reader = media_path.feedback(self._log)
+        self._reader = media_path.feedback(self._log, send)
         self._line = LineEstimator()
         self._reported = Estimator()  # for clients without transport-wide feedback
         self._pacer = Pacer()
@@ -202,7 +203,19 @@ class Downlink:
         if self._line.limit is not None or self._reported.limit is not None:
             self.rests_until = 0.0
 
+    def _catch_up(self) -> None:
+        """With the feedback that stayed in native code while the line was calm."""
+        if self._reader is not None and (gathered := self._reader.take()) is not None:
+            self._line.on_summary(*gathered)
+
+    def _rest(self, now: float) -> None:
+        self.rests_until = now + (LONG_REST if self._yields else REST)
+        ceiling = None if self.worst_loss else self._line.calm_below(now)
+        if self._reader is not None and ceiling is not None:
+            self._reader.gather(ceiling, self._line.latest)
+
     def _on_feedback(self, body: bytes, now: float) -> None:
+        self._catch_up()
         line = self._line
         if self._reader is not None and line.probe is None:
             told = self._reader.read(body, line.latest)
@@ -217,15 +230,9 @@ class Downlink:
         """Every 50 ms."""
         if now < self.rests_until:
             return
+        self._catch_up()
         if now - self._octets_at >= 1.0:
-            octets = sum(entry.down.octets for entry in self._entries.values())
-            self._sending = max(0, octets - self._octets) * 8 / max(1.0, now - self._octets_at)
-            self._octets, self._octets_at = octets, now
-            for entry in self._entries.values():
-                entry.down.hope_for_less()
-            self.worst_loss = max((e.down.loss for e in self._entries.values()), default=0.0)
-            known = max((e.down.round_trip for e in self._entries.values()), default=0.0)
-            self.round_trip = known or self.round_trip
+            self._take_stock(now)
         if self._long_route:
             for entry in self._entries.values():
                 entry.down.double(now)
@@ -243,7 +250,21 @@ class Downlink:
             self._reported.tick(now)
             self.choose(now)
             if self._settled is not None and self._pacer.rate is None:
-                self.rests_until = now + REST
+                self._rest(now)
+
+    def _take_stock(self, now: float) -> None:
+        """Each second."""
+        octets, loss, round_trip = 0, 0.0, 0.0
+        for down in self._by_ssrc.values():
+            octets += down.octets
+            down.hope_for_less()
+            if down.loss > loss:
+                loss = down.loss
+            if down.round_trip > round_trip:
+                round_trip = down.round_trip
+        self._sending = max(0, octets - self._octets) * 8 / (now - self._octets_at)
+        self._octets, self._octets_at = octets, now
+        self.worst_loss, self.round_trip = loss, round_trip or self.round_trip
 
     def _pass_clocks_on(self, now: float) -> None:
         told = (down.take_report(now) for down in self._told)

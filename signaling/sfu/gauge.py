@@ -120,6 +120,11 @@ class Gauge:
         self._base.clear()
         self._least = float("inf")
 
+    @property
+    def least(self) -> float:
+        """The delay of the empty line, with the difference of the two clocks in it."""
+        return self._least
+
     def queue(self) -> float:
         """Seconds that every packet of the last while had to wait in a queue.
 

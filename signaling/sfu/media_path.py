@@ -9,7 +9,8 @@ from typing import Any, Protocol
 
 from signaling import native
 from signaling.sfu.codecs import Vp8Descriptor
-from signaling.sfu.native import NativeFeedback, NativeMedia, NativeOutlet, NativeRelay
+from signaling.sfu.native import NativeMedia, NativeOutlet, NativeRelay
+from signaling.sfu.native_feedback import NativeFeedback
 from signaling.sfu.relay import PythonOutlet, PythonRelay
 from signaling.sfu.sent import SentLog
 from signaling.wire.rtp import Packet
@@ -96,7 +97,7 @@ def outlet(ssrc: int, size: int, send: Callable[[bytes], None], log: SentLog) ->
     return NativeOutlet(found, ssrc, size, send, log)
 
 
-def feedback(log: SentLog) -> NativeFeedback | None:
+def feedback(log: SentLog, transport: object = None) -> NativeFeedback | None:
     """A quick reader of feedback about `log`; None where Python reads it."""
     found = media()
-    return None if found is None else NativeFeedback(found, log)
+    return None if found is None else NativeFeedback(found, log, transport)

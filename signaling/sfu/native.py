@@ -14,7 +14,6 @@ from typing import Any
 from weakref import WeakValueDictionary
 
 from signaling.sfu.codecs import Vp8Descriptor
-from signaling.sfu.gauge import Summary
 from signaling.sfu.relay import HEAD, KEEP, MAX_PASSED
 from signaling.sfu.sent import OVERHEAD, SIZE, SentLog
 from signaling.sfu.temporal import ALL, level_for
@@ -127,6 +126,7 @@ class NativeTransport:
         self.on_rtp: Plain = lambda data, now: None
         self.on_rtcp: Plain = lambda data, now: None
         self.waited = 0.0  # seconds that the packet given to `on_rtp` lay in the kernel
+        self.feedback: object = None  # what `state.calm` points into
         self._streams: Any = None
         self._relays: list[Any] = []
 
@@ -169,14 +169,13 @@ class NativeTransport:
         self.state.streams, self.state.stream_count = self._streams, len(streams)
         self.state.transport_cc, self.state.level = transport_cc & 0xFF, level & 0xFF
 
-    def take_arrivals(self) -> tuple[int, list[tuple[int, float]]]:
-        """The SSRC last heard and the (transport-wide number, time) of what C has received."""
+    def take_arrivals(self) -> tuple[int, list[int], list[float]]:
+        """The SSRC last heard and the transport-wide numbers and times of what C has received."""
         state, unpack = self.state, self.media.ffi.unpack
         count = state.arrival_count
         numbers, times = unpack(state.arrival_numbers, count), unpack(state.arrival_times, count)
-        found = list(zip(numbers, times, strict=True))
         state.arrival_count = 0
-        return state.last_ssrc, found
+        return state.last_ssrc, numbers, times
 
 
 class NativePort:
@@ -301,36 +300,7 @@ class NativeTemporal:
         return level_for(rates, frames)
 
 
-class NativeFeedback:
-    """Reads transport-wide feedback about what `log` says was sent."""
-
-    def __init__(self, media: NativeMedia, log: SentLog) -> None:
-        self._ffi, self._read = media.ffi, media.lib.told_read
-        self._log = _shared(media.ffi, log)
-        state = self._state = media.ffi.new("told_t *")
-        state.counter, state.times, state.sizes = self._log
-        state.mask = SIZE - 1
-
-    def read(self, body: bytes, latest: float | None) -> Summary | None:
-        """As `SentLog.outcomes` and `summarize` do it; None, and nothing done, if the body is
-        malformed or the receiver's clock has jumped."""
-        state = self._state
-        state.has_latest, state.latest = latest is not None, latest or 0.0
-        if not self._read(state, body, len(body)):
-            return None
-        return Summary(
-            state.known,
-            state.packets,
-            state.lost,
-            state.octets,
-            state.quickest if state.arrived else float("inf"),
-            state.last if state.arrived else None,
-            state.sent,
-            state.latest if state.has_latest else None,
-        )
-
-
-def _shared(ffi: Any, log: SentLog) -> tuple[Any, Any, Any]:
+def shared(ffi: Any, log: SentLog) -> tuple[Any, Any, Any]:
     """The log's counter, times and sizes as C sees them."""
     return (
         ffi.from_buffer("uint64_t[]", log.counter),
@@ -359,7 +329,7 @@ class NativeOutlet:
         to = send if isinstance(send, NativeTransport) else NativeTransport(media, send, send, True)
         self._to = to
         self._ring = ffi.new("sent_t[]", size)
-        self._log = _shared(ffi, log)
+        self._log = shared(ffi, log)
         state = self.state = ffi.new("outlet_t *")
         state.to, state.ssrc, state.ring, state.mask = to.state, ssrc, self._ring, size - 1
         state.log_counter, state.log_times, state.log_sizes = self._log

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import struct
 from dataclasses import dataclass
+from operator import sub
 
 from signaling.wire.rtp import unwrap
 
 TICK = 0.000250  # seconds per unit of a receive delta
 REFERENCE = 0.064  # seconds per unit of the reference time
+TICKS = round(REFERENCE / TICK)
 MAX_PACKETS = 350  # keeps a feedback below the size that SRTCP protection takes
 MAX_GAP = 4000  # a jump this wide is a restart of the sender, not loss
 MAX_STATUSES = 4096  # packets in one feedback: more than any sender of ours remembers
@@ -97,6 +99,22 @@ class Arrivals:
         if extended >= self._next:
             self._times.setdefault(extended, now)
 
+    def feedback_with(self, numbers: list[int], times: list[float]) -> list[bytes]:
+        """As `add` of each, then `feedback`; quick where they simply follow one another."""
+        first, count = self._next, len(numbers)
+        if first is not None and not self._times and 0 < count <= MAX_PACKETS:
+            reference = int(times[0] / REFERENCE)
+            ticks = [round(at / TICK) for at in times]
+            deltas = list(map(sub, ticks, [reference * TICKS, *ticks]))
+            in_order = numbers == list(range(first & 0xFFFF, (first & 0xFFFF) + count))
+            if in_order and min(deltas) >= 0 and max(deltas) <= 255:
+                self._highest, self._next = first + count - 1, first + count
+                run = struct.pack("!H", 1 << 13 | count)
+                return [self._body(first, count, reference, run + bytes(deltas))]
+        for number, at in zip(numbers, times, strict=True):
+            self.add(number, at)
+        return self.feedback()
+
     def feedback(self) -> list[bytes]:
         """Bodies of the feedback packets for everything received since the last call."""
         bodies = []
@@ -113,7 +131,7 @@ class Arrivals:
         return bodies
 
     def _encode(self, first: int, reference: int, arrivals: list[float | None]) -> bytes:
-        clock = reference * round(REFERENCE / TICK)
+        clock = reference * TICKS
         symbols: list[int] = []
         deltas = bytearray()
         for arrival in arrivals:
@@ -129,10 +147,12 @@ class Arrivals:
                 symbols.append(2)
                 deltas += struct.pack("!h", ticks)
             clock += ticks
-        body = struct.pack("!HH", first & 0xFFFF, len(symbols))
-        body += struct.pack("!I", (reference & 0xFFFFFF) << 8 | self._count & 0xFF)
+        return self._body(first, len(symbols), reference, b"".join(_chunks(symbols)) + deltas)
+
+    def _body(self, first: int, count: int, reference: int, statuses: bytes) -> bytes:
+        word = (reference & 0xFFFFFF) << 8 | self._count & 0xFF
         self._count += 1
-        body += b"".join(_chunks(symbols)) + deltas
+        body = struct.pack("!HHI", first & 0xFFFF, count, word) + statuses
         return body + b"\0" * (-len(body) % 4)
 
 

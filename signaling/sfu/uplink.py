@@ -82,18 +82,17 @@ class Uplink:
             ]
             self._native.expect(streams, self._twcc, self._level)
 
-    def _collect(self, now: float) -> None:
-        """Catches up with what native code has received."""
+    def _collect(self, now: float) -> list[bytes]:
+        """Catches up with what native code has received; returns the feedback on all that came."""
         if self._native is None:
-            return
-        self._last_ssrc, arrivals = self._native.take_arrivals()
-        for number, at in arrivals:
-            self._arrivals.add(number, at)
+            return self._arrivals.feedback()
+        self._last_ssrc, numbers, times = self._native.take_arrivals()
         for source in self._sources.values():
             if source.track.kind == "audio":
                 for level in source.track.layers[0].relay.take_levels():
                     if source.track.on_level is not None:
                         source.track.on_level(level, now)
+        return self._arrivals.feedback_with(numbers, times)
 
     def _assign(self, source: Source) -> None:
         """Streams announced by SSRC; never used with simulcast, where Firefox lists them too."""
@@ -222,21 +221,17 @@ class Uplink:
             self._report(now)
 
     def _feed_back(self, now: float) -> None:
-        self._collect(now)
-        for body in self._arrivals.feedback():
+        for body in self._collect(now):
             self._send(rtcp.transport_feedback(self._ssrc, self._last_ssrc, body))
         for source in self._sources.values():
             source.track.look(now)
-            if source.track.kind == "video":
-                for layer in source.track.layers:
-                    layer.steady_rate(now)
 
     def _report(self, now: float) -> None:
-        blocks = [
-            block
-            for source in self._sources.values()
-            for layer in source.track.layers
-            if (block := layer.report_block(now)) is not None
-        ]
+        blocks = []
+        for source in self._sources.values():
+            for layer in source.track.layers:
+                layer.steady_rate(now)  # known by the time that a line turns out narrow
+                if (block := layer.report_block(now)) is not None:
+                    blocks.append(block)
         for at in range(0, len(blocks), 31):
             self._send(rtcp.receiver_report(self._ssrc, blocks[at : at + 31]))

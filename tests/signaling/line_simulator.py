@@ -13,9 +13,11 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Protocol
 
+from signaling.sfu import media_path
 from signaling.sfu.codecs import parse_vp8
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.nack import Missing
+from signaling.sfu.native import NativeTransport
 from signaling.sfu.tracks import Layer, UpTrack
 from signaling.sfu.twcc import Arrivals
 from signaling.sfu.wishes import Wish
@@ -389,7 +391,12 @@ class Call:
         self.cameras = [Camera(self.world, chance, f"TR_{n}") for n in range(cameras)]
         self.viewer = Viewer(self.world, self._to_engine, feedback)
         self.viewer.round_trip = lambda: self.down.delay + self.down.waiting + self.up.delay
-        self.downlink = Downlink(self._to_viewer, lambda data: None)
+        media = media_path.media()
+        self._native = media and NativeTransport(media, self._to_viewer, self._to_viewer, True)
+        if self._native:
+            self._native.on_rtcp = self._on_rtcp
+        self.read_by_python = 0  # packets of RTCP
+        self.downlink = Downlink(self._native or self._to_viewer, lambda data: None)
         self.paused: list[tuple[float, str, bool]] = []
         self.downlink.on_paused = lambda sid, paused: self.paused.append((self.time, sid, paused))
         self.ssrcs = []
@@ -424,8 +431,12 @@ class Call:
         self.up.carry(len(data) + HEADERS, lambda: self._receive(data))
 
     def _receive(self, data: bytes) -> None:
+        (self._native.ingest if self._native else self._on_rtcp)(data, self.world.now)
+
+    def _on_rtcp(self, data: bytes, now: float) -> None:
+        self.read_by_python += 1
         for item in rtcp.parse(data):
-            self.downlink.on_rtcp(item, self.world.now)
+            self.downlink.on_rtcp(item, now)
 
     def run(self, seconds: float) -> None:
         self.world.run(seconds)

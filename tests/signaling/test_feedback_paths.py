@@ -10,9 +10,12 @@ from hypothesis import strategies as st
 
 from signaling.sfu import media_path
 from signaling.sfu.gauge import Summary, summarize
-from signaling.sfu.native import NativeFeedback
+from signaling.sfu.native import NativeTransport
+from signaling.sfu.native_feedback import NativeFeedback
 from signaling.sfu.sent import SIZE, SentLog
 from signaling.sfu.twcc import Arrivals, decode
+from signaling.wire import rtcp
+from tests.signaling.line_simulator import Call
 
 
 def _log(chance: random.Random, begin: int, count: int) -> SentLog:
@@ -105,3 +108,44 @@ def test_a_clock_that_jumps_is_left_to_python() -> None:
     expected = _by_python(python, body, 4000.0)
     assert expected is not None
     assert expected.jumped
+
+
+@pytest.mark.usefixtures("native_library")
+def test_a_calm_line_costs_python_little_and_is_found_narrow_as_soon(monkeypatch) -> None:
+    read, found = {}, {}
+    for path in "01":
+        monkeypatch.setenv(media_path.SETTING, path)
+        call = Call()
+        call.run(10.2)
+        read[path] = call.read_by_python
+        call.down.rate = 300_000
+        while call.downlink.budget(call.world.now) is None and call.time < 15:
+            call.run(0.05)
+        found[path] = call.time
+    assert read["1"] < read["0"] / 4
+    assert found["1"] == found["0"] < 12
+
+
+@pytest.mark.usefixtures("native_library", "setting_kept")
+def test_a_calm_line_keeps_back_no_request_and_no_loss() -> None:
+    chance, seen = random.Random(4), []
+    transport = NativeTransport(media_path.media(), seen.append, seen.append, plain=True)
+    transport.on_rtcp = lambda data, now: seen.append(data)
+    media_path.feedback(_log(chance, 1 << 16, 500), transport).gather(1.0, None)
+    well, lossy = (
+        rtcp.receiver_report(1, [rtcp.report_block(2, lost, 0, 0, 0, 0, 0)]) for lost in (0, 0.1)
+    )
+    (body,) = Arrivals().feedback_with([0, 1, 2], [100.1] * 3)
+    parts = [well, lossy, rtcp.transport_feedback(1, 2, body), rtcp.pli(1, 2), rtcp.nack(1, 2, [7])]
+    kept = 0
+    for _ in range(3000):
+        data = bytearray(b"".join(chance.choices(parts, k=chance.randint(1, 3))))
+        data[chance.randrange(2, len(data))] = chance.randrange(256)
+        data = bytes(data[: chance.choice((len(data), chance.randint(12, len(data))))])
+        seen.clear()
+        transport.ingest(data, 100.0)
+        if not seen:
+            kept += 1
+            for item in rtcp.parse(data):
+                assert isinstance(item, rtcp.TransportFeedback) or item.lost == 0
+    assert 100 < kept < 1000

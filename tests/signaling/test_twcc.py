@@ -90,3 +90,19 @@ def test_a_feedback_cut_short_is_refused(seed: int, cut: int) -> None:
             arrivals.add(seq, 1.0 + seq * chance.choice((0.001, 0.1)))
     body = arrivals.feedback()[0].rstrip(b"\0")
     assert cut >= len(body) or decode(body[:cut]) is None
+
+
+def test_arrivals_given_together_are_told_as_those_given_one_by_one() -> None:
+    chance, together, singly = random.Random(3), Arrivals(), Arrivals()
+    number, now = 60_000, 50.0
+    for _ in range(800):
+        numbers, times = [], []
+        for _ in range(chance.randrange(30)):
+            number += chance.choices((1, 3, -2), (100, 1, 1))[0]
+            now += chance.choices((0.004, 0.1, -0.002), (100, 1, 1))[0]
+            numbers.append(number & 0xFFFF)
+            times.append(now)
+            singly.add(numbers[-1], now)
+        told = together.feedback_with(numbers, times)
+        assert [decode(body) for body in told] == [decode(body) for body in singly.feedback()]
+    assert number > 0xFFFF
