@@ -68,6 +68,7 @@ def _grow(config: MediaConfig, link: socket.socket, to_close: list[socket.socket
         with socket.socket(fileno=descriptors[0]) as theirs:
             if os.fork() == 0:
                 link.close()
+                os.setsid()  # else Linux gives all workers one process's share (autogroup)
                 _in_child(lambda: work(config, int(data), theirs), nursery)  # noqa: B023
 
 
