@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-import httpx
+import aiohttp
 
 from recording.config import RecorderConfig
 from recording.job import JobSpec
@@ -33,16 +33,24 @@ class Application:
     def __init__(self, config: RecorderConfig, signer: Signer) -> None:
         self._signer, self._name = signer, config.name
         self._answered, self._trouble = False, ""
-        self._http = httpx.AsyncClient(
-            base_url=config.app_url,
+        self._url = config.app_url.rstrip("/")
+        # Not httpx, whose requests take dozens of the loop's turns: seconds, among many sessions.
+        self._http = aiohttp.ClientSession(
+            connector=aiohttp.TCPConnector(ssl=tls(config.app_url)),
             headers={"Authorization": f"Bearer {config.service_key}"},
-            timeout=TIMEOUT,
-            trust_env=False,
-            verify=tls(config.app_url),
+            timeout=aiohttp.ClientTimeout(total=TIMEOUT),
         )
 
     async def close(self) -> None:
-        await self._http.aclose()
+        await self._http.close()
+
+    async def _ask(self, method: str, path: str, **more: Any) -> bytes:
+        async with self._http.request(
+            method, self._url + path, allow_redirects=False, **more
+        ) as got:
+            if got.status >= 300:
+                raise aiohttp.ClientResponseError(got.request_info, (), status=got.status)
+            return await got.read()
 
     async def jobs(self, problem: str = "") -> Jobs | None:
         """The sessions to be recorded now; None if the application cannot say.
@@ -50,12 +58,10 @@ class Application:
         `problem` is why nothing could be written now, empty if all is well."""
         asked = {"recorder": self._name} | ({"problem": problem} if problem else {})
         try:
-            response = await self._http.get("/api/recorder/jobs", params=asked)
-            response.raise_for_status()
-            told = response.json()
+            told = json.loads(await self._ask("GET", "/api/recorder/jobs", params=asked))
             mine = tuple(_spec(job) for job in told["jobs"])
             jobs = Jobs(mine, frozenset(told.get("elsewhere", ())))
-        except (httpx.HTTPError, ValueError, KeyError, TypeError) as error:
+        except (aiohttp.ClientError, TimeoutError, ValueError, KeyError, TypeError) as error:
             self._tell(_brief(error))
             return None
         self._tell("")
@@ -84,9 +90,8 @@ class Application:
         body = json.dumps(facts, ensure_ascii=False, separators=(",", ":")).encode()
         headers = {"Content-Type": "application/json", **self._signer.headers(body)}
         try:
-            response = await self._http.post(path, content=body, headers=headers)
-            response.raise_for_status()
-        except httpx.HTTPError as error:
+            await self._ask("POST", path, data=body, headers=headers)
+        except (aiohttp.ClientError, TimeoutError) as error:
             log.warning("the application does not take %s: %s", path, _brief(error))
             return False
         return True
@@ -107,6 +112,6 @@ def _spec(job: Mapping[str, Any]) -> JobSpec:
 
 
 def _brief(error: Exception) -> str:
-    if isinstance(error, httpx.HTTPStatusError):
-        return f"HTTP {error.response.status_code}"
+    if isinstance(error, aiohttp.ClientResponseError):
+        return f"HTTP {error.status}"
     return type(error).__name__

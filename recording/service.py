@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import gc
 import logging
 import signal
 import time
@@ -24,10 +25,11 @@ log = logging.getLogger(__name__)
 
 POLL = 1.0
 BREATH = 0.2  # between turns at least, however much there is to tell
-CHECKPOINT = 5.0
+DUE = 4.5  # after a statement, so that the next is there within five
 TRY_DISK = 15.0
 LAST_WORDS = 1.0  # a supervisor waits only a few seconds for the end
 TELL_AGAIN = 30.0  # the end of a recording that the application would not take
+YOUNG = 20_000  # new objects between two looks for garbage: more than a second's frames
 TOLD = "finished.ack"  # written once the application has taken the end of a recording
 
 
@@ -35,6 +37,8 @@ def run(config: RecorderConfig) -> None:
     """Records until SIGTERM or SIGINT, then closes all segments. Raises BadConfig."""
     signer = Signer.load(config.key_file)
     config.directory.mkdir(parents=True, exist_ok=True)
+    gc.freeze()
+    gc.set_threshold(YOUNG)
     uvloop.run(_main(config, signer))
 
 
@@ -74,6 +78,7 @@ class Recorder:
 
     async def serve(self, stop: asyncio.Event) -> None:
         stopped = asyncio.create_task(stop.wait())
+        beating = asyncio.create_task(self._beat())
         jobs = Jobs()
         while not stop.is_set():
             poll = asyncio.create_task(self._ask())
@@ -91,7 +96,7 @@ class Recorder:
                 self._report_if_due(spec)
             await self._tell_finished()
             await self._pause(stopped)
-        for task in self._reports:
+        for task in (beating, *self._reports):
             task.cancel()
         await asyncio.gather(*(job.stop(final=False) for job in self._jobs.values()))
         with contextlib.suppress(TimeoutError):
@@ -99,6 +104,16 @@ class Recorder:
                 for job in self._jobs.values():
                     await self._application.checkpoint(job.status(), job.spec.checkpoint_nonce)
         await self._application.close()
+
+    async def _beat(self) -> None:
+        """Statements leave on time however long a turn takes: while the application is slow to
+        answer, or other sessions are being ended, chairs would wait for them."""
+        while True:
+            await asyncio.sleep(BREATH)
+            for session_id, job in self._jobs.items():
+                told = self._told.get(session_id)
+                if told is not None and time.monotonic() - told.when >= DUE:
+                    self._report_if_due(job.spec)
 
     async def _ask(self) -> Jobs | None:
         """Asks for jobs, and says whether they could be done: also while there are none."""
@@ -179,7 +194,7 @@ class Recorder:
         new = _Told(now, spec.checkpoint_nonce, state, max(whole, default=told.gap))
         # Told at once when recording stops or begins again, and then what is missing, because a
         # chair waits for it.
-        if now - told.when < CHECKPOINT - POLL / 2 and new == replace(told, when=now):
+        if now - told.when < DUE and new == replace(told, when=now):
             return
         self._told[spec.session_id] = new
         task = asyncio.create_task(self._report(spec))

@@ -121,7 +121,7 @@ async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
             await super().start()
             jobs.append(self)
 
-    monkeypatch.setattr(service, "CHECKPOINT", 3600.0)
+    monkeypatch.setattr(service, "DUE", 3600.0)
     monkeypatch.setattr(service, "RecordingJob", Job)
     config = RecorderConfig(app.url, SERVICE_KEY, tmp_path / "key.pem", tmp_path / "recordings")
     config.directory.mkdir()
@@ -155,5 +155,28 @@ async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
     await told("recording")
     heard(1.0)
     await told("recording", "disconnected")
+    stop.set()
+    await recording
+
+
+async def test_statements_go_on_while_the_application_is_slow_to_give_jobs(
+    app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    stop = asyncio.Event()
+
+    class Slow(Conversation):
+        async def jobs(self, problem: str = ""):
+            if app.polls:
+                await stop.wait()
+            return await super().jobs(problem)
+
+    monkeypatch.setattr(service, "DUE", 0.2)
+    config = RecorderConfig(app.url, SERVICE_KEY, tmp_path / "key.pem", tmp_path / "recordings")
+    config.directory.mkdir()
+    app.add("s1", NOWHERE)
+    recorder = service.Recorder(config, Slow(config, Signer.load(config.key_file)))
+    recording = asyncio.create_task(recorder.serve(stop))
+    await asyncio.to_thread(until, lambda: len(app.checkpoints) >= 4)
+    assert app.polls == 1
     stop.set()
     await recording
