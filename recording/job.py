@@ -15,7 +15,7 @@ from recording.errors import RecordingError
 from recording.speech import Speech, SpeechLog
 from recording.status import GapStatus, RecorderStatus, State, TrackStatus, is_fresh
 from recording.timing import LeastOffset
-from recording.track import Append, Begin, Close, Effect, Gap, TrackRecorder, WantKeyframe
+from recording.track import Append, Begin, Close, Effect, Gap, TrackRecorder, WantKeyframe, joined
 from signaling.client.client import HeadlessClient
 from signaling.client.interface import Participant, RemoteTrack
 from signaling.client.transport import now_ns
@@ -154,7 +154,7 @@ class RecordingJob:
                 if self._disk_problem:
                     await self._open_disk("disk")
                     self._start_over()
-                waiting = self._effects
+                waiting = joined(self._effects)
                 effects, self._effects = _speech_apart(waiting) if speech_only else (waiting, [])
                 until, told, said = await self._on_disk(
                     self._write, effects, tuple(self._new_gaps), tuple(self._speeches)
@@ -294,22 +294,15 @@ class RecordingJob:
 
     def _take(self, sid: str, effects: list[Effect]) -> None:
         for effect in effects:
-            match effect:
-                case WantKeyframe():
-                    self._client.request_keyframe(sid)
-                case Gap():
-                    track = self._recorders[sid].track
-                    self._new_gaps.append((effect, sid, track.participant_identity))
-                case Begin() | Append() | Close() if self._disk_problem:
-                    continue
-                case Begin() | Close():
-                    self._effects.append(effect)
-                case Append(until_ns=until_ns):
-                    self._effects.append(effect)
-                    if self._away is not None:
-                        self._away.tracks.setdefault(sid, until_ns)
-                case _:
-                    raise AssertionError(f"unknown effect {effect}")
+            if isinstance(effect, WantKeyframe):
+                self._client.request_keyframe(sid)
+            elif isinstance(effect, Gap):
+                track = self._recorders[sid].track
+                self._new_gaps.append((effect, sid, track.participant_identity))
+            elif not self._disk_problem:
+                self._effects.append(effect)
+                if self._away is not None and isinstance(effect, Append):
+                    self._away.tracks.setdefault(sid, effect.until_ns)
 
     def _end_gap_if_back(self, now: int) -> bool:
         """The gap lasts until every open microphone and camera is being recorded again."""

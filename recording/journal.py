@@ -33,7 +33,7 @@ class SegmentHead:
     height: int
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)  # a frozen one takes three times as long to make
 class Unit:
     """One VP8 frame or one Opus packet."""
 

@@ -14,6 +14,7 @@ class LeastOffset:
         self._current: int | None = None
         self._previous: int | None = None
         self._since_ns = 0
+        self.value: int | None = None
 
     def observe(self, offset_ns: int, now_ns: int) -> None:
         if now_ns - self._since_ns >= WINDOW_NS:
@@ -21,11 +22,7 @@ class LeastOffset:
             self._since_ns = now_ns
         if self._current is None or offset_ns < self._current:
             self._current = offset_ns
-
-    @property
-    def value(self) -> int | None:
-        known = [v for v in (self._current, self._previous) if v is not None]
-        return min(known) if known else None
+            self.value = offset_ns if self._previous is None else min(offset_ns, self._previous)
 
 
 class TrackClock:

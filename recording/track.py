@@ -2,6 +2,7 @@
 
 Pure: packets, reports and the time go in, effects for the disk and for the client come out."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from recording import journal, opus
@@ -39,7 +40,7 @@ class Begin:
     first: bytes
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Append:
     """Journal bytes of the open segment; on disk they make the track good until `until_ns`."""
 
@@ -67,6 +68,23 @@ class WantKeyframe:
 
 
 Effect = Begin | Append | Close | WantKeyframe | Gap
+
+
+def joined(effects: Iterable[Effect]) -> list[Effect]:
+    """The same, with all that is appended to a segment as one effect in the place of the first."""
+    found: list[Effect] = []
+    runs: dict[tuple[str, int], tuple[int, list[Append]]] = {}
+    for effect in effects:
+        if isinstance(effect, Append):
+            segment = effect.head.track, effect.head.index
+            if segment in runs:
+                runs[segment][1].append(effect)
+                continue
+            runs[segment] = len(found), [effect]
+        found.append(effect)
+    for place, run in runs.values():
+        found[place] = Append(run[0].head, b"".join([one.data for one in run]), run[-1].until_ns)
+    return found
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,9 +152,9 @@ class TrackRecorder:
         if parsed is None:
             return []
         self._heard_ns = parsed.arrival_ns = arrival_ns
-        level = rtp.audio_level(parsed, self.track.level_id)
-        if level is not None:
-            self._loudest = min(self._loudest, level)
+        level = rtp.audio_level(parsed, self.track.level_id) if parsed.extensions else None
+        if level is not None and level < self._loudest:
+            self._loudest = level
         effects: list[Effect] = []
         for item in self._reorder.push(parsed, arrival_ns):
             effects += self._in_order(item)
@@ -246,17 +264,23 @@ class TrackRecorder:
         return effects
 
     def _write(self, unit: Unit, size: tuple[int, int]) -> list[Effect]:
-        late = unit.arrival_ns - self._clock.utc_ns(unit.ticks) > STILL_NS
-        if self._returned and self._open is None and late:
-            self._clock.restart()  # a microphone that is off may stop its RTP time
-        self._returned = False
+        if self._returned:
+            self._returned = False
+            late = unit.arrival_ns - self._clock.utc_ns(unit.ticks) > STILL_NS
+            if self._open is None and late:
+                self._clock.restart()  # a microphone that is off may stop its RTP time
         self._clock.arrived(unit.ticks, unit.arrival_ns)
         effects: list[Effect] = []
-        if self._open is not None and self._repeats(unit):
+        ahead = self._ahead_ns(unit)
+        if ahead is not None and -JUMP_NS <= ahead <= 0:  # a repeat
             return []
-        self._judge_loss(unit)
-        if self._open is not None and self._must_cut(unit, size):
-            effects += self._close("cut", None if self._jumps(unit) else unit)
+        if self._unheard:
+            self._judge_loss(unit)
+        if ahead is not None:
+            if self._jumps(unit, ahead):
+                effects += self._close("cut")
+            elif unit.key and (self._needs_cut(unit) or size != self._size):
+                effects += self._close("cut", unit)
         if self._open is None:
             if not unit.key:  # only after a stall: the next keyframe begins the segment
                 return [*effects, WantKeyframe()]
@@ -265,14 +289,15 @@ class TrackRecorder:
         self._open.packets += self._new_packets
         self._new_packets = 0
         utc = self._clock.utc_ns(unit.ticks)
-        effects += self._gap(self._hole_until(unit, utc) or self._stood_still(unit, utc))
+        if self._hole or self._stall:
+            effects += self._gap(self._hole_until(unit, utc) or self._stood_still(unit, utc))
         if unit is not self._open.first:
             self._open.previous, self._open.last = self._open.last, unit
         if not self.muted:
             self.state = "recording"
         self._covered_ns, self._newest = utc, unit
         data = journal.unit_bytes(unit)
-        if self._clock.by_report and unit.key:
+        if unit.key and self._clock.by_report:
             data += journal.clock_bytes(unit.ticks, utc)
         effects.append(Append(self._open.head, data, utc))
         return effects
@@ -284,7 +309,7 @@ class TrackRecorder:
         joins = before is not None and (
             0 < unit.ticks - before.ticks <= (opus.samples(before.data) or 0)
         )
-        if self._unheard and joins:
+        if joins:
             self._unheard = 0
             self._hole = None if self._hole == "loss" else self._hole
         self._count_lost()
@@ -361,27 +386,20 @@ class TrackRecorder:
             Close(segment.head, start, last_ticks, segment.packets, lost, tuple(segment.gaps), why)
         ]
 
-    def _must_cut(self, unit: Unit, size: tuple[int, int]) -> bool:
-        if self._jumps(unit):
-            return True
-        return unit.key and (self._needs_cut(unit) or size != self._size)
-
     def _needs_cut(self, unit: Unit | None = None) -> bool:
         if self._open is None:
             return False
         until = (unit or self._open.last).ticks
         return (until - self._open.first.ticks) * 1_000_000_000 >= SEGMENT_NS * self._rate
 
-    def _ahead_ns(self, unit: Unit) -> int:
-        assert self._open is not None
+    def _ahead_ns(self, unit: Unit) -> int | None:
+        """Of the open segment's last unit."""
+        if self._open is None:
+            return None
         return (unit.ticks - self._open.last.ticks) * 1_000_000_000 // self._rate
 
-    def _jumps(self, unit: Unit) -> bool:
+    def _jumps(self, unit: Unit, ahead: int) -> bool:
         assert self._open is not None
-        ahead = self._ahead_ns(unit)
         if self.track.source == "screen_share" and ahead > 0:
             ahead -= unit.arrival_ns - self._open.last.arrival_ns  # for as long it did not move
         return abs(ahead) > JUMP_NS
-
-    def _repeats(self, unit: Unit) -> bool:
-        return -JUMP_NS <= self._ahead_ns(unit) <= 0

@@ -20,7 +20,10 @@ class FrameHeader:
     height: int
 
 
-@dataclass(frozen=True, slots=True)
+FOLLOWING = FrameHeader(False, 0, 0)
+
+
+@dataclass(slots=True)
 class Picture:
     """A whole frame whose references have all been handed over before it. `arrival_ns` is that of
     its last packet."""
@@ -65,7 +68,7 @@ def frame_header(frame: bytes) -> FrameHeader | None:
     if tag >> 1 & 7 > 3 or len(frame) < overhead or (tag >> 5) + overhead > len(frame):
         return None
     if not key:
-        return FrameHeader(False, 0, 0)
+        return FOLLOWING
     if frame[3:6] != b"\x9d\x01\x2a":
         return None
     width = int.from_bytes(frame[6:8], "little") & 0x3FFF

@@ -108,6 +108,7 @@ def _opus_template(channels: int) -> bytes:
 def decodes(head: SegmentHead, keyframe: bytes) -> bool:
     """Whether a picture's keyframe really is a picture of the size it says."""
     context = av.CodecContext.create("vp8", "r")
+    context.thread_count = 2  # not one for each core; with one, damage passes unnoticed
     try:
         frames = context.decode(av.Packet(keyframe))
     except av.FFmpegError:

@@ -32,6 +32,7 @@ class StreamReceiver:
         self._highest = 0
         self._missing: dict[int, _Missing] = {}
         self._jitter = 0.0
+        self._timestamp = -1
         self._transit: float | None = None
         self._reported = (0, 0)  # expected, received at the last report
         self._report: tuple[int, int] | None = None  # middle of NTP, arrival
@@ -49,11 +50,13 @@ class StreamReceiver:
         gap = number - self._highest - 1
         if gap > MAX_MISSING:
             self.given_up += gap
-        else:
+        elif gap:
             for lost in range(self._highest + 1, number):
                 self._missing[lost] = _Missing(now_ns, 0)
         self._highest = number
-        self._count_jitter(timestamp, now_ns)
+        if timestamp != self._timestamp:  # once for all packets of a picture, as browsers do
+            self._timestamp = timestamp
+            self._count_jitter(timestamp, now_ns)
 
     def sender_report(self, ntp: int, now_ns: int) -> None:
         self._report = ((ntp >> 16) & 0xFFFFFFFF, now_ns)

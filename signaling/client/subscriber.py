@@ -14,7 +14,7 @@ from signaling.client.interface import ClientHandler, RemoteTrack
 from signaling.client.receiver import NACK_AGAIN_NS, StreamReceiver
 from signaling.client.roster import Roster, source_name, track_kind
 from signaling.client.transport import MediaTransport, now_ns
-from signaling.wire import rtcp, sdp
+from signaling.wire import rtcp, rtp, sdp
 
 CLOCK_RATES = {"audio": 48000, "video": 90000}
 MIMES = {"audio": "audio/opus", "video": "video/vp8"}
@@ -158,11 +158,12 @@ class Subscriber:
             self._picture_loss(stream, now_ns())
 
     def _rtp(self, data: bytes, arrival_ns: int) -> None:
-        stream = self._streams.get(int.from_bytes(data[8:12]))
+        _, _, seq, timestamp, ssrc = rtp.HEAD(data)
+        stream = self._streams.get(ssrc)
         if stream is None:
             return
         receiver = stream.receiver
-        receiver.received_packet(int.from_bytes(data[2:4]), int.from_bytes(data[4:8]), arrival_ns)
+        receiver.received_packet(seq, timestamp, arrival_ns)
         if receiver.waiting and self._nack_timer is None:
             self._nack()
         self._handler.on_rtp(stream.track, data, arrival_ns)

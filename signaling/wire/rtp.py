@@ -163,13 +163,17 @@ def unwrap(value: int, reference: int, bits: int = 16) -> int:
 class Unwrapper:
     """Widens a wrapping counter: values within half the range of the highest keep their order."""
 
-    __slots__ = ("_bits", "_highest")
+    __slots__ = ("_bits", "_highest", "_mask")
 
     def __init__(self, bits: int) -> None:
-        self._bits = bits
+        self._bits, self._mask = bits, (1 << bits) - 1
         self._highest = 0
 
     def widen(self, value: int) -> int:
+        ahead = value - self._highest & self._mask
+        if self._highest and ahead <= self._mask >> 1:  # as nearly always
+            self._highest += ahead
+            return self._highest
         # The first is put a cycle up, so that an earlier straggler stays positive.
         number = unwrap(value, self._highest or value + (1 << self._bits), self._bits)
         self._highest = max(self._highest, number)
