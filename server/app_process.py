@@ -1,5 +1,6 @@
 """Runs the application under uvicorn: `chibo app`."""
 
+import gc
 import signal
 import sys
 
@@ -17,6 +18,7 @@ STOP_SECONDS = 2  # for requests under way; live sockets reconnect by themselves
 # has not fetched half a minute after the end of this is cut off. Load balancers keep theirs for 60
 # seconds: were ours the shorter, they would now and then ask on one that we have just closed.
 KEPT_SECONDS = 75
+YOUNG = 20_000  # new objects between two looks for garbage: most of a request's are gone by then
 PING_SECONDS = 10.0  # a line that is silent this long twice is gone
 
 
@@ -50,6 +52,8 @@ def run_app(config: Config) -> None:
     server = RenewingServer(uvicorn_config(create_app(config), config))
     # uvicorn, having stopped, raises the signal again; what our caller does at its end comes then.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
+    gc.freeze()  # looking through all that was imported would stop every session for a while
+    gc.set_threshold(YOUNG)
     server.run()
     if not server.started:
         raise SystemExit(3)

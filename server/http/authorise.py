@@ -58,7 +58,7 @@ async def principal_of(services: CoreServices, request: HTTPConnection, now: dat
     token = cookie(request, cookie_name(config))
     if not token or len(token) > 100:
         return ANONYMOUS
-    principal, last_seen = await services.database.read(_account, token_hash(token), now)
+    principal, last_seen = await services.database.read_in_turn(_account, token_hash(token), now)
     if principal.sign_in_id and principal.complete and now - last_seen > SEEN_EVERY:
         await services.database.write(sign_ins.touch, principal.sign_in_id, now)
     return principal

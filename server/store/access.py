@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, and_, select
+from sqlalchemy import Connection, RowMapping, and_, bindparam, select
 
 from server.store.peer_tables import peer
 from server.store.tables import account, cell, event, event_payload, member, role, summons
@@ -15,6 +15,46 @@ from server.store.tables import sign_in as sign_in_table
 LEADERS = ("secretary", "deputy")
 # The events that shut a person out of a session; the second one's last word counts.
 REMOVED, STANDING = "removed", "standing-noted"
+
+_STAYS = member.c.left_at.is_(None)  # it is never set ahead
+# Asked for every ballot, and dearer to build than to run.
+_SIGN_IN = (
+    select(sign_in_table, account.c.name, account.c.phone)
+    .join(account, account.c.id == sign_in_table.c.account_id)
+    .where(
+        sign_in_table.c.token_hash == bindparam("token"),
+        sign_in_table.c.revoked_at.is_(None),
+        sign_in_table.c.expires_at > bindparam("now"),
+        account.c.disabled.is_(False),
+    )
+)
+_ROLES = select(role.c.role, role.c.cell_id).where(
+    role.c.account_id == bindparam("account"), role.c.ended_at.is_(None)
+)
+_MEMBERSHIPS = (
+    select(member.c.id, member.c.cell_id, member.c.temporary)
+    .where(member.c.account_id == bindparam("account"), _STAYS)
+    .order_by(member.c.created_at, member.c.id)
+)
+_SESSION = select(session_table.c.cell_id, session_table.c.stage).where(
+    session_table.c.id == bindparam("session")
+)
+_SUMMONED = (
+    select(member.c.id, summons.c.person)
+    .join(summons, summons.c.member_id == member.c.id)
+    .where(summons.c.session_id == bindparam("session"))
+    .where(member.c.account_id == bindparam("account"), _STAYS)
+)
+_SHUTTING_OUT = (
+    select(event.c.type, event_payload.c.body)
+    .join(
+        event,
+        and_(event.c.session_id == event_payload.c.session_id, event.c.seq == event_payload.c.seq),
+    )
+    .where(event.c.session_id == bindparam("session"))
+    .where((event.c.type == REMOVED) | (event.c.type == STANDING))
+    .order_by(event.c.seq)
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,25 +70,12 @@ class Standing:
 
 def sign_in_by_token(conn: Connection, token_hash: str, now: datetime) -> RowMapping | None:
     """The living sign-in and its account, or None: unknown, expired, revoked or disabled."""
-    query = (
-        select(sign_in_table, account.c.name, account.c.phone)
-        .join(account, account.c.id == sign_in_table.c.account_id)
-        .where(
-            sign_in_table.c.token_hash == token_hash,
-            sign_in_table.c.revoked_at.is_(None),
-            sign_in_table.c.expires_at > now,
-            account.c.disabled.is_(False),
-        )
-    )
-    return conn.execute(query).mappings().first()
+    return conn.execute(_SIGN_IN, {"token": token_hash, "now": now}).mappings().first()
 
 
 def roles_held(conn: Connection, account_id: str) -> frozenset[tuple[str, str | None]]:
     """(role, cell or None) pairs. A leader who left the cell leads it no more."""
-    query = select(role.c.role, role.c.cell_id).where(
-        role.c.account_id == account_id, role.c.ended_at.is_(None)
-    )
-    held = conn.execute(query).all()
+    held = conn.execute(_ROLES, {"account": account_id}).all()
     if not held:  # as with most members
         return frozenset()
     here = {cell_id for _, cell_id in memberships(conn, account_id)}
@@ -59,19 +86,14 @@ def roles_held(conn: Connection, account_id: str) -> frozenset[tuple[str, str | 
 
 def memberships(conn: Connection, account_id: str) -> list[tuple[str, str]]:
     """(member, cell) pairs the account has today, the home cell first."""
-    query = (
-        select(member.c.id, member.c.cell_id, member.c.temporary)
-        .where(member.c.account_id == account_id, _stays())
-        .order_by(member.c.created_at, member.c.id)
-    )
-    rows = conn.execute(query).all()
+    rows = conn.execute(_MEMBERSHIPS, {"account": account_id}).all()
     return [(m, c) for m, c, _ in sorted(rows, key=lambda row: row[2] == "here")]
 
 
 def member_in(conn: Connection, account_id: str, cell_id: str) -> str | None:
     """The account's member in this cell, unless they have left it."""
     query = select(member.c.id).where(
-        member.c.account_id == account_id, member.c.cell_id == cell_id, _stays()
+        member.c.account_id == account_id, member.c.cell_id == cell_id, _STAYS
     )
     return conn.execute(query).scalar()
 
@@ -114,19 +136,11 @@ def cell_of_session(conn: Connection, session_id: str) -> str | None:
 
 def standing(conn: Connection, session_id: str, account_id: str) -> Standing | None:
     """None when there is no such session."""
-    found = conn.execute(
-        select(session_table.c.cell_id, session_table.c.stage).where(
-            session_table.c.id == session_id
-        )
-    ).first()
+    found = conn.execute(_SESSION, {"session": session_id}).first()
     if found is None:
         return None
     cell_id, stage = found
-    on_roster = conn.execute(
-        select(member.c.id, summons.c.person)
-        .join(summons, summons.c.member_id == member.c.id)
-        .where(summons.c.session_id == session_id, member.c.account_id == account_id, _stays())
-    ).first()
+    on_roster = conn.execute(_SUMMONED, {"session": session_id, "account": account_id}).first()
     held = roles_held(conn, account_id)
     leads = any((name, cell_id) in held for name in LEADERS)
     mine = on_roster.id if on_roster else member_in(conn, account_id, cell_id) if leads else None
@@ -142,18 +156,7 @@ def removed_from(conn: Connection, session_ids: Iterable[str], account_id: str) 
 
 def shut_out(conn: Connection, session_id: str, person: str) -> str:
     """Why this person may not come in: removed, which stays, or barred by their standing."""
-    told = conn.execute(
-        select(event.c.type, event_payload.c.body)
-        .join(
-            event,
-            and_(
-                event.c.session_id == event_payload.c.session_id,
-                event.c.seq == event_payload.c.seq,
-            ),
-        )
-        .where(event.c.session_id == session_id, event.c.type.in_((REMOVED, STANDING)))
-        .order_by(event.c.seq)
-    )
+    told = conn.execute(_SHUTTING_OUT, {"session": session_id})
     about = {kind: body for kind, body in told if f'"person":"{person}"' in body}
     if REMOVED in about:
         return "removed_from_session"
@@ -169,11 +172,7 @@ def _keeping(conn: Connection, account_id: str) -> Any:
     """The membership (id, cell) whose cell answers for the account."""
     query = (
         select(member.c.id, member.c.cell_id)
-        .where(member.c.account_id == account_id, _stays())
+        .where(member.c.account_id == account_id, _STAYS)
         .order_by(member.c.created_at, member.c.id)
     )
     return conn.execute(query.limit(1)).first()
-
-
-def _stays() -> Any:
-    return member.c.left_at.is_(None)  # it is never set ahead

@@ -19,6 +19,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from server.http.errors import BadInput, Unavailable
 
 AWAY, FULL = "database_away", "disk_full"  # codes of refusals
+IN_TURN = 32  # readings of a crowd that wait for a thread at once
 log = structlog.get_logger()
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -38,6 +39,7 @@ class Database:
         self._writing = self.engine.execution_options(immediate=True)
         self._writers = ThreadPoolExecutor(1 if self.sqlite else 8, "db-write")
         self._readers = ThreadPoolExecutor(4 if self.sqlite else 8, "db-read")
+        self._turns = asyncio.Semaphore(IN_TURN)
         self.trouble = ""  # "", or why the last attempt failed: database_away, disk_full
 
     async def read(
@@ -50,6 +52,17 @@ class Database:
                 return f(conn, *args, **kwargs)
 
         return await asyncio.get_running_loop().run_in_executor(self._readers, run)
+
+    async def read_in_turn(
+        self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
+    ) -> T:
+        """`read` for what hundreds begin in the same second. They queue here, so that work which
+        has begun, and the recorder's statements, do not wait behind all of them at every step."""
+        async with self._turns:
+            return await self.read(f, *args, **kwargs)
+
+    def crowded(self) -> bool:
+        return self._turns.locked()
 
     async def write(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs

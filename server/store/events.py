@@ -4,12 +4,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, Row, insert, select, update
+from sqlalchemy import Connection, Row, bindparam, insert, select, update
 from sqlalchemy.exc import IntegrityError, OperationalError
 
 from server.session.log.chain import GENESIS, Entry
 from server.store import notices
 from server.store.tables import event, event_payload, session
+
+_HEAD = select(session.c.head_seq, session.c.head_hash).where(session.c.id == bindparam("session"))
 
 
 class HeadMoved(Exception):
@@ -18,9 +20,7 @@ class HeadMoved(Exception):
 
 def head(conn: Connection, session_id: str) -> tuple[int, str] | None:
     """The last seq and hash; None when there is no such session."""
-    row = conn.execute(
-        select(session.c.head_seq, session.c.head_hash).where(session.c.id == session_id)
-    ).first()
+    row = conn.execute(_HEAD, {"session": session_id}).first()
     return None if row is None else (row.head_seq, row.head_hash)
 
 

@@ -9,7 +9,8 @@ from server.session.view.editions import Edition
 
 COALESCE = 0.1  # seconds: at most ten editions a second
 SHARE = 4  # what the last editions took to make and send is followed by this many times the pause
-LONGEST = 1.0  # seconds: however many there are, screens are no staler than this
+LONGEST = 1.0  # seconds: however many there are, the pause is no longer than this
+LET_PASS = 2.0  # seconds more, at most, while requests queue
 
 
 @dataclass(slots=True)
@@ -20,13 +21,18 @@ class _Shown:
 
 
 class Screens:
-    """`version` says how often a session's views may have changed so far; `make` builds one."""
+    """`version` says how often a session's views may have changed so far; `make` builds one;
+    `crowded` says that people's requests are queueing."""
 
     def __init__(
-        self, version: Callable[[str], int], make: Callable[[str, int], Awaitable[Edition]]
+        self,
+        version: Callable[[str], int],
+        make: Callable[[str, int], Awaitable[Edition]],
+        crowded: Callable[[], bool] = lambda: False,
     ) -> None:
         self._version = version
         self._make = make
+        self._crowded = crowded
         self._shown: dict[str, _Shown] = {}
 
     async def newest(self, session_id: str) -> Edition:
@@ -39,9 +45,16 @@ class Screens:
                 return last
             if last is not None:
                 await asyncio.sleep(max(0.0, shown.at + self._pause() - time.monotonic()))
+                await self._let_pass()
             shown.edition = await self._make(session_id, self._version(session_id))
             shown.at = time.monotonic()
             return shown.edition
+
+    async def _let_pass(self) -> None:
+        """A commune's ballots are acknowledged first, and shown together."""
+        until = time.monotonic() + LET_PASS
+        while self._crowded() and time.monotonic() < until:  # noqa: ASYNC110
+            await asyncio.sleep(COALESCE)
 
     def _pause(self) -> float:
         """By the cost of all sessions that were shown lately: they share one process."""

@@ -68,7 +68,7 @@ class SessionService:
         self.hub = Hub(database, keys, config.instance, clock)
         self.log = self.hub.log
         self.media = MediaKeeper(config, database, self.log, clock, self.hub.wake_some)
-        self.screens = Screens(self.hub.version, self._edition)
+        self.screens = Screens(self.hub.version, self._edition, database.crowded)
         self.hub.unwatched = self._unwatched
         self.hub.lapsed = self._end_leaderless
         self._database = database

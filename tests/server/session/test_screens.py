@@ -1,10 +1,13 @@
 """Making screens leaves the process's time to what people do, however many sessions it serves."""
 
+import asyncio
+import threading
 import time
 from types import SimpleNamespace
 from typing import Any
 
 from server.session.running.screens import Screens
+from server.store.database import IN_TURN, Database
 
 COST = 0.05  # seconds of making and sending one edition
 
@@ -21,3 +24,26 @@ async def test_sessions_share_the_time_that_screens_may_take() -> None:
     begun, version = time.monotonic(), 1
     await screens.newest("a")
     assert time.monotonic() - begun > 4 * 4 * COST - 0.05, "as if it had the process for itself"
+
+
+async def test_a_crowd_is_served_before_screens_and_keeps_nothing_else_waiting(tmp_path) -> None:
+    database, done, gate = Database(f"sqlite:///{tmp_path}/db"), [], threading.Event()
+    version = 0
+
+    def read(_conn: Any, name: str) -> None:
+        gate.wait(10)
+        done.append(name)
+
+    async def made(_session: str, number: int) -> Any:
+        done.append(f"screen {number}")
+        return SimpleNamespace(number=number, cost=0.0)
+
+    screens = Screens(lambda _session: version, made, database.crowded)
+    await screens.newest("a")
+    version = 1
+    asyncio.get_running_loop().call_later(0.3, gate.set)
+    ballots = [database.read_in_turn(read, "ballot") for _ in range(10 * IN_TURN)]
+    await asyncio.gather(*ballots, database.read(read, "statement"), screens.newest("a"))
+    database.close()
+    assert done.index("statement") < 5 * IN_TURN
+    assert done.index("screen 1") > 8 * IN_TURN
