@@ -1,12 +1,13 @@
 """What the application's handlers share; built by `server.app`."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from server.core import CoreServices
 from server.http.guard import Guard
 from server.http.rates import Rates
 from server.operations.looking import Senses
 from server.operations.measures import Measures
+from server.recordings.recipients import Recipients
 from server.session.running.service import SessionService
 
 
@@ -18,3 +19,4 @@ class Services(CoreServices):
     measures: Measures
     senses: Senses
     web_bundle: str  # SHA-256 of the web bundle served; empty when none is built
+    recipients: Recipients = field(default_factory=Recipients)

@@ -31,7 +31,7 @@ from server.operations.looking import Senses
 from server.operations.watchman import Watchman
 from server.outgoing.sending import send_due
 from server.portal.evidence import Keeper
-from server.store import leases, upkeep
+from server.store import leases, submission, upkeep
 from server.store import reports as report_store
 from server.store.schema import require_current
 from server.submission.app_client import AppAway, AppClient
@@ -252,8 +252,10 @@ class Worker:
         for gone in set(followers) - {*running, *ended}:
             del followers[gone]
         due = [s for s in (*running, *ended) if self._is_due(s)]
-        if not running and not ended:
+        unlinked = bool(due) and await database.read(submission.committee) is None
+        if unlinked or not (running or ended):
             await self._note_committee(away=False)  # nobody is missed
+            return
         await asyncio.gather(*(self._witness_one(session_id) for session_id in due))
 
     async def _note_committee(self, away: bool) -> None:

@@ -19,7 +19,6 @@ from server.session.log import events as e
 from server.session.running.media import recorder_token
 from server.store import recordings as store
 from server.store import sessions, transcripts, vault
-from server.vault.keys import recipient_for
 from server.words import jobs as words
 
 
@@ -43,8 +42,9 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     services.senses.hear(recorder, asked.get("problem", "")[:200], call.now)
     may_caption = mine and services.config.words.captions
     captioned = await services.database.read(transcripts.captioned, call.now) if may_caption else ()
-    for session_id in sorted(mine):
-        state = await services.session.state(session_id)
+    services.recipients.keep(running)
+    for state in await services.session.log.states(sorted(mine)):
+        session_id = state.session
         jobs.append(
             m.RecorderJob(
                 session_id=session_id,
@@ -55,7 +55,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
                 started_at=state.waiting_at or state.time,
                 checkpoint_nonce=state.recorder.nonce,
                 captions=session_id in captioned,
-                recipient=await recipient_for(services, session_id),
+                recipient=await services.recipients.of(services, session_id, recorder),
             )
         )
     return m.RecorderJobs(jobs=jobs, elsewhere=sorted(running - mine))

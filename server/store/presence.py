@@ -5,6 +5,7 @@ And what such a device is to tell its owner now."""
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
+from typing import NamedTuple
 
 from sqlalchemy import Connection, bindparam, delete, select, text
 
@@ -14,7 +15,7 @@ LEASE = timedelta(seconds=15)
 _KEY = ("session_id", "person", "device")
 _THESE = delete(presence).where(*(presence.c[name] == bindparam(f"its_{name}") for name in _KEY))
 # Asked every second of every session, and dearer to build than to run.
-_DEVICES = select(presence).where(
+_DEVICES = select(*(presence.c[name] for name in (*_KEY, "line", "microphone", "camera"))).where(
     presence.c.session_id.in_(bindparam("sessions", expanding=True)),
     presence.c.expires_at > bindparam("now"),
 )
@@ -34,8 +35,7 @@ class Lease:
     age: timedelta
 
 
-@dataclass(frozen=True, slots=True)
-class Device:
+class Device(NamedTuple):
     session: str
     person: str
     device: str
@@ -47,7 +47,7 @@ class Device:
 def database_now(conn: Connection) -> datetime:
     """The one clock that all instances share."""
     if conn.dialect.name == "sqlite":
-        told = conn.execute(text("SELECT strftime('%Y-%m-%dT%H:%M:%f', 'now')")).scalar_one()
+        told = conn.exec_driver_sql("SELECT strftime('%Y-%m-%dT%H:%M:%f', 'now')").scalar_one()
         return datetime.fromisoformat(told).replace(tzinfo=UTC)
     told = conn.execute(text("SELECT clock_timestamp()")).scalar_one()
     assert isinstance(told, datetime)
@@ -89,7 +89,7 @@ def reap(conn: Connection) -> None:
 def devices(conn: Connection, session_ids: Iterable[str]) -> list[Device]:
     """The devices with a running lease in these sessions."""
     rows = conn.execute(_DEVICES, {"sessions": list(session_ids), "now": database_now(conn)})
-    return [Device(r.session_id, r.person, r.device, r.line, r.microphone, r.camera) for r in rows]
+    return [Device(*row) for row in rows.all()]
 
 
 def sessions_with_leases(conn: Connection) -> set[str]:

@@ -152,14 +152,7 @@ class Hub:
         state = await self.log.state(session_id)
         if state.stage in ENDED:
             return
-        held = await self._database.read(presence.devices, [session_id])
-        alive = frozenset(device.person for device in held)
-        last = await self._database.read(store.last_checkpoint, session_id)
-        heard = last["received_at"] if last else None
-
-        def decide(state: State, now: datetime) -> list[system.Event]:
-            return [*system.presence(state, alive, now), *system.silence(state, heard, now)]
-
+        decide = await self._database.read(_signs, session_id)
         if decide(state, self._clock()):
             await self.log.append(session_id, SYSTEM, None, self._clock(), decide)
         state = self.log.cached(session_id) or state
@@ -208,16 +201,21 @@ class Hub:
         watched = list(self._watches)
         if watched and (turn % HEADS_EVERY == 0 or not self._told):
             await self.log.moved(watched)
-        if turn % GATHER_EVERY == 0:
-            for session_id in watched:
-                before = self._seen.get(session_id)
-                after = await self._gather(session_id)
-                if before is None or _shown(after) != _shown(before):
-                    self.wake(session_id)
+        if turn % GATHER_EVERY == 0 and watched:
+            await self._gather_all(watched)
         if turn % LEASES_EVERY == 0:
             await self._renew(list(self._devices))
-            for session_id in await self._database.write(_going_on):
-                await self.look_at(session_id)
+            if going_on := await self._database.write(_going_on):
+                await self._look_at_all(sorted(going_on))
+
+    async def _look_at_all(self, session_ids: list[str]) -> None:
+        """One reading for all; where it shows something, the log is written from a fresh one."""
+        states = await self.log.states(session_ids)
+        signs = await self._database.read(lambda conn: [_signs(conn, one) for one in session_ids])
+        now = self._clock()
+        for state, decide in zip(states, signs, strict=True):
+            if decide(state, now) or lapsed(state, self.serving_since, now):
+                await self.look_at(state.session)
 
     async def _renew(self, keys: list[tuple[str, str, str]]) -> None:
         now = time.monotonic()
@@ -240,10 +238,27 @@ class Hub:
         if leases:
             await self._database.write(presence.renew, self._instance, leases)
 
+    async def _gather_all(self, session_ids: list[str]) -> None:
+        """In one reading: one for each would wait each time behind a commune's ballots."""
+        states = [self.log.cached(one) or await self.log.state(one) for one in session_ids]
+        known = dict(self._seen)
+        found = await self._database.read(
+            lambda conn: [gather(conn, state.session, state.stage in ENDED) for state in states]
+        )
+        for state, around in zip(states, found, strict=True):
+            before = known.get(state.session)
+            if self._seen.get(state.session) is before:  # else something newer is there by now
+                after = await self._note(self.log.cached(state.session) or state, around)
+                if before is None or _shown(after) != _shown(before):
+                    self.wake(state.session)
+
     async def _gather(self, session_id: str) -> _Seen:
         state = self.log.cached(session_id) or await self.log.state(session_id)
-        now = self._clock()
         found = await self._database.read(gather, session_id, state.stage in ENDED)
+        return await self._note(state, found)
+
+    async def _note(self, state: State, found: Surroundings) -> _Seen:
+        now = self._clock()
         changed, roster_at = await self._recounted(state)
         around = replace(
             found,
@@ -253,8 +268,8 @@ class Hub:
             room_code=self._room_code(state, now),
         )
         seen = _Seen(around, _by_clock(state, around.facts(), now), roster_at)
-        if session_id in self._watches:
-            self._seen[session_id] = seen
+        if state.session in self._watches:
+            self._seen[state.session] = seen
         return seen
 
     async def _recounted(self, state: State) -> tuple[tuple[str, ...], float]:
@@ -292,6 +307,18 @@ def _by_clock(state: State, facts: Facts, now: datetime) -> tuple[object, ...]:
 
 async def _nothing(_session_id: str) -> None:
     pass
+
+
+def _signs(conn: Connection, session_id: str) -> Callable[[State, datetime], list[system.Event]]:
+    """What follows for the log from who is heard now, devices and recorder."""
+    alive = frozenset(device.person for device in presence.devices(conn, [session_id]))
+    last = store.last_checkpoint(conn, session_id)
+    heard = last["received_at"] if last else None
+
+    def decide(state: State, now: datetime) -> list[system.Event]:
+        return [*system.presence(state, alive, now), *system.silence(state, heard, now)]
+
+    return decide
 
 
 def _going_on(conn: Connection) -> set[str]:

@@ -83,6 +83,12 @@ class SessionLog:
         async with hot.lock:
             return await self._catch_up(hot)
 
+    async def states(self, session_ids: list[str]) -> list[State]:
+        """The newest folds of many, for one query where nothing is new. Raises NotFound."""
+        if session_ids:
+            await self.moved(session_ids)
+        return [self.cached(one) or await self.state(one) for one in session_ids]
+
     def cached(self, session_id: str) -> State | None:
         """The fold as this process last knew it."""
         hot = self._hot.get(session_id)
@@ -182,7 +188,7 @@ class SessionLog:
         heads = await self._database.read(store.heads, session_ids)
         for session_id, seq in heads.items():
             hot = self._hot.get(session_id)
-            if hot is not None and hot.state is not None and hot.state.seq != seq:
+            if hot is not None and hot.state is not None and hot.state.seq < seq:
                 async with hot.lock:
                     await self._catch_up(hot)
 

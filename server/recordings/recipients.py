@@ -1,0 +1,24 @@
+"""To what each running session is being sealed."""
+
+from collections.abc import Collection
+
+from server.core import CoreServices
+from server.vault.keys import recipient_for
+
+
+class Recipients:
+    """A recorder asks every second and heeds its first answer: the key is opened once for it."""
+
+    def __init__(self) -> None:
+        self._told: dict[str, tuple[str, str]] = {}  # by session: which recorder, what
+
+    async def of(self, services: CoreServices, session_id: str, recorder: str) -> str:
+        """A recorder without a name may be a new one each time."""
+        to, recipient = self._told.get(session_id, ("", ""))
+        if not recorder or to != recorder:
+            recipient = await recipient_for(services, session_id)
+            self._told[session_id] = recorder, recipient
+        return recipient
+
+    def keep(self, running: Collection[str]) -> None:
+        self._told = {session: told for session, told in self._told.items() if session in running}
