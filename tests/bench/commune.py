@@ -1,6 +1,7 @@
 """A commune's installation as `chibo serve` runs it: many cells, each with a session for now."""
 
 import asyncio
+import json
 import os
 import secrets
 import signal
@@ -36,12 +37,13 @@ class Commune:
     def __init__(self, folder: Path, cells: int, members: int) -> None:
         self.port, self.media_port, tcp, udp = free_ports(4)
         self.host = f"127.0.0.1:{self.port}"
+        self._data = folder / "data"
         self.log = folder / "serve.log"
         self._env = with_secrets(
             {
                 "CHIBO_KIND": "cell",
                 "CHIBO_SCRIBE": "off",
-                "CHIBO_DATA": str(folder / "data"),
+                "CHIBO_DATA": str(self._data),
                 "CHIBO_HOST": "127.0.0.1",
                 "CHIBO_PORT": str(self.port),
                 "CHIBO_PUBLIC_URL": f"http://{self.host}",
@@ -91,6 +93,18 @@ class Commune:
             return max(int(float(s[1])) for s in samples if s[0].startswith("chibo_media_yielding"))
         return 0
 
+    def recorded(self) -> dict[str, float]:
+        """What is missing from all recordings: % of packets, and seconds of gaps."""
+        records = [
+            json.loads(line)
+            for path in self._data.rglob("manifest.jsonl")
+            for line in path.read_text().splitlines()
+        ]
+        segments = [one for one in records if one["type"] == "segment"]
+        lost, packets = (sum(one[name] for one in segments) for name in ("lost", "packets"))
+        gaps = sum(one["to_ms"] - one["from_ms"] for one in records if one["type"] == "gap")
+        return {"lost": round(100 * lost / (lost + packets), 3), "gaps": round(gaps / 1000, 1)}
+
     def stop(self) -> None:
         self._child.send_signal(signal.SIGINT)
         try:
@@ -136,14 +150,18 @@ async def _settle(config: Config, host: str, cells: int, members: int) -> list[l
     return found
 
 
-def dropped(pids: dict[str, int]) -> dict[str, int]:
-    """Datagrams that the kernel threw away because their reader was late, by process."""
+def socket_owners(pids: dict[str, int]) -> dict[str, str]:
     owners = {}
     for name, pid in pids.items():
         for one in tree(pid):
             for handle in Path(f"/proc/{one}/fd").iterdir():
                 with suppress(OSError):
                     owners[os.readlink(handle)] = name
+    return owners
+
+
+def dropped(owners: dict[str, str]) -> dict[str, int]:
+    """Datagrams that the kernel threw away because their reader was late, by process."""
     found: Counter[str] = Counter()
     for line in Path("/proc/net/udp").read_text().splitlines()[1:]:
         words = line.split()

@@ -58,14 +58,14 @@ class Crowd:
 
 @contextmanager
 def crowd(
-    url: str, quality: int, scenery: Scenery | None = None, cores: int | None = None
+    url: str, quality: int, scenery: Scenery | None = None, thrifty: bool = False
 ) -> Iterator[Crowd]:
     """Subscribers ask for the simulcast layer `quality`; without scenery, packets are made up.
-    Where one core is enough for all, `cores=1` makes them a third cheaper."""
+    A `thrifty` crowd shares its cores with the server: one thread, sockets read in batches."""
     assert LOAD.exists(), "build/bench-load is not there; `make build/bench-load` needs Go"
     child = subprocess.Popen(
         [str(LOAD)],
-        env=os.environ | ({"GOMAXPROCS": str(cores)} if cores else {}),
+        env=os.environ | ({"GOMAXPROCS": "1", "GOGC": "400"} if thrifty else {}),
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         text=True,
@@ -73,7 +73,7 @@ def crowd(
     try:
         plan = {"url": url, "quality": quality, **(scenery.plan if scenery else {})}
         people = Crowd(child)
-        people._tell(plan)
+        people._tell(plan | {"thrifty": thrifty})
         yield people
     finally:
         child.kill()

@@ -17,7 +17,7 @@ from typing import Any
 
 from signaling.strain import Yield
 from tests.bench import eye
-from tests.bench.commune import Commune, dropped
+from tests.bench.commune import Commune, dropped, socket_owners
 from tests.bench.crowd import Crowd, crowd
 from tests.bench.processes import machine_seconds, memory_megabytes, processor_seconds
 from tests.bench.results import percentile
@@ -25,7 +25,7 @@ from tests.bench.scenery import painted
 from tests.bench.seats import Gate, Sitting
 
 NAME = "day03"
-SIZES = (10, 12, 15)  # sessions at once
+SIZES = (16, 25, 26)  # sessions at once
 MEMBERS, CAMERAS, MICROPHONES = 15, 4, 2
 LAYER = 1  # what a phone takes with one large picture and three small ones, on average
 TILE = 320  # pixels across, for which a browser asks the same layer
@@ -59,7 +59,7 @@ def _hold(cells: int, burst: float, browser: bool) -> dict[str, Any]:
         stack.callback(commune.stop)
         commune.start()
         url = f"ws://127.0.0.1:{commune.media_port}"
-        people = stack.enter_context(crowd(url, LAYER, painted(folder), cores=1))
+        people = stack.enter_context(crowd(url, LAYER, painted(folder), thrifty=True))
         return asyncio.run(_Day(commune, people, burst, browser).hold())
 
 
@@ -131,7 +131,8 @@ class _Day:
     async def _watch(self) -> None:
         """Each second: what is no longer as it should be."""
         before = await self._people.told()
-        thrown = dropped(self._commune.pids)
+        owners = socket_owners(self._commune.pids)
+        thrown = dropped(owners)
         while True:
             now = await self._people.told()
             self._reports.append((time.monotonic(), now))
@@ -143,7 +144,7 @@ class _Day:
             if now["errors"] > before["errors"]:
                 self._note("members were cut off from media")
             before = now
-            lately = dropped(self._commune.pids)
+            lately = dropped(owners)
             for name, count in lately.items():
                 if count > thrown.get(name, 0):
                     self._note(f"datagrams to {name} were dropped")
@@ -195,6 +196,7 @@ class _Day:
         self._disturbed = False
         await asyncio.sleep(AFTER - RECOVERY - 1)
         after = [(at - ended, said) for at, said in self._reports if at > ended]
+        self._say(f"pictures gave way, by the second: {''.join(map(str, self._yielding))}")
         if self._eye is not None:
             self._tell_seen(ended)
         bad = [at for at, said in after if said["moving"] < before]
@@ -216,6 +218,7 @@ class _Day:
             "held": sum(not sitting.failed for sitting in self._sittings),
             "ballots": [round(percentile(ballots, part), 2) for part in (0.5, 0.99) if ballots],
             "longest_wait": round(max(max(s.locked, default=0.0) for s in self._sittings), 1),
+            "recorded": self._commune.recorded(),
             "gave": self._gave,
         }
 
@@ -237,9 +240,10 @@ def as_table(found: Mapping[str, Any]) -> str:
     names = list(runs[0]["core"])
     lines = [
         "| sessions | held to the end | media to members, Mbit/s | pictures give way | lost, % | "
+        "missing from the recordings, % of packets and s | "
         "ballots acknowledged after, s | longest wait of a chair, s | well after the burst, s | "
         "what gave, first to last |",
-        "|---|---|---|---|---|---|---|---|---|",
+        "|---|---|---|---|---|---|---|---|---|---|",
         *(_held(run) for run in runs),
         "",
         "| sessions | " + " | ".join(names) + " |",
@@ -260,6 +264,7 @@ def _held(run: Mapping[str, Any]) -> str:
         run["megabits"],
         run.get("yielding", ""),
         run["lost"],
+        "{lost:g}, {gaps:g}".format(**run["recorded"]) if "recorded" in run else "",
         ", ".join(f"{each:.2f}" for each in run["ballots"]),
         run["longest_wait"],
         "never" if back is None else back,

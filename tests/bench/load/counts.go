@@ -57,8 +57,8 @@ func (c *counts) ended(s *stream) {
 }
 
 // arrived notes a packet; the silence before it is this second's gap if none was longer.
-func (s *stream) arrived() {
-	now := time.Now().UnixNano()
+func (s *stream) arrived(came time.Time) {
+	now := came.UnixNano()
 	silent := now - s.last.Swap(now)
 	s.counts.silence(silent)
 	if silent > int64(freeze) {

@@ -20,6 +20,7 @@ type Plan struct {
 	Quality  int      `json:"quality"`  // the simulcast layer subscribers ask for: 0, 1, 2
 	Pictures []string `json:"pictures"` // files of VP8, small to large; without, made-up packets
 	Sound    string   `json:"sound"`    // a file of Opus; without, made-up packets
+	Thrifty  bool     `json:"thrifty"`  // subscribers that only count have a mailbox
 
 	scenery scenery
 }

@@ -43,7 +43,7 @@ func (p *Plan) layers() []layer {
 
 func (c *client) publish() error {
 	// Not through the sink: two connections to one address cannot share a socket.
-	api, err := newAPI(nil)
+	api, err := newAPI(nil, false)
 	if err != nil {
 		return err
 	}

@@ -45,11 +45,11 @@ func join(plan Plan, who Participant, counts *counts) (*client, error) {
 	c := &client{plan: plan, who: who, counts: counts, socket: socket,
 		awaited: map[string]chan struct{}{}, left: make(chan struct{})}
 	if who.Subscribe && !who.Whole {
-		if c.sink, err = newSink(counts); err != nil {
+		if c.sink, err = newSink(counts, plan.Thrifty); err != nil {
 			return nil, err
 		}
 	}
-	if c.api, err = newAPI(c.sink); err != nil {
+	if c.api, err = newAPI(c.sink, who.Whole || !plan.Thrifty); err != nil {
 		return nil, err
 	}
 	go c.read()
@@ -99,7 +99,7 @@ func (c *client) every(step time.Duration, call func()) {
 	}
 }
 
-func newAPI(sink *sink) (*webrtc.API, error) {
+func newAPI(sink *sink, takes bool) (*webrtc.API, error) {
 	engine := &webrtc.MediaEngine{}
 	feedback := []webrtc.RTCPFeedback{{Type: "nack"}, {Type: "nack", Parameter: "pli"}}
 	err := engine.RegisterCodec(webrtc.RTPCodecParameters{
@@ -118,7 +118,7 @@ func newAPI(sink *sink) (*webrtc.API, error) {
 	if err != nil {
 		return nil, err
 	}
-	registry, err := interceptors(engine)
+	registry, err := interceptors(engine, takes)
 	if err != nil {
 		return nil, err
 	}

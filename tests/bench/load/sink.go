@@ -18,7 +18,7 @@ import (
 // sink is a socket that counts media by its clear header and keeps it from the slow stack above,
 // which gets STUN, DTLS and RTCP. Feedback for what was kept is written from here.
 type sink struct {
-	*net.UDPConn
+	net.PacketConn
 	counts *counts
 
 	mutex   sync.Mutex
@@ -37,34 +37,44 @@ type flow struct {
 	before     struct{ expected, arrived int } // as of our last report
 }
 
-func newSink(counts *counts) (*sink, error) {
+func newSink(counts *counts, thrifty bool) (s *sink, err error) {
+	s = &sink{counts: counts, streams: map[uint32]*flow{}, twcc: twcc.NewRecorder(1), begun: time.Now()}
+	if thrifty {
+		s.PacketConn, err = newMailbox()
+		return s, err
+	}
 	conn, err := net.ListenUDP("udp4", &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1)})
 	if err != nil {
 		return nil, err
 	}
 	_ = conn.SetReadBuffer(4 << 20)
-	return &sink{UDPConn: conn, counts: counts, streams: map[uint32]*flow{},
-		twcc: twcc.NewRecorder(1), begun: time.Now()}, nil
+	s.PacketConn = conn
+	return s, nil
 }
 
 // ReadFrom returns what is not RTP.
-func (s *sink) ReadFrom(buffer []byte) (int, net.Addr, error) {
+func (s *sink) ReadFrom(buffer []byte) (size int, address net.Addr, err error) {
 	for {
-		size, address, err := s.UDPConn.ReadFromUDP(buffer)
+		if box, is := s.PacketConn.(*mailbox); is {
+			size, address, err = box.read(buffer, s.count)
+		} else {
+			size, address, err = s.PacketConn.ReadFrom(buffer)
+		}
 		if errors.Is(err, net.ErrClosed) {
 			err = io.EOF // the stack above says nothing about that one
 		}
-		if err != nil {
+		if err != nil || !isRTP(buffer[:size]) {
 			return size, address, err
 		}
-		if size < 12 || buffer[0]>>6 != 2 || (buffer[1]&0x7f >= 64 && buffer[1]&0x7f < 96) {
-			return size, address, nil
-		}
-		s.count(buffer[:size])
+		s.count(buffer[:size], time.Now())
 	}
 }
 
-func (s *sink) count(packet []byte) {
+func isRTP(data []byte) bool {
+	return len(data) >= 12 && data[0]>>6 == 2 && (data[1]&0x7f < 64 || data[1]&0x7f >= 96)
+}
+
+func (s *sink) count(packet []byte, came time.Time) {
 	s.counts.packets.Add(1)
 	s.counts.octets.Add(uint64(len(packet)))
 	ssrc := binary.BigEndian.Uint32(packet[8:])
@@ -76,11 +86,11 @@ func (s *sink) count(packet []byte) {
 		s.streams[ssrc] = stream
 	}
 	if packet[0]&0x20 == 0 { // padding shows nothing
-		stream.stream.arrived()
+		stream.stream.arrived(came)
 	}
 	s.counts.lost.Add(stream.add(binary.BigEndian.Uint16(packet[2:])))
 	if number, found := wideNumber(packet, s.number); found {
-		s.twcc.Record(ssrc, number, time.Since(s.begun).Microseconds())
+		s.twcc.Record(ssrc, number, came.Sub(s.begun).Microseconds())
 	}
 }
 

@@ -18,7 +18,8 @@ const (
 )
 
 // interceptors of an ordinary client: reports, retransmission requests, transport-wide feedback.
-func interceptors(engine *webrtc.MediaEngine) (*interceptor.Registry, error) {
+// Those for what comes in are left out where it `takes` nothing, or a sink does their work.
+func interceptors(engine *webrtc.MediaEngine, takes bool) (*interceptor.Registry, error) {
 	registry := &interceptor.Registry{}
 	if err := webrtc.ConfigureSimulcastExtensionHeaders(engine); err != nil {
 		return nil, err
@@ -59,8 +60,11 @@ func interceptors(engine *webrtc.MediaEngine) (*interceptor.Registry, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, one := range []interceptor.Factory{
-		feedback, stampNumbers, generator, responder, receiver, sender} {
+	all := []interceptor.Factory{stampNumbers, responder, sender}
+	if takes {
+		all = []interceptor.Factory{feedback, stampNumbers, generator, responder, receiver, sender}
+	}
+	for _, one := range all {
 		registry.Add(one)
 	}
 	return registry, nil
@@ -124,7 +128,7 @@ func (c *client) drain(track *webrtc.TrackRemote) {
 			return
 		}
 		if buffer[0]&0x20 == 0 { // padding shows nothing
-			stream.arrived()
+			stream.arrived(time.Now())
 		}
 		c.counts.packets.Add(1)
 		c.counts.octets.Add(uint64(size))
