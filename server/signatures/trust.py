@@ -9,11 +9,26 @@ from datetime import datetime, timedelta
 from asn1crypto import crl, x509
 from pyhanko_certvalidator import CertificateValidator, ValidationContext, errors
 from pyhanko_certvalidator.path import ValidationPath
+from pyhanko_certvalidator.policy_decl import (
+    CertRevTrustPolicy,
+    FreshnessReqType,
+    RevocationCheckingPolicy,
+)
 
 from server.people.names import plain, spelled
 from server.session.log.times import stamp_vi
 from server.signatures.terms import Expected, Unsound
 from server.signatures.trust_files import read_folder
+
+# A list that has run out still tells who was revoked, and is no worse than having none.
+ANY_LIST = CertRevTrustPolicy(
+    RevocationCheckingPolicy.from_legacy("soft-fail"),
+    freshness=timedelta(days=365_000),
+    freshness_req_type=FreshnessReqType.MAX_DIFF_REVOCATION_VALIDATION,
+)
+CURRENT_LIST = CertRevTrustPolicy(
+    RevocationCheckingPolicy.from_legacy("require"), retroactive_revinfo=True
+)
 
 
 class Trust:
@@ -34,10 +49,10 @@ class Trust:
         for roots in (self._roots, self._own):
             try:
                 # Our lists by themselves first: an older one in the file must not outweigh them.
-                path = await self._validate(certificate, at, roots, self.lists, "soft-fail")
+                path = await self._validate(certificate, at, roots, self.lists, ANY_LIST)
                 if listed:
                     every = self.lists + self.carried
-                    await self._validate(certificate, at, roots, every, "require")
+                    await self._validate(certificate, at, roots, every, CURRENT_LIST)
             except errors.RevokedError as error:
                 raise Unsound("revoked", name=name, at=stamp_vi(error.revocation_dt)) from None
             except errors.ExpiredError as error:
@@ -59,15 +74,14 @@ class Trust:
         at: datetime,
         roots: list[x509.Certificate],
         lists: list[crl.CertificateList],
-        mode: str,
+        policy: CertRevTrustPolicy,
     ) -> ValidationPath:
         context = ValidationContext(
             trust_roots=roots,
             other_certs=self.certificates,
             moment=at,
             crls=lists,
-            revocation_mode=mode,
-            retroactive_revinfo=True,
+            revinfo_policy=policy,
             time_tolerance=timedelta(seconds=10),
             allow_fetching=False,
         )

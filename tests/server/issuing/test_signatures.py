@@ -7,6 +7,7 @@ from io import BytesIO
 import pkcs11
 import pytest
 from asn1crypto import pem
+from certomancer.registry import CertLabel
 from pkcs11.util.x509 import decode_x509_certificate
 from pyhanko.pdf_utils import generic
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
@@ -21,6 +22,7 @@ from server.signatures.authority import Authority
 from server.signatures.checking import check
 from server.signatures.signing import preserve, sign
 from server.signatures.terms import Expected, Token, Unsound
+from server.signatures.trust import Trust
 from tests.server.issuing.authorities import CHAIR, NOW, SCRIBE, in_years
 from tests.server.session.meeting import at_vote
 
@@ -182,7 +184,10 @@ async def test_a_signature_outlives_its_certificate_as_long_as_stamps_are_renewe
         folder = authorities.trusted(tmp_path / str(years), then if lists else None)
         return replace(expected, now=then, trust_dir=folder)
 
-    for later in (after(5, lists=True), after(8)):
+    old_lists = replace(expected, now=in_years(8))
+    revoked = authorities.pki.get_cert(CertLabel("revoked"))
+    assert await fault(Trust(old_lists).path(revoked, in_years(1), listed=False)) == "revoked"
+    for later in (after(5, lists=True), after(8), old_lists):
         assert (await check(done.pdf, later)).signatures == done.signatures
     assert await fault(check(done.pdf, after(25))) == "stamp_lapsed"
     monkeypatch.setattr(authorities, "now", in_years(9))
