@@ -8,8 +8,9 @@ from sqlalchemy import LargeBinary
 from server.archive.checking import ROWS
 from server.archive.rounds import check_due
 from server.blobs import LocalBlobs
+from server.issuing.owed import sum_up
 from server.ledger import Ledger
-from server.store import archive, films
+from server.store import archive, disposals, films, issuing
 from server.store import tables as t
 from server.store.database import Connection, Database
 from server.texts import say
@@ -37,6 +38,14 @@ async def test_what_is_damaged_is_due_sooner_and_twice_is_once(database: Databas
             archive.add_filing(conn, "s", {"place": "archive", "reference": "3", "at": at})
             films.ask(conn, "s", "video", "Chung", at)
         assert archive.transferred(conn)["s"]["at"] == films.first_in_line(conn)["asked_at"] == NOW
+
+        for values in ({"asked": {"name": "Chung"}}, {"hold": None}):
+            disposals.change(conn, "s", "papers", values)
+        assert [row["asked"] for row in disposals.pending(conn)] == [{"name": "Chung"}]
+        assert disposals.on_hold(conn, "peer") == disposals.without_documents(conn, "peer") == []
+        issuing.put_owed(conn, "s", {"minutes": 1}, NOW)
+        sum_up(conn, "peer", "s")
+        assert issuing.owed(conn, "s")["signatures"] == "missing"
 
     await database.write(work)
 
