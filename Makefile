@@ -9,7 +9,11 @@ SHELL := /bin/bash
 # Kept, also where the machine is told not to: compiling everything at each start doubles the tests.
 export PYTHONDONTWRITEBYTECODE :=
 
-PYTHON ?= python3
+# The system's own where it has all that is needed: servers run on it, and one compiled by hand
+# (pyenv) lacks its optimisations.
+FIT := import ensurepip, os, sys, sysconfig; assert sys.version_info >= (3, 11); \
+	os.stat(sysconfig.get_path("include") + "/Python.h")
+PYTHON ?= $(shell /usr/bin/python3 -c '$(FIT)' 2>/dev/null && echo /usr/bin/python3 || echo python3)
 MINUTES ?= 30
 BIN := .venv/bin
 PIP := $(BIN)/pip --disable-pip-version-check --quiet
@@ -38,10 +42,12 @@ run: .venv/installed web/dist/index.html native
 # fails if one did, so that a run tells of every failure.
 test: system
 	$(MAKE) --no-print-directory --jobs 3 tools
+	$(MAKE) --no-print-directory native
 	rm -f build/failed
 	code=0
-	for part in lint types web browser unit interop faults-short; do
-		$(MAKE) --no-print-directory $$part || { code=1; echo "HỎNG  make $$part" >> build/failed; }
+	for part in 'lint types web' unit browser interop faults-short; do
+		$(MAKE) --no-print-directory --jobs 2 --keep-going $$part ||
+			{ code=1; echo "HỎNG  make $$part" >> build/failed; }
 	done
 	[ ! -e build/failed ] || { echo; cat build/failed; } >&2
 	exit $$code
@@ -79,8 +85,13 @@ fuzz: .venv/installed-dev
 interop: .venv/installed-dev build/livekit-server build/pion-client build/minio
 	tests/run --numprocesses 2 --dist loadfile tests/interop
 
-browser: .venv/installed-dev web/dist/index.html
-	tests/run tests/e2e
+# Browsers that send or play pictures need the machine; the others run two at a time.
+WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,in_step media_returns real_use spoken trouble whole_path)
+browser: .venv/installed-dev web/dist/index.html native
+	code=0
+	tests/run --numprocesses 2 --dist loadfile tests/e2e $(addprefix --ignore=,$(WITH_MEDIA)) || code=1
+	tests/run $(WITH_MEDIA) || code=1
+	exit $$code
 
 web: web/node_modules/.installed .venv/installed-dev web/dist/index.html
 	cd web

@@ -57,7 +57,7 @@ class Stack:
             "CHIBO_MEDIA_PORT": str(media),
             "CHIBO_MEDIA_TCP_PORT": str(tcp),
             "CHIBO_MEDIA_UDP_PORT": str(udp),
-            "PYTHONPYCACHEPREFIX": str(ROOT / "build/pycache"),
+            "PYTHONDONTWRITEBYTECODE": "",
             **env,
         }
         self.log = data / "supervisor.log"
