@@ -210,6 +210,8 @@ def _summons(course: Course, _name: str) -> Iterator[Part]:
     for item in state.items.values():
         yield paragraph(f"{item.line.number}. {sentence(item.line.title)}")
     yield Free("prepare")
+    if state.rules.flag("words.recognised") and not convened.one_room:
+        yield paragraph(say("words.summons"))
     yield paragraph(text("summons.end"))
 
 

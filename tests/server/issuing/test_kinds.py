@@ -27,7 +27,7 @@ def many():
 def test_what_was_decided_stands_in_each_kind(many):
     pages = {document.kind: html(document).decode() for document, _ in many}
     for kind, *wanted in (
-        ("summons", "Số 05-TB/CB", "40. Tu sửa tuyến đường số 40."),
+        ("summons", "Số 05-TB/CB", "40. Tu sửa tuyến đường số 40.", "máy chép thành chữ"),
         ("resolution", "Số 05-NQ/CB", "số 1 trước mùa mưa", "5/7 đồng chí", "Lập dự toán"),
         ("decision", "Số 05-QĐ/CB", "Điều 1. </strong>Tu sửa tuyến đường số 2 ", "T/M CHI BỘ"),
         ("conclusion", "Số 05-KL/CB", "Làm ngay.", "Tập trung thực hiện."),
