@@ -168,7 +168,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/room-device/screen", s.RoomKeyBody, s.RoomDevice, Who.ANYONE, session.show_room),
     *starmap(of_command, LAWS.items()),
     # the session in words
-    Route("POST", "/api/scribe/jobs", None, wire.ScribeJobs, Who.WORKER, scribe.list_jobs),
+    Route("POST", "/api/scribe/jobs", wire.ScribeTroubles, wire.ScribeJobs, Who.WORKER, scribe.list_jobs),
     Route("POST", "/api/scribe/{session_id}/sound", wire.SegmentAsked, None, Who.WORKER, scribe.give_sound),
     Route("POST", "/api/scribe/{session_id}/text", wire.TrackText, Done, Who.WORKER, scribe.take_text, max_body=1024 * 1024),
     Route("POST", "/api/scribe/{session_id}/captions", wire.HeardLines, Done, Who.WORKER, captions.take_lines),

@@ -13,10 +13,18 @@ RESTARTING = timedelta(seconds=30)  # a process that was killed is back before t
 UNWITNESSED = timedelta(minutes=3)  # a committee that only starts again is back before that
 WAITS_LONG = timedelta(hours=1)  # a report that the upper committee has not taken
 UPLOAD_WAITS = timedelta(minutes=5)
+SCRIBE_SILENT = timedelta(minutes=1)  # it starts behind all others
 CLOCK_REMEMBERED = timedelta(hours=6)
 EXPIRED = "certificate_expired"
 # What a full disk brings with it, and room alone mends.
-OF_FULL_DISK = ("database_away", "recorder_refused", "storage_away", "worker_away")
+OF_FULL_DISK = (
+    "database_away",
+    "recorder_refused",
+    "storage_away",
+    "worker_away",
+    "scribe_away",
+    "scribe_fails",
+)
 BACKUP_LATE = timedelta(hours=36)  # one is due every day
 
 
@@ -39,6 +47,8 @@ class Condition:
     storage: str = "ok"  # ok, full, refused, away
     recorder: str = "ok"  # ok, away, refused: it cannot write
     recorder_silent: timedelta = timedelta(0)  # since it was heard, or since we listen
+    scribe_silent: timedelta = timedelta(0)  # likewise; none where nothing is recognised
+    scribe_problem: str = ""
     worker: str = "ok"  # ok, idle, away, unknown
     disks: dict[str, int] = field(default_factory=dict)  # free bytes, by what lies there
     disk_needed: int = 0  # bytes, for the recordings of the coming week
@@ -109,6 +119,10 @@ def _soon(seen: Condition, now: datetime) -> list[Alarm]:
         found.append(Alarm("storage_away"))
     if seen.worker in ("away", "idle"):
         found.append(Alarm("worker_away"))
+    if seen.scribe_silent > SCRIBE_SILENT:
+        found.append(Alarm("scribe_away"))
+    elif seen.scribe_problem:
+        found.append(Alarm("scribe_fails", params={"problem": seen.scribe_problem}))
     # People may come through a proxy with a certificate of its own, and never meet this one.
     others = {code: why for code, why in seen.certificate_faults.items() if code != EXPIRED}
     found += [Alarm(code, params={"problem": problem}) for code, problem in others.items()]

@@ -24,6 +24,7 @@ from server.store import archive, heartbeats, leases, upkeep
 from server.store.database import FULL, Connection
 from server.store.schema import SchemaBehind, require_current
 from server.vault import space
+from server.words import pulse
 
 TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
 RECORDER_SILENCE = timedelta(seconds=5)  # it asks every second
@@ -86,12 +87,15 @@ async def look(services: CoreServices, senses: Senses, now: datetime) -> Conditi
             kept = await services.database.read(_kept, config, now)
     told = [receiver.name for receiver in receivers(config)]
     seen = max((t for t in (senses.recorder_seen, kept.recorder_at) if t), default=None)
+    scribe = kept.scribe or pulse.Pulse(now)
     return Condition(
         database=database,
         media=media,
         storage=storage,
         recorder=_recorder(senses, kept, now) if cell else "ok",
         recorder_silent=now - (seen or senses.listening_since),
+        scribe_silent=now - max(scribe.at, senses.listening_since),
+        scribe_problem=scribe.text or scribe.captions,
         worker=kept.worker,
         disks=_free(config),
         disk_needed=kept.disk_needed,
@@ -114,6 +118,7 @@ class _Kept:
     worker: str = "unknown"
     recorder_at: datetime | None = None
     recorder_problem: str = ""
+    scribe: pulse.Pulse | None = None  # also where none is wanted
     damaged: int = 0
     waiting_since: datetime | None = None
     committee_away: datetime | None = None
@@ -134,6 +139,7 @@ def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
         worker=worker,
         recorder_at=recorder[1] if recorder else None,
         recorder_problem=recorder[0]["problem"] if recorder else "",
+        scribe=pulse.last(conn) if config.words.recognises else None,
         damaged=archive.count_damaged(conn),
         waiting_since=min(waiting, default=None),
         committee_away=committee[1] if committee else None,

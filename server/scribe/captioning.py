@@ -23,6 +23,7 @@ STOPPED_NS = 600_000_000  # without a packet
 ABOVE_NOISE = 2.5
 NOISE_RISES = 1.005  # a frame; it falls at once
 PAUSE, BREATH = 30, 6  # blank frames of 40 ms that end a line, and a long one
+OVERTAKEN = 2.0  # seconds for which a line may grow above a later speaker's
 LONG, LONGEST = 15.0, 60.0  # seconds
 
 
@@ -31,6 +32,7 @@ class _Line:
     stream: Stream
     id: str
     text: str = ""
+    begun: float = 0.0  # seconds into the stream
 
 
 class _Microphone:
@@ -127,7 +129,10 @@ class Captioning:
 
     def _add(self, microphone: _Microphone, line: _Line, syllables: Sequence[str]) -> None:
         if syllables:
+            overtaken = line.text.strip(SKIPPED) and line.id != next(reversed(self.lines))
+            if overtaken and line.stream.seconds - line.begun > OVERTAKEN:
+                # Screens show the last lines only: up there nobody would see it grow.
+                line.id, line.text, line.begun = secrets.token_hex(4), "", line.stream.seconds
             line.text = " ".join([line.text, *syllables]).strip()[:MOST_TEXT]
-            self.lines.pop(line.id, None)
             heard = HeardLine(id=line.id, participant=microphone.participant, text=line.text)
-            self.lines = dict([*self.lines.items(), (line.id, heard)][-LINES:])
+            self.lines = dict(list((self.lines | {line.id: heard}).items())[-LINES:])

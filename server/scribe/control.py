@@ -7,7 +7,15 @@ import httpx
 from recording.errors import BadSegment
 from recording.manifest import Record
 from server.http.model import Done, Model
-from server.words.wire import HeardLine, HeardLines, ScribeJob, ScribeJobs, SegmentAsked, TrackText
+from server.words.wire import (
+    HeardLine,
+    HeardLines,
+    ScribeJob,
+    ScribeJobs,
+    ScribeTroubles,
+    SegmentAsked,
+    TrackText,
+)
 from signaling.client.inside import tls
 
 LOST = ("recording_damaged", "recording_altered")  # no waiting brings such a segment back
@@ -29,8 +37,9 @@ class Application:
             verify=tls(url) if url.startswith("https:") else False,
         )
 
-    def jobs(self) -> list[ScribeJob]:
-        return ScribeJobs.model_validate_json(self._post("jobs", Done()), extra="ignore").jobs
+    def jobs(self, starved: bool = False, **troubles: str) -> list[ScribeJob]:
+        answer = self._post("jobs", ScribeTroubles(starved=starved, **troubles))
+        return ScribeJobs.model_validate_json(answer, extra="ignore").jobs
 
     def sound(self, session_id: str, segment: Record) -> bytes:
         """Raises BadSegment for one that is gone, or not as it was recorded."""

@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, NoReturn
+from typing import TYPE_CHECKING, NamedTuple, NoReturn
 
 import structlog
 
@@ -28,6 +28,8 @@ if TYPE_CHECKING:
 
 IDLE, POLL, LISTEN = 4.0, 1.0, 0.05  # seconds between looks: without a session, with, for captions
 RETRY = 5.0
+STARVED = 5.0  # seconds for one turn of captions
+LASTING = 3  # failures in a row, of which people are told
 log = structlog.get_logger()
 
 
@@ -41,6 +43,12 @@ def run(config: Config) -> NoReturn:
     Scribe(config.recording_dir, application, Ears(config.words), Load().busy).serve()
 
 
+class _Trouble(NamedTuple):
+    reason: str = ""
+    at: float = 0.0
+    times: int = 0
+
+
 class Scribe:
     """`ask`, `write` and `caption` each do a little, and give the seconds until their next turn."""
 
@@ -52,7 +60,8 @@ class Scribe:
         self.jobs: list[ScribeJob] = []
         self._following: dict[str, Following] = {}
         self._captioning: dict[str, Captioning] = {}
-        self._troubles: dict[tuple[str, str], tuple[str, float]] = {}  # what it was, and when
+        self._listened = time.monotonic()
+        self._troubles: dict[tuple[str, str], _Trouble] = {}  # by work and session
 
     def serve(self) -> NoReturn:
         for work in (self.write, self.caption):
@@ -62,9 +71,18 @@ class Scribe:
     def ask(self) -> float:
         jobs = []  # without the application's word nothing is listened to
         with self._trying("jobs", ""):
-            jobs = self._application.jobs()
+            starved = time.monotonic() - self._listened > STARVED
+            jobs = self._application.jobs(starved, **self._lasting())
         self.jobs = jobs
         return POLL if jobs else IDLE
+
+    def _lasting(self) -> dict[str, str]:
+        sessions = {job.session_id for job in self.jobs}
+        return {
+            work: trouble.reason[:200]
+            for (work, session), trouble in self._troubles.copy().items()
+            if session in sessions and trouble.times >= LASTING
+        }
 
     def write(self) -> float:
         jobs = {job.session_id: job for job in self.jobs}
@@ -94,6 +112,7 @@ class Scribe:
         return False
 
     def caption(self) -> float:
+        self._listened = time.monotonic()
         wanted = [job.session_id for job in self.jobs if job.captions]
         for key in self._captioning.keys() - wanted:
             self._captioning.pop(key).close()
@@ -101,7 +120,7 @@ class Scribe:
             if self._due("captions", key):
                 with self._trying("captions", key):
                     self._caption(key)
-        return LISTEN if wanted else POLL
+        return LISTEN if self.jobs else POLL
 
     def _caption(self, key: str) -> None:
         from server.scribe.captioning import Captioning
@@ -115,7 +134,7 @@ class Scribe:
 
     def _due(self, work: str, session: str) -> bool:
         trouble = self._troubles.get((work, session))
-        return trouble is None or time.monotonic() - trouble[1] > RETRY
+        return trouble is None or time.monotonic() - trouble.at > RETRY
 
     @contextmanager
     def _trying(self, work: str, session: str) -> Iterator[None]:
@@ -125,12 +144,13 @@ class Scribe:
         except Exception as error:
             foreseen = isinstance(error, AppAway | Unusable | OSError)
             reason = str(error) if foreseen else type(error).__name__
-            if self._troubles.get((work, session), ("",))[0] != reason:
+            before = self._troubles.get((work, session), _Trouble())
+            if before.reason != reason:
                 tell = log.info if reason == "ConnectError" else log.warning  # started together
                 tell(
                     "scribe_waits", job=work, session=session, reason=reason, exc_info=not foreseen
                 )
-            self._troubles[work, session] = reason, time.monotonic()
+            self._troubles[work, session] = _Trouble(reason, time.monotonic(), before.times + 1)
         else:
             self._troubles.pop((work, session), None)
 

@@ -24,7 +24,7 @@ from server.store.accesses import name_of
 from server.store.people import Line
 from server.texts import say
 from server.vault.reading import open_recording
-from server.words import advice, consent, keeping
+from server.words import advice, consent, keeping, pulse
 from server.words import models as m
 from server.words.names import corrected
 from server.words.transcript import lines
@@ -53,7 +53,12 @@ async def show_offer(call: Call) -> m.WordsOffered:
     services = call.services
     state = await services.session.state(call.path["session_id"])
     on = await consent.recognised(services, state, call.now)
-    return m.WordsOffered(recognised=on, captions=on and services.config.words.captions)
+    scribe = await services.database.read(pulse.last)
+    return m.WordsOffered(
+        recognised=on,
+        captions=on and services.config.words.captions,
+        stopped=on and (scribe.silent(call.now) or bool(scribe.text)),
+    )
 
 
 async def show_words(call: Call) -> m.SessionWords | Response:

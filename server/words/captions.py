@@ -1,9 +1,10 @@
 """For members in the room: what is being said, and what was said while their line was down."""
 
 import asyncio
+import re
 import time
 from contextlib import suppress
-from datetime import timedelta
+from datetime import datetime, timedelta
 from itertools import pairwise
 from weakref import WeakValueDictionary
 
@@ -14,18 +15,19 @@ from server.http.errors import Conflict, Forbidden, Refused
 from server.http.model import Done
 from server.http.sockets import barred, close
 from server.session.log.stages import ENDED
-from server.session.log.state import State
+from server.session.log.state import Attendance, Member, State
 from server.store import transcripts as store
 from server.vault.keys import session_key
 from server.words import consent, keeping
-from server.words.feed import LOOK, Feed
+from server.words.feed import Feed
 from server.words.models import CaptionLine, CaptionLines, MissedWords
 from server.words.transcript import lines, speaker
-from server.words.wire import HeardLines
+from server.words.wire import HeardLines, Span
 
 BEAT = 5.0  # seconds between two messages at most, so that a page can tell silence from a dead line
 LATELY = timedelta(minutes=15)  # this is no way to the whole transcript
 UNNOTICED = timedelta(seconds=30)  # a line may be dead so long before the log says it
+MOST_DROPS = 20
 NOT_ASKED = 1003  # close code (RFC 6455 §7.4.1): nothing is said to this socket
 _feeds = WeakValueDictionary[tuple[str, str], Feed]()  # each lives as long as a socket holds it
 
@@ -47,7 +49,8 @@ async def take_lines(call: Call) -> Done:
 
 
 async def live_captions(call: Call, socket: WebSocket) -> None:
-    """Sends `{"lines": [{id, name, text}]}`: those that are new or have grown."""
+    """Sends `{"lines": [{id, name, text}]}`: those that are new or have grown; with
+    `"stopped": true` while the scribe is away or fails."""
     await socket.accept()
     parts = (_send(call, socket), _listen(socket), barred(call, socket))
     tasks = [asyncio.create_task(part) for part in parts]
@@ -81,22 +84,24 @@ async def _send(call: Call, socket: WebSocket) -> int:
                 _in_the_room(call, services.session.log.cached(state.session) or state)
                 news = [one for one in newest if one not in sent]
                 if news or time.monotonic() - sent_at > BEAT:
-                    await socket.send_text(CaptionLines(lines=news).model_dump_json())
+                    told = CaptionLines(lines=news, stopped=feed.stopped)
+                    await socket.send_text(told.model_dump_json(exclude_defaults=True))
                     sent, sent_at = newest, time.monotonic()
-                await asyncio.sleep(LOOK)
     except Refused as refusal:
         return 4000 + refusal.status
 
 
 async def show_missed(call: Call) -> MissedWords:
-    """What was said lately while the member's line was down, as the log tells."""
+    """What was said lately while the member's line was down: as the log tells, and as the device
+    does by `?down=FROM-TO` in ms, for the log knows no short drop and none before the roll call."""
     state = await call.services.session.state(call.path["session_id"])
-    member, earliest = state.members[_in_the_room(call, state)], call.now - LATELY
-    returns = {one.end for one in member.returns}  # who left may have been asked to
+    member = state.members[_in_the_room(call, state)]
+    told = [_span(one) for one in call.request.query_params.getlist("down")[-MOST_DROPS:]]
     gone = [
-        (consent.ms(max(earliest, left.end - UNNOTICED)), consent.ms(back.start))
-        for left, back in pairwise(member.intervals)
-        if left.end and back.start > earliest and back.start not in returns
+        (max(since, first), min(until, last))
+        for since, until in (*_drops(member), *told)
+        for first, last in _entitled(member, call.now)
+        if max(since, first) < min(until, last)
     ]
     text = await keeping.readable(call.services, state.session) if gone else None
     if text is None:
@@ -107,6 +112,31 @@ async def show_missed(call: Call) -> MissedWords:
         if one.said and any(one.to_ms > since and one.from_ms < until for since, until in gone)
     )
     return MissedWords(dropped=True, lines=lines(text, missed))
+
+
+def _span(text: str) -> Span:
+    found = re.fullmatch(r"([0-9]{1,13})-([0-9]{1,13})", text)
+    if found is None:
+        raise Refused("missed_when")
+    return int(found[1]), int(found[2])
+
+
+def _drops(member: Member) -> list[Span]:
+    returns = {one.end for one in member.returns}
+    return [
+        (consent.ms(left.end - UNNOTICED), consent.ms(back.start))
+        for left, back in pairwise(member.intervals)
+        if left.end and back.start not in returns
+    ]
+
+
+def _entitled(member: Member, now: datetime) -> list[Span]:
+    """Since they came, and not while they had left: who left may have been asked to."""
+    away = (edge for one in member.returns for edge in (one.start, one.end))
+    last = member.since if member.attendance is Attendance.LEFT else now
+    earliest = max(member.came_at or now, now - LATELY)
+    edges = [consent.ms(max(edge or now, earliest)) for edge in (earliest, *away, last)]
+    return list(zip(edges[::2], edges[1::2], strict=True))
 
 
 def _in_the_room(call: Call, state: State) -> str:

@@ -5,29 +5,45 @@ import time
 from datetime import timedelta
 
 from server.core import CoreServices
+from server.http.errors import Conflict
 from server.store import transcripts as store
 from server.vault.keys import SessionKey
+from server.words import consent, pulse
 from server.words.models import CaptionLine, CaptionLines
 
 LOOK = 0.1  # seconds
-WANTED = timedelta(seconds=20)  # recorder and scribe go on this long after the last reader
+CHECK = 2.0  # seconds between looks at rules and scribe
+WANTED = timedelta(seconds=60)  # recorder and scribe go on so long: the last reader may be back
 STALE = timedelta(seconds=30)
 
 
 class Feed:
     def __init__(self, services: CoreServices, key: SessionKey) -> None:
         self._services, self._key = services, key
-        self._turn, self._looked = asyncio.Lock(), 0.0
+        self._turn, self._looked, self._checked = asyncio.Lock(), 0.0, 0.0
+        self.stopped = False
         self._sealed: bytes | None = None
         self._lines: list[CaptionLine] = []
 
     async def lines(self) -> list[CaptionLine]:
-        """Asking for them is what keeps them coming."""
+        """Asking for them is what keeps them coming. Raises Conflict when a ruling ends them."""
+        await asyncio.sleep(self._looked + LOOK - time.monotonic())  # all readers wake together
         async with self._turn:
+            if time.monotonic() - self._checked >= CHECK:
+                await self._check()
+                self._checked = time.monotonic()
             if time.monotonic() - self._looked >= LOOK:
                 await self._look()
                 self._looked = time.monotonic()
         return self._lines
+
+    async def _check(self) -> None:
+        services, now = self._services, self._services.clock()
+        state = await services.session.state(self._key.session_id)
+        if not await consent.recognised(services, state, now):
+            raise Conflict("no_words")
+        scribe = await services.database.read(pulse.last)
+        self.stopped = scribe.silent(now) or scribe.starved or bool(scribe.captions)
 
     async def _look(self) -> None:
         database, now, session = (

@@ -17,7 +17,7 @@ from server.store.people import Line
 from server.texts import say
 from server.vault import keys, shelf
 from server.vault.reading import in_the_clear
-from server.words import consent, keeping
+from server.words import consent, keeping, pulse
 from server.words.models import Transcript
 from server.words.transcript import digest, extended
 from server.words.wire import START, ScribeJob, ScribeJobs, SegmentAsked, TrackText
@@ -38,6 +38,7 @@ async def begin(services: Services, session_id: str, now: datetime) -> None:
 async def list_jobs(call: Call) -> ScribeJobs:
     """Those that are done are entered in their logs on the way."""
     services, jobs = call.services, []
+    await pulse.take(services.database, call.body, call.now)
     rows = await services.database.read(store.unfinished)
     captioned = await services.database.read(store.captioned, call.now) if rows else frozenset()
     for row in rows:

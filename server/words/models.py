@@ -103,6 +103,7 @@ class SessionWords(Model):
 class WordsOffered(Model):
     recognised: bool
     captions: bool
+    stopped: bool  # the scribe is away or fails; the transcript will catch up
 
 
 class MendBody(Model):
@@ -128,6 +129,7 @@ class CaptionLine(Model):
 
 class CaptionLines(Model):
     lines: list[CaptionLine]
+    stopped: bool = False  # nothing comes, even if somebody speaks
 
 
 class SpeechSearch(Model):

@@ -14,6 +14,14 @@ START: Place = (0, 0)
 MOST_TEXT = 2000  # characters of an utterance
 
 
+class ScribeTroubles(Model):
+    """What has failed several times in a row, if anything."""
+
+    text: Name = ""
+    captions: Name = ""
+    starved: bool = False  # captions get no processor; readers are told, and nobody is alarmed
+
+
 class ScribeJob(Model):
     session_id: str
     spans: list[Span]  # in which what is said may be written down

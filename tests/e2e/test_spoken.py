@@ -43,6 +43,7 @@ async def test_captions_appear_and_a_word_is_found_and_played(tmp_path: Path) ->
         page, home = phone.page, phone.person.url.rstrip("/")
         sockets: list[str] = []
         page.on("websocket", lambda socket: sockets.append(socket.url))
+        await page.add_init_script(SOCKETS)
         await phone.sign_in()
         await page.goto(f"{home}/phien/{session}")
         await phone.sees("được máy chép thành chữ")
@@ -56,6 +57,15 @@ async def test_captions_appear_and_a_word_is_found_and_played(tmp_path: Path) ->
         await phone.button(re.compile("^Nhắn tin")).wait_for()
         await phone.look("170-captions")
         assert sum(url.endswith("/captions") for url in sockets) == opened  # whatever else changes
+        await phone.press("Đọc lại")
+        sheet = page.get_by_role("dialog")
+        await expect(sheet.get_by_role("region")).to_contain_text(SAID)
+        await expect(sheet.get_by_role("group", name="Phụ đề")).to_contain_text(CHAIR)
+        await phone.look("170-read-back")
+        await page.keyboard.press("Escape")
+        async with page.expect_response(re.compile(r"/missed\?down=")) as asked:
+            await page.evaluate(DROP)
+        assert (await (await asked.value).json())["dropped"]  # the words wait for a free processor
         await chair.command("abandon", reason="Chỉ thử phụ đề")
         await speaker.stop()
 
@@ -83,5 +93,8 @@ async def test_captions_appear_and_a_word_is_found_and_played(tmp_path: Path) ->
         assert phone.troubles + phone.complaints == []
 
 
+SOCKETS = """window.sockets = [];
+WebSocket = class extends WebSocket { constructor(...all) { super(...all); sockets.push(this) } }"""
+DROP = "sockets.filter(one => one.url.includes('/api/')).forEach(one => one.close())"
 PLAYS = """() => [...document.querySelectorAll('audio')]
   .some(one => !one.paused && one.played.length && one.webkitAudioDecodedByteCount > 0)"""

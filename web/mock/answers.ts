@@ -158,7 +158,7 @@ const bySession: Record<string, (id: string) => unknown> = {
   papers: () => ({ papers: [] }),
   'tally-sheets': () => ({ sheets: [] }),
   purpose: () => ({ done: true }),
-  recognition: () => ({ recognised: true, captions: true }),
+  recognition: () => ({ recognised: true, captions: true, stopped: false }),
   missed: (id) => ({ dropped: true, lines: id === 'dang-vien-vua-noi-lai' ? words().lines : [] }),
   heard: words,
   words,

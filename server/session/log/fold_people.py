@@ -123,7 +123,7 @@ def _with(state: State, person: str, member: Member) -> State:
 
 
 def _connected(member: Member, now: datetime) -> Member:
-    member = replace(member, connected=True)
+    member = replace(member, connected=True, came_at=member.came_at or now)
     if member.attendance is not Attendance.DROPPED:
         return member
     return started(replace(member, attendance=Attendance.PRESENT, since=now), now)
@@ -172,6 +172,7 @@ def _unmarked(member: Member, now: datetime) -> Member:
     before = replace(
         member.unmarked,
         connected=member.connected,
+        came_at=member.came_at,
         cut_off_at=member.cut_off_at,
         vouched_by=member.vouched_by,
         certificates=member.certificates,

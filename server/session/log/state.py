@@ -95,6 +95,7 @@ class Certificate:
 class Member:
     line: RosterLine
     connected: bool = False
+    came_at: datetime | None = None  # when the first line was opened
     cut_off_at: datetime | None = None  # when the last line was lost
     attendance: Attendance = Attendance.EXPECTED
     place: Place | None = None

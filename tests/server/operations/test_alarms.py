@@ -58,6 +58,8 @@ def test_each_trouble_has_its_alarm_and_its_words() -> None:
         Condition(clock_jumped=(NOW - hour, -61.2), committee_away=NOW - hour, backups=Backups()),
         Condition(backups=Backups(NOW - hour, "Không đọc được.")),
         Condition(disks={"recordings": 20 * GB}, disk_needed=30 * GB),
+        Condition(scribe_silent=hour),
+        Condition(scribe_problem="status 500"),
         Condition(upload_waits=NOW - hour, damaged=1),
         Condition(backups=Backups(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),
     ]

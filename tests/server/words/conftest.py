@@ -9,6 +9,7 @@ from typing import Any
 
 import httpx
 import pytest
+from websockets.asyncio.client import connect
 
 from recording.disk import SessionDisk
 from server.http.origin import csrf_token
@@ -59,6 +60,10 @@ class Sitting:
         path = path if path[0] == "/" else f"/api/sessions/{SESSION}/{path}"
         method = method or ("POST" if body else "GET")
         return await self.http.request(method, path, json=body, headers=self.headers(person))
+
+    def captions(self, person: str) -> connect:
+        address = f"ws://127.0.0.1:{self.site.port}/api/sessions/{SESSION}/captions"
+        return connect(address, additional_headers=self.headers(person), proxy=None)
 
     async def lines(self) -> list[dict[str, Any]]:
         return ok(await self.ask("p01", "words"))["lines"]

@@ -19,6 +19,7 @@ class Notebook:
     done: bool = False
     texts: list[TrackText] = field(default_factory=list)
     fetched: list[str] = field(default_factory=list)
+    troubles: dict[str, str] = field(default_factory=dict)
     shown: dict[str, HeardLine] = field(default_factory=dict)
 
     @property
@@ -26,7 +27,8 @@ class Notebook:
         found = [(t.participant.partition(".")[0], u) for t in self.texts for u in t.utterances]
         return sorted(found, key=lambda one: one[1].from_ms)
 
-    def jobs(self) -> list[ScribeJob]:
+    def jobs(self, starved: bool = False, **troubles: str) -> list[ScribeJob]:
+        self.troubles = troubles
         job = ScribeJob(
             session_id=self.directory.name,
             spans=list(self.spans),

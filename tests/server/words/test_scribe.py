@@ -1,6 +1,6 @@
 """The scribe with the real model, on what the recorder's own code wrote."""
 
-from itertools import pairwise
+from itertools import pairwise, zip_longest
 from pathlib import Path
 
 import numpy as np
@@ -98,6 +98,31 @@ def test_captions_that_fell_behind_say_so_and_join_no_halves(disk: SessionDisk, 
     before, after = (one.text for one in captioning.lines.values())
     assert before.endswith(" …")
     assert after.startswith("… ")
+
+
+def test_who_is_interrupted_goes_on_below_the_interruption(disk: SessionDisk, ears: Ears) -> None:
+    captioning = Captioning(disk.directory, ears.embedded)
+    short = np.r_[silence(2), clip()[int(1.5 * RATE) :][:RATE]]
+    turns = {"p01": clip(), "p02": short + 1}  # no silence is left out: both keep step
+    for now, _ in zip_longest(*(speaking(disk, *turn, BEGIN) for turn in turns.items())):
+        captioning.go_on(now * 10**6)
+    captioning.close()
+    assert [one.participant[:3] for one in captioning.lines.values()] == ["p01", "p02", "p01"]
+
+
+def test_a_trouble_is_told_when_it_lasts(
+    tmp_path: Path, ears: Ears, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("server.scribe.service.RETRY", 0)
+    book, told = Notebook(tmp_path / "s1"), []
+    scribe = Scribe(tmp_path, book, ears, lambda: False)
+    for turn in range(5):
+        if turn == 3:
+            SessionDisk(tmp_path, "s1", "s1").open()
+        scribe.ask()
+        scribe.write()
+        told.append("No such file" in book.troubles.get("text", ""))
+    assert told == [False, False, False, True, False]
 
 
 def test_steady_noise_is_not_listened_to_and_who_never_pauses_is_cut_without_loss() -> None:

@@ -7,14 +7,15 @@ import re
 import signal
 import sys
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
 import pytest
-from websockets.asyncio.client import connect
 
 from recording.sound import RATE, decoded
+from server.operations.condition import alarms_of
+from server.operations.looking import Senses, look
 from server.scribe.control import AppAway
 from server.session.log.times import VIETNAM
 from server.store import accesses, need_to_know, tables, transcripts
@@ -172,24 +173,30 @@ async def test_a_ruling_ends_it_and_who_was_not_told_is_not_recognised(sitting: 
     assert opened == consent.ms(state.opened_at)
     assert resumed - paused >= 60_000
     assert {"Đảng viên 04", "Kết quả tháng 11"} <= set(job.phrases)
-    assert ok(await sitting.ask("p04", "recognition")) == {"recognised": True, "captions": True}
+    offered = ok(await sitting.ask("p04", "recognition"))
+    assert offered == {"recognised": True, "captions": True, "stopped": False}
 
     day = now.astimezone(VIETNAM).date().isoformat()
     paper = {"issuer": "Đảng ủy xã Thử", "number": "1-QĐ/ĐU", "date": day, "effective_from": day}
-    async with await sitting.site.officer("administrator") as administrator:
+    async with (
+        await sitting.site.officer("administrator") as administrator,
+        sitting.captions("p05") as socket,
+    ):
+        await socket.recv()
         ruling = {"settings": [{"key": consent.RULE, "value": "false"}], **paper}
         ok(await administrator.post("/api/admin/rulings", json=ruling))
+        await socket.wait_closed()
+        assert socket.close_code == 4409
     assert await asyncio.to_thread(sitting.scribe.jobs) == []
-    assert ok(await sitting.ask("p04", "recognition")) == {"recognised": False, "captions": False}
+    assert ok(await sitting.ask("p04", "recognition")) == dict.fromkeys(offered, False)
     with pytest.raises(AppAway, match="no_words"):
         await sitting.says("p04", "câu này không được giữ")
 
 
 async def test_captions_and_what_was_missed_are_for_who_is_in_the_room(sitting: Sitting) -> None:
-    address = f"ws://127.0.0.1:{sitting.site.port}/api/sessions/{SESSION}/captions"
     await sitting.says("p01", "câu đã nghe")
     assert not (await asyncio.to_thread(sitting.scribe.jobs))[0].captions
-    async with connect(address, additional_headers=sitting.headers("p05"), proxy=None) as socket:
+    async with sitting.captions("p05") as socket:
         assert json.loads(await socket.recv()) == {"lines": []}
         assert (await asyncio.to_thread(sitting.scribe.jobs))[0].captions
         heard = HeardLine(id="a", participant="p04.0a1b2c3d", text="kính thưa")
@@ -208,3 +215,34 @@ async def test_captions_and_what_was_missed_are_for_who_is_in_the_room(sitting: 
     assert [one["text"] for one in ok(await sitting.ask("p05", "missed"))["lines"]] == ["Câu bị lỡ"]
     for person in ("p02", "p06"):
         assert ok(await sitting.ask(person, "missed")) == {"dropped": False, "lines": []}
+
+    async def missed(person: str, since: int) -> list[str]:
+        told = await sitting.ask(person, f"missed?down={since}-{sitting.now_ms}")
+        return [one["text"] for one in ok(told)["lines"]]
+
+    assert await missed("p02", sitting.now_ms - 2000) == ["Câu sau đó"]  # too short for the log
+    assert await missed("p06", 0) == ["Câu đã nghe", "Câu sau đó"]
+    assert (await sitting.ask("p02", "missed?down=1e9")).json()["code"] == "missed_when"
+
+
+async def test_administrator_reader_and_secretary_learn_that_the_scribe_is_away_or_fails(
+    sitting: Sitting,
+) -> None:
+    senses = Senses()
+
+    async def alarms(minutes: int = 0) -> list[tuple[str, bool]]:
+        now = sitting.site.services.clock() + timedelta(minutes=minutes)
+        found = alarms_of(await look(sitting.site.services, senses, now), now)
+        return [(one.code, one.urgent) for one in found if "scribe" in one.code]
+
+    assert await alarms() == []  # it may be starting
+    async with sitting.captions("p05") as socket:
+        assert json.loads(await socket.recv()) == {"lines": [], "stopped": True}
+    await asyncio.to_thread(sitting.scribe.jobs, text="status 500")
+    assert await alarms() == [("scribe_fails", False)]
+    assert ok(await sitting.ask("p03", "recognition"))["stopped"]
+    await asyncio.to_thread(sitting.scribe.jobs)
+    assert await alarms() == []
+    assert await alarms(2) == [("scribe_away", False)]
+    sitting.set(recognises=False)
+    assert await alarms(2) == []

@@ -212,16 +212,18 @@
   });
 </script>
 
+{#snippet hearing()}
+  <span>{here ? '' : t(media?.hears ? 'stillListening' : 'notListening')}</span>
+{/snippet}
+
 {#snippet above()}
   <div class="above">
     {#if view && view.mode !== 'in_room'}<RecordingChip state={view.recorder.state} plain />{/if}
-    <span>{here ? '' : t(media?.hears ? 'stillListening' : 'notListening')}</span>
-    {#if view && (media?.hears || view.reminded_at)}
-      <Later
-        of={() => import('./room/Talker.svelte')}
-        given={{ view, seats: media?.seats ?? [] }}
-      />
-    {/if}
+    <Later
+      of={() => import('./room/Talker.svelte')}
+      given={{ view, media, hearing }}
+      children={hearing}
+    />
   </div>
 {/snippet}
 
@@ -383,7 +385,7 @@
     line-height: 1.2;
     color: var(--on-stage-2);
   }
-  .above > span {
+  span {
     flex: 1;
   }
   /* A phone on its side: the picture beside what there is to read and to press. */

@@ -1,24 +1,41 @@
 <!-- After a drop: what was said meanwhile. It shows itself only if something was. -->
 <script lang="ts">
+  import { untrack, type Snippet } from 'svelte';
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import { captions } from '$texts/vi/captions';
+  import ReadBack from './ReadBack.svelte';
   import type { MissedWords, SpokenLine } from './types';
 
+  interface Props {
+    session: string;
+    /** The line to the session. */
+    open: boolean;
+    /** By the server's clock. */
+    now: () => number;
+    above?: Snippet;
+  }
   /** The last sentences are still being written down when the line is back. */
-  const ASKED_AFTER_MS = [1, 8, 16, 25, 40, 60, 90, 150, 300].map((seconds) => 1000 * seconds);
-  let { session, present }: { session: string; present: boolean } = $props();
+  const ASKED_AFTER = [1, 5, 10, 15, 20, 30, 45, 60, 90, 150, 300, 600];
+  /** A line may be dead so long before the page knows, and sound comes back after it. */
+  const [UNNOTICED_MS, SOUND_MS] = [20_000, 3000];
+  const MOST_DROPS = 20;
+  let { session, open, now, above }: Props = $props();
   const t = texts(captions);
   let lines = $state.raw<SpokenLine[]>([]);
-  /** Up to when they were read and put away. */
-  let read = $state(0);
-  let open = $state(false);
-  const unread = $derived(lines.filter((line) => line.to_ms > read));
+  let read = $state.raw<number[]>([]);
+  let reading = $state(false);
+  const unread = $derived(lines.filter((line) => !read.includes(line.id)));
+  const drops: string[] = [];
+  let lost = 0;
 
   $effect(() => {
-    if (!present) return;
-    const path = `/api/sessions/${session}/missed`;
+    const at = Math.round(untrack(() => now()));
+    if (!open) return void (lost ||= at);
+    if (lost) drops.push(`down=${lost - UNNOTICED_MS}-${at + SOUND_MS}`);
+    lost = 0;
+    const path = `/api/sessions/${session}/missed?${drops.slice(-MOST_DROPS).join('&')}`;
     const timers: number[] = [];
     const stop = () => timers.forEach(clearTimeout);
     const ask = () =>
@@ -26,49 +43,31 @@
         (told) => (told.dropped ? (lines = told.lines) : stop()),
         () => {},
       );
-    timers.push(...ASKED_AFTER_MS.map((ms) => window.setTimeout(ask, ms)));
+    timers.push(...ASKED_AFTER.map((seconds) => window.setTimeout(ask, 1000 * seconds)));
     return stop;
   });
 
   function close() {
-    read = Math.max(...lines.map((line) => line.to_ms));
-    open = false;
+    read = lines.map((line) => line.id);
+    reading = false;
   }
 </script>
 
 {#if unread.length}
   <section aria-label={t('missedTitle')}>
-    <header>
-      {#if open}
-        <p><b>{t('missedTitle')}</b><br /><span class="meta">{t('machine')}</span></p>
-      {:else}
-        <Button small onclick={() => (open = true)}>{t('missed')}</Button>
-      {/if}
-      <Button small kind="quiet" onclick={close}>{t('close')}</Button>
-    </header>
-    {#each open ? unread : [] as line (line.id)}
-      <p><b>{line.name}:</b> {line.text}</p>
-    {/each}
+    <Button small onclick={() => (reading = true)}>{t('missed')}</Button>
+    <Button small kind="quiet" onclick={close}>{t('close')}</Button>
   </section>
 {/if}
+{#if reading}<ReadBack label={t('missedTitle')} lines={unread} {above} onclose={close} />{/if}
 
 <style>
   section {
-    display: grid;
+    display: flex;
     flex: none;
+    flex-wrap: wrap;
     gap: 8px;
-    max-height: 45vh;
-    overflow-y: auto;
     padding: 8px 16px;
     background: var(--sunken);
-  }
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 8px;
-  }
-  header p {
-    flex: 1;
   }
 </style>

@@ -1,7 +1,7 @@
 /** Lines of speech as screens arrange them. */
 import type { CaptionLine, SessionWords, SpokenLine } from './types';
 
-const KEPT = 12;
+const KEPT = 200;
 
 /** A caption keeps its place, and only grows. */
 export function merged(shown: CaptionLine[], news: CaptionLine[]): CaptionLine[] {

@@ -7,6 +7,8 @@ const KEY = 'captions';
 class Offer {
   #told = $state.raw<Record<string, WordsOffered>>({});
   wanted = $state(false);
+  /** On this page, and not only remembered. */
+  pressed = false;
 
   constructor() {
     try {
@@ -26,6 +28,7 @@ class Offer {
   }
 
   toggle = () => {
+    this.pressed = true;
     this.wanted = !this.wanted;
     try {
       localStorage.setItem(KEY, this.wanted ? 'on' : 'off');

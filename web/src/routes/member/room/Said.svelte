@@ -44,7 +44,7 @@
     {/snippet}
   </Banner>
 {/if}
-<Later of={() => import('../../words/ReadAlong.svelte')} given={{ live }} />
+<Later of={() => import('../../words/ReadAlong.svelte')} given={{ live, above }} />
 {#if view.motions.some((one) => one.paper)}
   <Later of={() => import('../../paper/PaperNotice.svelte')} given={{ live, view, above }} />
 {/if}

@@ -1,20 +1,30 @@
 <!-- Whoever speaks, small, in the strip above a sheet: the member is still in the room. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import Tile from '$lib/ui/Tile.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import type { Seat } from '$lib/media/room.svelte';
+  import type { MediaRoom } from '$lib/media/room.svelte';
   import { roomStage } from '$texts/vi/room-stage';
+  import CaptionsAbove from '../../words/CaptionsAbove.svelte';
+  import { feed } from '../../words/feed.svelte';
   import { layout } from './stage';
 
-  let { view, seats }: { view: SessionView; seats: readonly Seat[] } = $props();
+  interface Props {
+    view: SessionView | null;
+    media: MediaRoom | null;
+    /** Says whether the room is heard. */
+    hearing: Snippet;
+  }
+  let { view, media, hearing }: Props = $props();
   const t = texts(roomStage);
-  const talker = $derived(layout(view, seats).large);
+  const talker = $derived(view && media?.hears && layout(view, media.seats).large);
 </script>
 
-{#if view.reminded_at}
+{#if feed.followed && !view?.reminded_at}<CaptionsAbove />{:else}{@render hearing()}{/if}
+{#if view?.reminded_at}
   <b role="status">{t('reminded')}</b>
-{:else if talker}
+{:else if talker && !feed.followed}
   <div class="mini">
     <Tile
       name={talker.person?.name ?? t('roomPlate')}
