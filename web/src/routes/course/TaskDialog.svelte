@@ -10,8 +10,14 @@
   import PersonSelect from './PersonSelect.svelte';
   import { isSecret } from './types';
 
-  let { desk, onclose }: { desk: Desk; onclose: () => void } = $props();
-  const task = $state({ text: '', person: '', due: '', motion: '' });
+  interface Props {
+    desk: Desk;
+    begun?: { text: string; person: string; due: string };
+    onclose: () => void;
+  }
+  let { desk, begun, onclose }: Props = $props();
+  // svelte-ignore state_referenced_locally
+  const task = $state({ text: '', person: '', due: '', motion: '', ...begun });
   const passed = $derived(
     desk.view.motions
       .filter((one) => one.state === 'announced' && one.passed && !isSecret(desk.view, one.item_id))

@@ -2,22 +2,32 @@
 <script lang="ts">
   import { Refused } from '$lib/api/client';
   import { texts } from '$lib/i18n';
+  import { day } from '$lib/i18n/format';
+  import Trouble from '$lib/ui/Trouble.svelte';
   import { words } from '$texts/vi/words';
   import type { Desk } from '../chair/desk.svelte';
   import Panel from '../chair/panels/Panel.svelte';
+  import TaskDialog from '../course/TaskDialog.svelte';
   import { asSentence } from './lines';
   import Lines from './Lines.svelte';
   import { offer } from './offer.svelte';
   import { Reading } from './reading.svelte';
+  import { taskOf } from './task';
   import type { Notes, SpokenLine } from './types';
 
+  const SCRIBE_EVERY_MS = 10_000;
   let { id, desk }: { id: string; desk: Desk } = $props();
   const t = texts(words);
   // svelte-ignore state_referenced_locally
   const reading = new Reading(`/api/sessions/${id}/heard`);
   const sound = new Audio();
+  let begun = $state.raw<{ text: string; person: string; due: string }>();
   const drafts = $derived(!!offer.of(id)?.recognised && desk.may('note'));
   $effect(() => (drafts ? reading.follow(true) : undefined));
+  $effect(() => {
+    const timer = drafts ? window.setInterval(() => offer.ask(id), SCRIBE_EVERY_MS) : 0;
+    return () => clearInterval(timer);
+  });
   $effect(() => () => sound.pause());
 
   async function play(line: SpokenLine) {
@@ -29,24 +39,46 @@
 
   const notes: Notes = {
     has: (line) =>
-      desk.view.work.petitions.some((one) => one.text === asSentence(line.text)) ||
+      [...desk.view.work.petitions, ...desk.view.work.tasks].some(
+        (one) => one.text === asSentence(line.text),
+      ) ||
       desk.view.notes.some(
         (note) =>
           note.item_id === line.item &&
           note.person === line.person &&
           note.text === asSentence(line.text),
       ),
-    async take({ item, person, text, likely }) {
-      const kind = likely === 'task' ? 'task' : 'opinion';
-      const said = { person, text: asSentence(text) };
-      if (likely === 'petition' && desk.may('petition')) await desk.send('petition', said);
-      else await desk.send('note', { ...said, item, kind });
+    ways(line) {
+      const said = { person: line.person, text: asSentence(line.text) };
+      const note = () => desk.send('note', { ...said, item: line.item, kind: 'opinion' });
+      const otherwise = { label: t('takeOpinion'), take: note };
+      if (line.likely === 'task' && desk.may('give-task')) return [...asTask(line), otherwise];
+      if (line.likely === 'petition' && desk.may('petition'))
+        return [{ label: t('takePetition'), take: () => desk.send('petition', said) }, otherwise];
+      return [{ label: t('take'), take: note }];
     },
   };
+
+  /** One press where the words say who and by when; the button shows both. */
+  function asTask(line: SpokenLine) {
+    const task = { ...taskOf(line, desk.view.people), text: asSentence(line.text) };
+    const name = desk.view.people.find((one) => one.id === task.person)?.name;
+    const ask = () => (begun = task);
+    if (!name || !task.due) return [{ label: t('beginTask'), take: ask }];
+    return [
+      {
+        label: t('takeTask', { name, due: day(task.due) }),
+        take: () => desk.send('give-task', task),
+      },
+      { label: t('changeTask'), take: ask },
+    ];
+  }
 </script>
 
 {#if drafts}
   <Panel title={t('title')}>
+    <Trouble text={offer.of(id)?.stopped ? t('stopped') : ''} />
     <Lines {reading} current={reading.words?.lines.at(-1)} mends onplay={play} {notes} />
   </Panel>
+  {#if begun}<TaskDialog {desk} {begun} onclose={() => (begun = undefined)} />{/if}
 {/if}

@@ -28,7 +28,7 @@
 
   const save = () =>
     acting.run(async () => {
-      await onmend?.(before ?? '', text);
+      if (text !== before) await onmend?.(before ?? '', text);
       before = null;
     });
 
@@ -85,9 +85,14 @@
       {#if notes?.has(line)}
         <Chip kind="ok">{t('taken')}</Chip>
       {:else if notes && line.text}
-        <Button small busy={acting.busy} onclick={() => acting.run(() => notes.take(line))}>
-          {t(line.likely === 'petition' ? 'takePetition' : 'take')}
-        </Button>
+        {#each notes.ways(line) as { label, take }, n (label)}
+          <Button
+            small
+            kind={n ? 'quiet' : undefined}
+            busy={acting.busy}
+            onclick={() => acting.run(async () => take())}>{label}</Button
+          >
+        {/each}
       {/if}
     {/if}
   </div>

@@ -19,5 +19,6 @@ export interface CaptionLine {
 /** The minutes, for who may write them now. */
 export interface Notes {
   has: (line: SpokenLine) => boolean;
-  take: (line: SpokenLine) => Promise<unknown>;
+  /** The likeliest first. */
+  ways: (line: SpokenLine) => { label: string; take: () => unknown }[];
 }
