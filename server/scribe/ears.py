@@ -14,7 +14,7 @@ class Ears:
     """Both raise Unusable."""
 
     def __init__(self, settings: WordsSettings) -> None:
-        self._settings, self._loading = settings, threading.RLock()
+        self._settings, self._loading = settings, threading.Lock()
         self._embedded: Embedded | None = None
         self._chosen: Recogniser | None = None
 
@@ -26,14 +26,13 @@ class Ears:
             return self._embedded
 
     def chosen(self) -> "Recogniser":
-        from server.scribe.others import Remote, Sherpa
+        from server.scribe.others import Remote, tried
 
         if self._settings.recogniser:
             return Remote(self._settings.recogniser)
-        with self._loading:
-            folder = self._settings.folder
-            self._chosen = self._chosen or (Sherpa(folder) if folder else self.embedded())
-            return self._chosen
+        folder = self._settings.folder  # one thread asks, and captions must not wait for it
+        self._chosen = self._chosen or (tried(folder) if folder else self.embedded())
+        return self._chosen
 
     def rest(self) -> None:
         with self._loading:

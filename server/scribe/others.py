@@ -3,18 +3,23 @@
 import asyncio
 import math
 import os
+import subprocess
+import sys
 from collections.abc import Sequence
+from functools import lru_cache
 from pathlib import Path
 
 import numpy as np
 
 from recording.sound import RATE, wav
+from server.scribe.ctc import BEAM
 from server.scribe.recogniser import Samples, Syllable, joined, level, levelled
 from server.words import own_network
 from server.words.settings import Server, Unusable, transducer_in
 from server.written import one_line
 
 MOST_PROMPT = 600  # characters; Whisper keeps 224 tokens of it
+MOST_REFUSAL = 120  # characters
 PATIENCE = 120.0  # seconds
 
 
@@ -32,12 +37,13 @@ class Sherpa:
         self._capitals = sum(map(str.isupper, tokens)) > sum(map(str.islower, tokens))
         self._pieces = {" ", *tokens.split()}
         spelling = {"modeling_unit": "bpe", "bpe_vocab": str(vocabulary)} if self._favours else {}
-        try:
-            self._model = sherpa_onnx.OfflineRecognizer.from_transducer(
-                **files, **spelling, num_threads=1, decoding_method="modified_beam_search"
-            )
-        except RuntimeError as error:
-            raise Unusable(f"sherpa-onnx does not take {folder}: {error}") from error
+        self._model = sherpa_onnx.OfflineRecognizer.from_transducer(
+            **files,
+            **spelling,
+            num_threads=1,
+            decoding_method="modified_beam_search",
+            max_active_paths=BEAM,  # a name is favoured only once it is among them
+        )
 
     def hear(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
         plain = ("".join(c if c.isalpha() else " " for c in phrase) for phrase in phrases)
@@ -50,6 +56,23 @@ class Sherpa:
         found = stream.result
         sure = (min(1.0, math.exp(score)) for score in found.ys_log_probs)
         return joined(zip(found.tokens, sure, strict=True))
+
+
+def tried(folder: Path) -> Sherpa:
+    """Raises Unusable. A model of another kind makes sherpa-onnx end the process, captions and
+    all, so another process tries it first."""
+    stamps = frozenset((file, file.stat().st_ctime_ns) for file in folder.iterdir())
+    if refusal := _refusal(folder, stamps):
+        raise Unusable(f"sherpa-onnx does not take {folder.name}: {refusal}")
+    return Sherpa(folder)
+
+
+@lru_cache(1)
+def _refusal(folder: Path, _stamps: object) -> str:
+    command = [sys.executable, "-P", "-m", __name__, str(folder)]
+    done = subprocess.run(command, capture_output=True, text=True, errors="replace", check=False)
+    said = done.stderr.strip().rpartition("\n")[2][-MOST_REFUSAL:]
+    return (said or f"status {done.returncode}") if done.returncode else ""
 
 
 class Remote:
@@ -71,3 +94,7 @@ class Remote:
             case {"text": str(text)}:
                 return [Syllable(one, None) for one in one_line(text).split()]
         raise Unusable("the answer has no text")
+
+
+if __name__ == "__main__":
+    Sherpa(Path(sys.argv[1])).hear(np.zeros(RATE, np.float32), ())
