@@ -1,0 +1,3 @@
+"""`make words`: real engines and models that are too large for `make test`."""
+
+from tests.server.words.conftest import sitting  # noqa: F401

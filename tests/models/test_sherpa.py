@@ -1,0 +1,71 @@
+"""CHIBO_SCRIBE_DIR, with sherpa-onnx itself and trained weights."""
+
+from pathlib import Path
+
+import numpy as np
+import pytest
+
+from recording.disk import SessionDisk
+from server.config import Config
+from server.scribe.ears import Ears
+from server.words.settings import Unusable
+from tests.models import transducer
+from tests.server.words.notebook import Notebook
+from tests.server.words.speaking import SAID, clip, silence, speak
+from tests.server.words.test_scribe import BEGIN, catch_up
+
+
+def ears_of(folder: Path) -> Ears:
+    return Ears(Config.load({"CHIBO_SCRIBE_DIR": str(folder)}, at_work=False).words)
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return transducer.write(tmp_path_factory.mktemp("models") / "vi")
+
+
+@pytest.fixture(scope="module")
+def ears(folder: Path) -> Ears:
+    return ears_of(folder)
+
+
+def test_a_recording_is_written_down_by_the_folders_model(ears: Ears, tmp_path: Path) -> None:
+    disk = SessionDisk(tmp_path, "s1", "s1")
+    disk.open()
+    speak(disk, "p04", np.r_[clip(), silence(1)], BEGIN)
+    book = Notebook(disk.directory)
+    catch_up(book, ears)
+    ((_, said),) = book.said
+    assert SAID in said.text
+    assert book.texts[0].recogniser == "sherpa-onnx vi"
+    assert len(said.sure) == len(said.text.split())
+    assert min(said.sure) < 80 < max(said.sure)
+    assert ears.chosen().hear(silence(0.2), ["Lường Thị Sen"]) == []
+
+
+def test_phrases_are_favoured_and_never_logged(
+    ears: Ears, capfd: pytest.CaptureFixture[str]
+) -> None:
+    def heard(*phrases: str) -> str:
+        return " ".join(one.text for one in ears.chosen().hear(clip(), phrases))
+
+    assert "sức đập vào" not in heard()
+    assert "sức đập vào" in heard("Sức Đập vào", "Mục 1/2: #3 @4", "会议", "12")
+    assert capfd.readouterr().err == ""
+
+
+@pytest.mark.parametrize(
+    ("name", "instead"),
+    [
+        ("encoder.onnx", "tokens.txt"),
+        ("decoder.onnx", "joiner.onnx"),
+        ("tokens.txt", "decoder.onnx"),
+    ],
+)
+def test_a_wrong_file_is_a_trouble_to_tell_of(
+    folder: Path, tmp_path: Path, name: str, instead: str
+) -> None:
+    for file in folder.iterdir():
+        (tmp_path / file.name).symlink_to(folder / instead if file.name == name else file)
+    with pytest.raises(Unusable, match="sherpa-onnx"):
+        ears_of(tmp_path).chosen()

@@ -1,0 +1,109 @@
+"""The embedded model's trained weights in the shape of a transducer, as sherpa-onnx loads it.
+
+The encoder does all the hearing and the decoder adds nothing. `python -m tests.models.transducer
+FOLDER` writes one for CHIBO_SCRIBE_DIR; it is no better than the model it is made of.
+"""
+
+import sys
+from pathlib import Path
+
+import numpy as np
+import onnx
+from onnx import compose, helper, numpy_helper, parser
+
+from server.scribe.elf import exported
+from server.scribe.embedded import PIECES
+from server.words.settings import embedded_library
+
+HEAD = '<ir_version: 8, opset_import: ["": 17]>'
+# A window at a time, as `Stream` does. A piece that lasts two frames must come only once.
+ENCODER = """
+encoder (float[N,T,80] x, int64[N] x_lens) => (float[N,U,PIECES] out, int64[N] out_lens) {
+  moved = MatMul(x, bands)
+  louder = Add(moved, gain)
+  frames = Concat<axis=1>(quiet, louder, quiet, quiet)
+  length = Shape<start=1, end=2>(frames)
+  usable = Sub(length, three)
+  counted = Div(usable, step)
+  windows = Squeeze(counted)
+  a, c, all = Loop(windows, yes, attention, convolution) <body = window
+    (int64 n, bool on, float[1,12,4,40,224] m_att_cache, float[1,12,448,30] m_cnn_cache) =>
+    (bool still, float[1,12,4,40,224] m_r_att_cache, float[1,12,448,30] m_r_cnn_cache,
+     float[1,10,PIECES] m_output) {
+      still = Identity(on)
+      first = Mul(n, step)
+      last = Add(first, width)
+      m_chunk = Slice(frames, first, last, one)
+      passed = Mul(n, ten)
+      m_offset = Add(passed, step)
+  }>
+  scores = Reshape(all, flat)
+  best = ArgMax<axis=2>(scores)
+  shifted = Pad(best, later)
+  again = Equal(best, shifted)
+  out = Where(again, blank, scores)
+  out_lens = Shape<start=1, end=2>(out)
+}"""
+DECODER = """
+decoder (int64[N,2] y) => (float[N,PIECES] out) {
+  before = Cast<to=1>(y)
+  out = MatMul(before, nothing)
+}"""
+JOINER = """
+joiner (float[N,PIECES] heard, float[N,PIECES] expected) => (float[N,PIECES] out) {
+  out = Add(heard, expected)
+}"""
+
+
+def write(folder: Path) -> Path:
+    library = embedded_library()
+    trained = onnx.load_from_string(exported(library, "vietasr_asr_model_onnx"))
+    inner = compose.add_prefix_graph(trained.graph, "m_")
+    encoder = _model(
+        ENCODER,
+        bands=_bands(),
+        gain=np.float32(2 * np.log(32768)),  # sherpa-onnx counts samples from -1 to 1
+        quiet=np.full((1, 40, 80), 6, np.float32),
+        attention=np.zeros((1, 12, 4, 40, 224), np.float32),
+        convolution=np.zeros((1, 12, 448, 30), np.float32),
+        blank=100 * np.eye(1, PIECES, dtype=np.float32),
+        yes=True,
+        one=[1],
+        three=[3],
+        ten=[[10]],
+        step=[40],
+        width=[43],
+        flat=[1, -1, PIECES],
+        later=[0, 1, 0, 0, -1, 0],
+    )
+    (body,) = (one.attribute[0].g for one in encoder.graph.node if one.op_type == "Loop")
+    body.node.extend(inner.node)
+    body.initializer.extend(inner.initializer)
+    decoder = _model(DECODER, nothing=np.zeros((2, PIECES), np.float32))
+    helper.set_model_props(decoder, {"vocab_size": str(PIECES), "context_size": "2"})
+    folder.mkdir(exist_ok=True)
+    for model in (encoder, decoder, _model(JOINER)):
+        onnx.save(model, folder / f"{model.graph.name}.onnx")
+    listed = exported(library, "vietasr_asr_vocab").decode().splitlines()[:PIECES]
+    (folder / "tokens.txt").write_text("".join(f"{one}\n" for one in listed), "utf-8")
+    (folder / "bpe.vocab").write_text("".join(f"{one.split()[0]}\t-1\n" for one in listed), "utf-8")
+    return folder
+
+
+def _model(text: str, **constants: object) -> onnx.ModelProto:
+    model = parser.parse_model(HEAD + text.replace("PIECES", str(PIECES)))
+    for name, value in constants.items():
+        model.graph.initializer.append(numpy_helper.from_array(np.asarray(value), name))
+    return model
+
+
+def _bands() -> np.ndarray:
+    """From the mel bands of sherpa-onnx, which end at 7,600 Hz, to the model's."""
+    theirs, ours = (
+        np.linspace(np.log1p(20 / 700), np.log1p(top / 700), 82)[1:-1] for top in (7600, 8000)
+    )
+    return np.array([np.interp(ours, theirs, row) for row in np.eye(80)], np.float32)
+
+
+if __name__ == "__main__":
+    write(Path(sys.argv[1]))
