@@ -4,8 +4,8 @@ import asyncio
 import time
 from datetime import timedelta
 
-from server.core import CoreServices
 from server.http.errors import Conflict
+from server.services import Services
 from server.store import transcripts as store
 from server.vault.keys import SessionKey
 from server.words import consent, pulse
@@ -18,7 +18,7 @@ STALE = timedelta(seconds=30)
 
 
 class Feed:
-    def __init__(self, services: CoreServices, key: SessionKey) -> None:
+    def __init__(self, services: Services, key: SessionKey) -> None:
         self._services, self._key = services, key
         self._turn, self._looked, self._checked = asyncio.Lock(), 0.0, 0.0
         self.stopped = False
