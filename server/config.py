@@ -19,7 +19,7 @@ from signaling.client.inside import reachable
 
 MIN_SECRET = 32  # characters; an HS256 key shorter than its hash is weaker than the hash
 KINDS = ("cell", "committee")
-SESSIONS_PER_CORE = 5  # of fifteen members, recorded, with all processes on it: docs/scaling.md
+SESSIONS_PER_CORE = 8  # of fifteen members, recorded, with all processes on it: docs/scaling.md
 
 
 _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X25519 keys

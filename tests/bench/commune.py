@@ -102,7 +102,10 @@ class Commune:
         ]
         segments = [one for one in records if one["type"] == "segment"]
         lost, packets = (sum(one[name] for one in segments) for name in ("lost", "packets"))
-        gaps = sum(one["to_ms"] - one["from_ms"] for one in records if one["type"] == "gap")
+        stated = [one for one in records if one["type"] == "gap"]
+        for one in stated:
+            print(f"a gap of {one['to_ms'] - one['from_ms']} ms: {one['reason']} {one['track']}")
+        gaps = sum(one["to_ms"] - one["from_ms"] for one in stated)
         return {"lost": round(100 * lost / (lost + packets), 3), "gaps": round(gaps / 1000, 1)}
 
     def stop(self) -> None:

@@ -264,7 +264,7 @@ def _held(run: Mapping[str, Any]) -> str:
         run["megabits"],
         run.get("yielding", ""),
         run["lost"],
-        "{lost:g}, {gaps:g}".format(**run["recorded"]) if "recorded" in run else "",
+        "{lost:g}, {gaps:g}".format(**run["recorded"]),
         ", ".join(f"{each:.2f}" for each in run["ballots"]),
         run["longest_wait"],
         "never" if back is None else back,
