@@ -5,15 +5,26 @@ And what such a device is to tell its owner now."""
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
+from operator import itemgetter
 from typing import NamedTuple
 
 from sqlalchemy import Connection, bindparam, delete, select, text
+from sqlalchemy.dialects import postgresql, sqlite
 
 from server.store.tables import presence, reminder
 
 LEASE = timedelta(seconds=15)
 _KEY = ("session_id", "person", "device")
-_THESE = delete(presence).where(*(presence.c[name] == bindparam(f"its_{name}") for name in _KEY))
+_TOLD = ("instance", "line", "microphone", "camera", "expires_at")
+_PUT = {
+    dialect: new.on_conflict_do_update(
+        index_elements=_KEY, set_={name: new.excluded[name] for name in _TOLD}
+    )
+    for dialect, new in (
+        ("sqlite", sqlite.insert(presence)),
+        ("postgresql", postgresql.insert(presence)),
+    )
+}
 # Asked every second of every session, and dearer to build than to run.
 _DEVICES = select(*(presence.c[name] for name in (*_KEY, "line", "microphone", "camera"))).where(
     presence.c.session_id.in_(bindparam("sessions", expanding=True)),
@@ -70,9 +81,8 @@ def renew(conn: Connection, instance: str, leases: Iterable[Lease]) -> None:
         }
         for lease in leases
     ]
-    if rows:  # two statements for all: a commune has hundreds of devices
-        conn.execute(_THESE, [{f"its_{name}": row[name] for name in _KEY} for row in rows])
-        conn.execute(presence.insert(), rows)
+    if rows:  # in one order, so that two who write at once cannot wait for each other
+        conn.execute(_PUT[conn.dialect.name], sorted(rows, key=itemgetter(*_KEY)))
 
 
 def drop_person(conn: Connection, session_id: str, person: str) -> None:

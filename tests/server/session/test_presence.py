@@ -1,5 +1,6 @@
 """Leases of devices on either database, and who notices when an instance is gone."""
 
+import asyncio
 import time
 from datetime import timedelta
 
@@ -23,7 +24,8 @@ async def test_a_lease_lasts_fifteen_seconds_of_the_databases_time(config: Confi
     await database.write(presence.renew, "instance", [fresh, stale])
     alive = await database.read(presence.devices, [SESSION])
     assert [(d.person, d.microphone) for d in alive] == [("p01", True)]
-    await database.write(presence.renew, "other", [lease("p02", "two", 0)])
+    both = [fresh, lease("p02", "two", 0)]  # a turn and a device's own word may come together
+    await asyncio.gather(*(database.write(presence.renew, "other", both[::n]) for n in (1, -1) * 8))
     assert len(await database.read(presence.devices, [SESSION])) == 2
     await database.write(presence.drop_person, SESSION, "p01")
     assert [d.person for d in await database.read(presence.devices, [SESSION])] == ["p02"]
