@@ -9052,6 +9052,27 @@ export interface components {
             jobs: components["schemas"]["ScribeJob"][];
         };
         /**
+         * ScribeTroubles
+         * @description What has failed several times in a row, if anything.
+         */
+        ScribeTroubles: {
+            /**
+             * Text
+             * @default
+             */
+            text: string;
+            /**
+             * Captions
+             * @default
+             */
+            captions: string;
+            /**
+             * Starved
+             * @default false
+             */
+            starved: boolean;
+        };
+        /**
          * SearchBody
          * @description In a body, because addresses stand in proxies' logs and browsers' histories.
          */
@@ -10150,6 +10171,8 @@ export interface components {
             recognised: boolean;
             /** Captions */
             captions: boolean;
+            /** Stopped */
+            stopped: boolean;
         };
         /** WorkShown */
         WorkShown: {
@@ -14942,7 +14965,11 @@ export interface operations {
             path?: never;
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ScribeTroubles"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
