@@ -84,7 +84,8 @@ def main() -> int:
         parser.error("words needs --speech FOLDER: the repository has no speech to judge by")
     build.main()  # an engine without it would be measured on its Python path
     for name in options.parts or [one for one in PARTS if one != words.NAME or options.speech]:
-        keep(name, PARTS[name](options))
+        paired = name == hundred.NAME and options.scribe
+        keep(hundred.WITH_SCRIBE if paired else name, PARTS[name](options))
         write_document()
     return 0
 

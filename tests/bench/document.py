@@ -35,6 +35,7 @@ TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     soak.NAME: soak.as_table,
     words.NAME: words.as_table,
     hundred.NAME: hundred.as_table,
+    hundred.WITH_SCRIBE: hundred.as_table,
     day03.NAME: day03.as_table,
     pairs.NAME: pairs.as_table,
     lines.NAME: lines.as_table,

@@ -21,6 +21,7 @@ from tests.recording.recorder_rig import Process, own_engine, running, token
 from tests.server.words.speaking import voice
 
 NAME = "hundred"
+WITH_SCRIBE = "hundred-scribe"  # kept apart: a short pair does not replace the long run
 MINUTES = 2.0
 MEMBERS, CAMERAS, MICROPHONES = 100, 12, 3
 VERIFIERS = 2  # headless clients that check every packet, of the large layer

@@ -3,6 +3,7 @@
 The folder has files of sound and `eval.tsv`, with the columns `file` and `text`.
 """
 
+import asyncio
 import csv
 import multiprocessing
 import os
@@ -24,6 +25,7 @@ from server.scribe.service import Scribe
 from server.words.settings import WordsSettings
 from server.words.spelling import syllables
 from tests.bench.processes import memory_megabytes
+from tests.bench.results import spread
 from tests.server.words.notebook import Notebook
 from tests.server.words.speaking import packets, silence, speak, speaking
 
@@ -36,15 +38,22 @@ Clip = tuple[Samples, str]
 
 def measure(folder: Path) -> dict[str, Any]:
     """In a process of its own, for the memory's sake; with the recogniser that settings name."""
+    from tests.bench import captions  # its browsers are none of that process's memory
+
     with ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as apart:
         found = apart.submit(_measure, folder).result()
+    found["captions"] |= asyncio.run(captions.measure([sound for sound, _ in _clips(folder)]))
     print(as_table(found), flush=True)
     return found
 
 
-def _measure(folder: Path) -> dict[str, Any]:
+def _clips(folder: Path) -> list[Clip]:
     rows = csv.DictReader((folder / "eval.tsv").read_text("utf-8").splitlines(), delimiter="\t")
-    clips = [(samples_of(decoded((folder / r["file"]).read_bytes())), r["text"]) for r in rows]
+    return [(samples_of(decoded((folder / r["file"]).read_bytes())), r["text"]) for r in rows]
+
+
+def _measure(folder: Path) -> dict[str, Any]:
+    clips = _clips(folder)
     problems: list[str] = []
     ears = Ears(WordsSettings.read(os.environ, lambda name: os.environ.get(name, ""), problems))
     assert not problems, problems
@@ -134,22 +143,16 @@ def _session(clips: Sequence[Clip], ears: Ears) -> dict[str, Any]:
 
 
 def _captions(clips: Sequence[Clip], ears: Ears) -> dict[str, float]:
-    """From the end of each clip's speech until its last syllable is there, by the sound's clock."""
-    heard, delays = [], []
+    heard = []
     for sound, _ in clips:
-        ended = 1000 + 1000 * np.flatnonzero(abs(sound) > level(sound))[-1] / RATE
         with tempfile.TemporaryDirectory() as folder:
-            disk, last = _disk(folder), 0.0
+            disk = _disk(folder)
             captioning = Captioning(disk.directory, ears.embedded)
             for now in speaking(disk, "p0", np.r_[silence(1), sound, silence(3)], BEGIN_MS):
-                begun = time.process_time()
-                if captioning.go_on(now * 10**6):
-                    last = (now - BEGIN_MS - ended) / 1000 + time.process_time() - begun
+                captioning.go_on(now * 10**6)
             captioning.close()
         heard.append(" ".join(one.text for one in captioning.lines.values()))
-        delays.append(last)
-    median, worst = (round(float(one), 2) for one in np.percentile(delays, (50, 100)))
-    return {"errors": error_rate(clips, heard), "median": median, "worst": worst}
+    return {"errors": error_rate(clips, heard)}
 
 
 def _disk(folder: str) -> SessionDisk:
@@ -188,8 +191,11 @@ def as_table(found: Mapping[str, Any]) -> str:
             f"{found['real_time']} s of one core; the process holds {found['memory']} MB. "
             f"The session: {session['minutes']} minutes, {session['utterances']} utterances, "
             f"{session['lost']} lost, {session['misplaced']} under another's name or at another "
-            f"time, {session['real_time']} s of a core for each second. A caption's last syllable "
-            f"leaves the scribe {captions['median']} s after the speech ended (median), "
-            f"{captions['worst']} s at worst.",
+            f"time, {session['real_time']} s of a core for each second.",
+            "",
+            "| from the microphone to another's screen | median (least to most), s |",
+            "|---|---|",
+            f"| speech begins, first syllable drawn | {spread(captions['first'])} |",
+            f"| speech ends, last syllable drawn | {spread(captions['last'])} |",
         ]
     )

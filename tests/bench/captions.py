@@ -1,0 +1,81 @@
+"""From a word spoken into one Chromium to its letters in another, through the whole demo."""
+
+import asyncio
+import re
+import tempfile
+from base64 import b64encode
+from collections.abc import Sequence
+from contextlib import AsyncExitStack
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+
+from recording.sound import RATE, wav
+from server.scribe.recogniser import Samples, level, levelled
+from tests.e2e.meeting import CALM, CHAIR, SEN
+from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
+from tests.e2e.stack import Stack
+
+PAUSE = 2.5  # seconds between two clips
+SETTLE = 4.0  # recorder and scribe learn that somebody reads, and the model is loaded
+# A microphone that says what it is given, and tells when it began.
+MICROPHONE = """{
+  const sound = new AudioContext(), into = sound.createMediaStreamDestination();
+  const hush = new ConstantSourceNode(sound, { offset: 0 });
+  hush.connect(into);
+  hush.start();
+  const devices = navigator.mediaDevices, real = devices.getUserMedia.bind(devices);
+  devices.getUserMedia = async asked => new MediaStream([
+    ...(asked.video ? (await real({ video: asked.video })).getTracks() : []),
+    ...(asked.audio ? into.stream.clone().getTracks() : []),
+  ]);
+  window.say = async file => {
+    const bytes = Uint8Array.from(atob(file), letter => letter.charCodeAt(0));
+    const buffer = await sound.decodeAudioData(bytes.buffer);
+    const voice = new AudioBufferSourceNode(sound, { buffer });
+    voice.connect(into);
+    voice.start();
+    return Date.now() / 1000;
+  };
+}"""
+WATCH = """box => {
+  window.drawn = [];
+  new MutationObserver(() => requestAnimationFrame(() => drawn.push(Date.now() / 1000)))
+    .observe(box, { subtree: true, childList: true, characterData: true });
+}"""
+
+
+async def measure(clips: Sequence[Samples]) -> dict[str, Any]:
+    """Seconds by clip: from where its speech begins to the first letters, and from where it ends
+    to the last. Raises AssertionError for a clip without a caption."""
+    async with AsyncExitStack() as leaving:
+        stack = Stack(Path(leaving.enter_context(tempfile.TemporaryDirectory())), CHIBO_SCRIBE="on")
+        leaving.callback(stack.stop)
+        await asyncio.to_thread(stack.start)
+        browser = await leaving.enter_async_context(chromium(CALM))
+        chair = await Screen.open(stack, browser, CHAIR, DESKTOP)
+        await chair.page.add_init_script(MICROPHONE)
+        await chair.page.reload()
+        await chair.sign_in()
+        await chair.enter_as_chair()
+        await chair.press_step()
+        reader = await Screen.open(stack, browser, SEN, PHONE)
+        await reader.sign_in()
+        await reader.enter_as_member()
+        await reader.press(re.compile("^Phụ đề"))
+        await asyncio.sleep(SETTLE)
+        await reader.page.get_by_role("region", name="Phụ đề").evaluate(WATCH)
+        first, last = zip(*[await _delays(chair, reader, one) for one in clips], strict=True)
+    return {"first": first, "last": last}
+
+
+async def _delays(chair: Screen, reader: Screen, sound: Samples) -> tuple[float, float]:
+    file = wav(levelled(sound, level(sound)).astype(np.int16).tobytes())
+    begun = await chair.page.evaluate("file => say(file)", b64encode(file).decode())
+    await asyncio.sleep(len(sound) / RATE + PAUSE)
+    drawn = await reader.page.evaluate("drawn.splice(0)")
+    spoken = begun + np.flatnonzero(abs(sound) > 2 * level(sound)) / RATE
+    assert drawn, "no caption came"
+    assert drawn[0] > spoken[0], "the clip before is still being captioned"
+    return round(float(drawn[0] - spoken[0]), 2), round(float(drawn[-1] - spoken[-1]), 2)
