@@ -2,12 +2,13 @@
 
 import json
 from collections.abc import Sequence
+from contextlib import nullcontext
 from datetime import datetime
 from pathlib import Path
 
 from server.issuing import offline
 from server.issuing.drafting import Issue, drafted, places
-from server.issuing.kinds import SEALED, Course, course_of, kind_of, names_of, signers_of
+from server.issuing.kinds import SEALED, Course, course_of, kind_of, names_of, signers_of, title_of
 from server.issuing.record import Record
 from server.issuing.wording import difference, lacks
 from server.minutes.document import Document
@@ -54,11 +55,13 @@ def compared(record: Record, file: bytes, log: bytes, as_sealed: str = "") -> Fi
     `as_sealed`: its hash in a report whose words are checked apart. Waits for the reading process.
     """
     try:
-        return _against(record, file, entries_in(log), as_sealed)
+        found = _against(record, file, entries_in(log), as_sealed)
     except Unsound as fault:
         return Finding("unchecked", fault.sentence)
     except (*_ODD, VotingError):
         return _found("unchecked", "not_drafted")
+    mislabelled = found.level == "ok" and record.title != title_of(record.name)
+    return _found("unchecked", "not_drafted") if mislabelled else found
 
 
 def _against(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: str) -> Finding:
@@ -79,14 +82,28 @@ def _against(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: s
     return _worded(record, entries, course, apart.read(file))
 
 
+def reads_as_logged(name: str, file: bytes, log: bytes) -> bool:
+    """Of an unsigned PDF in a sealed report. Waits for the reading process."""
+    try:
+        entries, printed = entries_in(log), apart.read(file, bare=True)
+    except Unsound:
+        return False
+    for words in (nullcontext(), formerly()):
+        with words:
+            if difference(_sealed(name, course_of(entries)), printed) is None:
+                return True
+    return False
+
+
+def _sealed(name: str, course: Course) -> Document:
+    if name == "addendum":
+        return addendum(course.ended, corrections(course.state))
+    return minutes(course.ended, course.read) if name == "minutes" else report(course.ended)
+
+
 def document_of(record: Record, course: Course) -> Document:
-    match record.name:
-        case "minutes":
-            return minutes(course.ended, course.read)
-        case "report":
-            return report(course.ended)
-        case "addendum":
-            return addendum(course.ended, corrections(course.state))
+    if record.name in SEALED:
+        return _sealed(record.name, course)
     at, written = record.issued_at, (record.texts, record.reason)
     issue = Issue(record.name, record.version, record.number, at, record.signers, *written)
     return drafted(course, issue)

@@ -11,6 +11,7 @@ from html import unescape
 from itertools import zip_longest
 from typing import Any
 
+from server.issuing.comparing import reads_as_logged
 from server.minutes.facts import NotEnded
 from server.reports.bundle import LOG, MANIFEST, Package, contents
 from server.session.log.chain import Entry
@@ -64,6 +65,9 @@ def _made(log: bytes) -> tuple[dict[str, Any], dict[str, bytes]]:
     return contents(entries[0].session, entries)
 
 
+_reads_alike = lru_cache(maxsize=6)(reads_as_logged)
+
+
 def _differing(package: Package, files: Mapping[str, bytes]) -> list[str]:
     names = sorted(package.files.keys() | files.keys())
     return [name for name in names if package.files.get(name) != files.get(name)]
@@ -79,6 +83,8 @@ def _faults(
         if name.endswith(".json"):
             if found := _first_difference(json.loads(said or b"{}"), json.loads(ours or b"{}")):
                 yield _finding("broken", "other_facts", name, *found)
+        elif name.endswith(".pdf") and ours and _reads_alike(name[:-4], said, package.files[LOG]):
+            yield Finding("ok", _say("other_setting", name=name))
         elif name.endswith(".pdf") or not (found := _other_words(said, ours)):
             yield Finding("unchecked", _say("other_form", name=name))
         else:

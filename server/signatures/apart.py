@@ -41,8 +41,8 @@ def preserve(pdf: bytes, expected: Expected, by: Stamping, turn: int | None) -> 
     return _run("preserve", pdf, expected, by, turn)
 
 
-def read(pdf: bytes) -> Printed:
-    answer, _ = _asked("read", pdf)
+def read(pdf: bytes, bare: bool = False) -> Printed:
+    answer, _ = _asked("read", pdf, bare)
     return tuple(tuple(Stretch(*one) for one in page) for page in answer["pages"])
 
 

@@ -52,10 +52,10 @@ class Run:
         return Stretch("".join(one.text for one in self.letters), left, right, y, covered)
 
 
-def read(pdf: bytes) -> Printed:
-    """Without what the boxes of signatures show. Raises Unsound."""
+def read(pdf: bytes, bare: bool = False) -> Printed:
+    """Without what the boxes of signatures show; `bare` if it may have none. Raises Unsound."""
     with pypdfium2.PdfDocument(pdf) as document, pypdfium2.PdfDocument.new() as copy:
-        if len(document) > MOST_PAGES:
+        if len(document) > MOST_PAGES or (bare and raw.FPDF_GetFormType(document)):
             raise Unsound("unreadable")
         faces = {
             path.stem.removesuffix("-Regular"): _face(copy, path.read_bytes())

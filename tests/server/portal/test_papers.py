@@ -8,14 +8,18 @@ from typing import Any
 import pytest
 from sqlalchemy import update
 
+from server.issuing.comparing import entries_in
+from server.issuing.kinds import course_of
 from server.keys import Keyring
 from server.portal.documents import findings
 from server.reports.bundle import LOG, Package, contents, packed, seal, unpacked
+from server.reports.report import report
 from server.session.log.chain import Entry
 from server.store.peer_tables import followed_header
 from server.texts import formerly
 from server.verify.chain import read_log
 from server.verify.findings import Findings
+from tests.server.issuing.samples import OTHER_LAYOUT, set_otherwise
 from tests.server.portal.test_officer import get_verdict, sentences, told
 from tests.server.portal.test_operator import held, recorded, without_end
 from tests.server.session.meeting import Meeting, meeting
@@ -57,6 +61,11 @@ def reworded(ending: str) -> Callable[[Files], Files]:
     return change
 
 
+def set_by_another_version(files: Files) -> Files:
+    document = report(course_of(entries_in(files[LOG])).ended)
+    return {"report.pdf": set_otherwise(document, OTHER_LAYOUT)}
+
+
 def emptied(files: Files) -> Files:
     """The conclusion's line stays in the chain, without what it said."""
     rows = [json.loads(line) for line in files[LOG].splitlines()]
@@ -71,6 +80,7 @@ def emptied(files: Files) -> Files:
         (reworded(".json"), "broken", "“Giao đất cho ông A.”, còn nhật ký cho ra “Nhất trí.”"),
         (reworded(".html"), "unchecked", "Giao đất cho ông A.”, còn nhật ký cho ra “"),
         (lambda files: {"minutes.pdf": files["report.pdf"]}, "unchecked", "minutes.pdf"),
+        (set_by_another_version, "ok", "lời văn trên các trang đúng"),
         (emptied, "broken", "bị bỏ trước khi niêm phong"),
         (lambda _: {}, "ok", "đúng như lập lại từ nhật ký"),
     ],
