@@ -53,6 +53,9 @@ async def check(pdf: bytes, expected: Expected) -> Checked:
         found.append(
             Signed(signer.name, issuer, independent, stamp.at.isoformat(), by, stamp.independent)
         )
+    # pyHanko passes over what no cross-reference names; a viewer that repairs the file shows it.
+    if len(pdf) != max(sum(list(one.byte_range)[-2:]) for one in reader.embedded_signatures):
+        raise Unsound("changed")
     return Checked(pdf, tuple(found), stamps[-1].certificate.not_valid_after)
 
 
