@@ -30,9 +30,11 @@ class Within:
         self.beside: list[str] = []
         for name in source.names():
             path = name.replace("\\", "/")  # as some programs of Windows write it
-            if _OF_THE_SYSTEM.fullmatch(path) or path.endswith("/"):
+            if ".." in path.split("/"):  # unpacked, it may take the place of one that was checked
+                self.beside.append(name)
+            elif _OF_THE_SYSTEM.fullmatch(path) or path.endswith("/"):
                 continue
-            if path.startswith(folder) and path.removeprefix(folder) not in self._names:
+            elif path.startswith(folder) and path.removeprefix(folder) not in self._names:
                 self._names[path.removeprefix(folder)] = name
             else:
                 self.beside.append(name)
@@ -75,7 +77,9 @@ def bag_faults(bag: Within) -> list[str]:
                 faults.append(f"Tệp {name} khác với lúc niêm phong.")
         except DAMAGE:
             faults.append(f"Tệp {name} bị hỏng hoặc bị sửa ngay trong tệp nén.")
-    added = [*sorted(there - listed.keys() - {TAG_LIST, SEAL}), *bag.beside]
+    # Nothing would look at a file beside the payload, listed or not.
+    proper = {n for n in listed if n.startswith(PAYLOAD) or n in (DECLARATION, INFO, PAYLOAD_LIST)}
+    added = [*sorted(there - proper - {TAG_LIST, SEAL}), *bag.beside]
     faults += [f"Có thêm tệp {name} ngoài bản kê của hồ sơ." for name in added]
     more = len(faults) - MOST_NAMED
     return faults[:MOST_NAMED] + ([f"Còn {more} tệp khác cũng sai."] if more > 0 else [])

@@ -86,8 +86,11 @@ def main(
 
 
 def _conclude_dossier(verdict: Verdict) -> int:
+    if verdict.about:
+        _tell(verdict.about)
     _tell(f"Kết luận: {verdict.headline}.", *(f"- {one}" for one in verdict.reasons))
     _tell(*(f"Không kiểm: {one}" for one in verdict.skipped))
+    _tell(*(f"Lưu ý: {one}" for one in verdict.caveats))
     return STATUS[verdict.word]
 
 

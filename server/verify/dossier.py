@@ -7,11 +7,19 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Any, Literal
 
 from server.verify.bag import PAYLOAD, SEAL, TAG_LIST, Within, bag_faults, bags_in
-from server.verify.enclosed import CLOCKS_DIFFER, EVIDENCE, Enclosed, Signatures, said
+from server.verify.enclosed import (
+    CLOCKS_DIFFER,
+    EVIDENCE,
+    RECEIPTS,
+    Enclosed,
+    Signatures,
+    described,
+    said,
+)
 from server.verify.export import EXPORT, Evidence, Judge, check_export
 from server.verify.findings import Finding, Findings, fingerprint
 from server.verify.session import VIETNAM
@@ -42,6 +50,10 @@ _WHO = {
     "committee": "Chỗ sai nằm dưới niêm phong của cấp trên: do người có khóa hoặc vào được máy chủ "
     "của cấp trên, hoặc đã sai từ khi chi bộ gửi lên. Mời đồng chí so với hồ sơ của chi bộ.",
 }
+_NOT_COMPARED = (
+    "Chưa biết khóa có đúng là của {whose} không. Mời đồng chí hỏi {whose} mã đối chiếu; hồ sơ "
+    "ghi: {prints}."
+)
 _NO_LAW = "Từng thao tác có đúng mọi điều kiện mà chương trình họp đặt ra hay không."
 _NO_WORDING = "Lời văn và thẩm quyền ký của các văn bản, vì nhật ký không còn đủ nội dung."
 _NO_SIGNATURES = (
@@ -57,12 +69,14 @@ class Means:
     judge: Judge | None = None
     signatures: Signatures | None = None
     known: Sequence[str] = ()  # fingerprints and hashes that the reader has from elsewhere
+    now: datetime = field(default_factory=lambda: datetime.now(UTC))
 
 
 @dataclass(slots=True)
 class Verdict:
     findings: Findings = field(default_factory=Findings)
     sealed_by: str = ""  # cell or committee, if the files are those that it sealed
+    about: str = ""  # by its log: a sound dossier may be another month's
     skipped: list[str] = field(default_factory=list)
 
     @property
@@ -78,6 +92,11 @@ class Verdict:
     def reasons(self) -> list[str]:
         word, reasons = self._weighed()
         return [*reasons[:3], _WHO[self.sealed_by]] if word == "altered" else reasons
+
+    @property
+    def caveats(self) -> list[str]:
+        """They stand beside the headline, for few open the list of checks."""
+        return [] if self.word == "altered" else list(dict.fromkeys(self.findings.caveats))
 
     def _weighed(self) -> tuple[Word, list[str]]:
         def of(level: str) -> list[str]:
@@ -162,17 +181,32 @@ def _contents(data: Source, seal: Mapping[str, Any] | None, means: Means, verdic
         verdict.sealed_by = seal["record"]["keeper"]
     if findings.first_break or not evidence.cell:
         return
+    verdict.about = _about(evidence)
     _made_for(seal["record"], evidence, findings)
     absent = {one["part"]: one for one in seal["record"]["absent"]}
-    Enclosed(data, evidence, absent, findings).check(means.signatures or unlooked)
+    made = min(datetime.fromisoformat(seal["record"]["made_at"]), means.now)
+    enclosed = Enclosed(data, evidence, absent, made, findings)
+    enclosed.check(means.signatures or unlooked)
     emptied = any(line.data is None for line in evidence.log)
-    if emptied:
+    if not enclosed.whole_log:
         verdict.skipped.append(_NO_WORDING)
     if means.judge is None or emptied:
         verdict.skipped.append(_NO_LAW)
     else:
         findings.found += means.judge(export.read(LOG))
-    _compare(known, seal, evidence, findings)
+    upper = _as_the_committee(data, seal, evidence)
+    _compare(known, (*evidence.cell, *upper), evidence, findings)
+    _one_committee(known, upper, seal, findings)
+    for keeper, keys in (("cell", evidence.cell), ("committee", upper)):
+        if keys and not any(_digits(key) in known for key in keys):
+            prints = ", ".join(map(fingerprint, keys))
+            findings.caveats.append(_NOT_COMPARED.format(whose=_KEEPERS[keeper], prints=prints))
+
+
+def _about(evidence: Evidence) -> str:
+    told = described(evidence.log)
+    began = datetime.fromisoformat(told["date"].partition("/")[0]).astimezone(VIETNAM)
+    return f"{told['creator']}, buổi họp ngày {began:%d/%m/%Y}: “{told['title']}”"
 
 
 def _witnesses(evidence: Evidence) -> list[PublicKey]:
@@ -180,6 +214,36 @@ def _witnesses(evidence: Evidence) -> list[PublicKey]:
     kinds = ("head-witnessed", "report-received", "report-reviewed")
     used = {one["key_id"] for kind in kinds for one in said(evidence.log, kind)}
     return [key for key in evidence.committee if key.key_id in used]
+
+
+def _as_the_committee(data: Source, seal: Mapping[str, Any], evidence: Evidence) -> list[PublicKey]:
+    """Every key that signed anything here in the committee's name."""
+    keys = _witnesses(evidence)
+    for one in read_json(data, RECEIPTS) or ():
+        keys += [key for key in evidence.committee if key.verify(one["record"], one["signature"])]
+    if seal["record"]["keeper"] == "committee":
+        keys.append(PublicKey.from_text(seal["spki"]))
+    return list({key.spki: key for key in keys}.values())
+
+
+def _one_committee(
+    known: Sequence[str], upper: Sequence[PublicKey], seal: Mapping[str, Any], findings: Findings
+) -> None:
+    """The cell writes the list of the committee's keys: a true one vouches for no other in it."""
+    if not any(_digits(key) in known for key in upper):
+        return
+    changes, vouched = [Rotation(**one) for one in seal["rotations"]], list[PublicKey]()
+    for key in upper:
+        line = (key, *successors(key, seal["record"]["installation"], changes))
+        if any(_digits(one) in known for one in line):
+            vouched += line
+    for key in upper:
+        if key not in vouched:
+            findings.unchecked(
+                f"Có chữ ký đứng tên cấp trên bằng một khóa khác: {fingerprint(key)}. Nếu cấp trên "
+                "xác nhận đã dùng khóa đó, mời đồng chí kiểm lại với cả mã này; nếu không thì đó "
+                "là chữ ký giả."
+            )
 
 
 def _of_its_keeper(
@@ -224,10 +288,9 @@ def _made_for(record: Mapping[str, Any], evidence: Evidence, findings: Findings)
 
 
 def _compare(
-    known: Sequence[str], seal: Mapping[str, Any], evidence: Evidence, findings: Findings
+    known: Sequence[str], keys: Sequence[PublicKey], evidence: Evidence, findings: Findings
 ) -> None:
     """Only this shows a dossier that is forged whole, or one of an earlier day."""
-    keys = (PublicKey.from_text(seal["spki"]), *evidence.cell, *_witnesses(evidence))
     here = {*map(_digits, keys), *(line.hash for line in evidence.log)}
     for one in known:
         if one in here:
@@ -239,8 +302,6 @@ def _compare(
             )
         else:
             findings.unchecked(f"“{one}” không phải một mã: cần 32 hoặc 64 ký tự 0–9, A–F.")
-    if not known:
-        findings.note("Các khóa đi kèm hồ sơ: cần so mã đối chiếu với mã do chi bộ, cấp trên đọc.")
 
 
 def _digits(key: PublicKey) -> str:

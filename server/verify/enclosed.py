@@ -8,14 +8,15 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from server.verify.bag import Within
-from server.verify.chain import Line
-from server.verify.export import Evidence
+from server.verify.chain import Line, read_log
+from server.verify.export import COVERED, EXPORT, Evidence
 from server.verify.findings import Finding, Findings
+from server.verify.recordings import FOLDER
 from server.verify.reports import MANIFEST, PACKAGE, check_report
 from server.verify.session import ENDS
 from server.verify.shape import ISSUED
-from server.verify.source import LOG, Source, Zip, read_json
+from server.verify.source import LOG, Source, Zip, read_json, read_lines
+from server.verify.terms import objection
 from voting.signing import statement_hash
 
 EVIDENCE, DOCUMENTS, PAPERS, REPORT = "evidence/", "documents/", "papers/", "report/"
@@ -28,8 +29,13 @@ _TO_BE_SIGNED = {
     "addendum": "Phần bổ sung",
 }
 _ABSENT = {"lost": "nơi lập hồ sơ không còn tệp này", "at-the-cell": "tệp này lưu ở chi bộ"}
+_NOT_INDEPENDENT = (
+    "Có chữ ký hoặc dấu thời gian do chính máy chủ của chi bộ cấp: người quản trị máy chủ đó có "
+    "thể tự tạo ra. Khi cần chắc chắn, mời đồng chí hỏi lại người ký."
+)
 
-Signatures = Callable[[bytes, bytes, bytes], Iterable[Finding]]  # of a record, its PDF, the log
+# Of a record, its PDF, the log. Once all have signed, a note tells of one that is not independent.
+Signatures = Callable[[bytes, bytes, bytes], Iterable[Finding]]
 
 
 def said(log: Sequence[Line], kind: str) -> list[dict[str, Any]]:
@@ -85,17 +91,20 @@ def unzipped(data: bytes) -> Source:
 
 @dataclass
 class Enclosed:
-    """`absent` is what the seal says is not there, by part."""
+    """`absent` is what the seal says is not there, by part; it said so by `made`."""
 
     data: Source
     evidence: Evidence
     absent: Mapping[str, Mapping[str, str]]
+    made: datetime
     findings: Findings
 
     def __post_init__(self) -> None:
         self.log = self.evidence.log
-        self._left = set(Within(self.data, EVIDENCE).beside)
         self._there = set(self.data.names())
+        self._left = {name for name in self._there if not name.startswith(EVIDENCE + FOLDER)}
+        self._left -= {EVIDENCE + name for name in COVERED}
+        self.whole_log = b""  # what the documents were held against
 
     def check(self, signatures: Signatures) -> None:
         self._metadata()
@@ -103,10 +112,20 @@ class Enclosed:
         sealed = EVIDENCE + PACKAGE
         report = unzipped(self.data.read(sealed)) if sealed in self._there else None
         self._reports(report)
+        self.whole_log = self._whole_log(report)
         self._documents(report, signatures)
         self._destroyed_lines()
         for name in sorted(self._left):
             self.findings.unchecked(f"Tệp {name} không thuộc mẫu hồ sơ nên không kiểm được.")
+
+    def _whole_log(self, report: Source | None) -> bytes:
+        """The sealed report has its own copy: emptying a line must not stop the comparison."""
+        if all(line.data is not None for line in self.log):
+            return self.data.read(EVIDENCE + LOG)
+        lines = read_lines(report, LOG) if report else []
+        held = [line.hash for line in read_log(lines, Findings()) if line.data is not None]
+        same = held == [line.hash for line in self.log[: len(lines)]]
+        return b"".join(line + b"\n" for line in lines) if same else b""
 
     def _has(self, part: str, what: str) -> bool:
         """What is not there is a gap if the seal says why, and else was taken away."""
@@ -124,9 +143,13 @@ class Enclosed:
         told = self.absent.get(part, {})
         if told.get("reason") != "destroyed" or not told.get("rule"):
             return False
-        self.findings.erased(
-            f"Nơi lập hồ sơ khai đã hủy {what} theo {told['rule']}; cần đối chiếu văn bản đó."
-        )
+        claim, why = f"Nơi lập hồ sơ khai đã hủy {what} theo {told['rule']}", ""
+        if not part.startswith("line/"):
+            why = objection(part, read_json(self.data, METADATA) or {}, self.log[0].time, self.made)
+        if why:
+            self.findings.unchecked(f"{claim}, nhưng {why}. Mời đồng chí hỏi lại nơi lập hồ sơ.")
+        else:
+            self.findings.erased(f"{claim}; cần đối chiếu văn bản đó.")
         return True
 
     def _destroyed_lines(self) -> None:
@@ -219,6 +242,21 @@ class Enclosed:
             if one["signed"] < len(one["signers"]):
                 so_far = f"{one['signed']}/{len(one['signers'])}"
                 self.findings.gap(f"{one['title']}, bản {one['version']}: mới có {so_far} chữ ký.")
+            self._other_versions(one)
+
+    def _other_versions(self, newest: Mapping[str, Any]) -> None:
+        name, title, version = newest["name"], newest["title"], newest["version"]
+        if name == "addendum":  # numbered as the report that it came with
+            last = 1 + sum(line.type == "report-corrected" for line in self.log)
+            if version < last:
+                self.findings.gap(f"{title}: hồ sơ chưa có bản ký số của bản {last}.")
+        elif EVIDENCE + EXPORT in self._there:  # the committee gets only those that all signed
+            for earlier in range(1, version):
+                if f"{DOCUMENTS}{name}-v{earlier}.json" not in self._there:
+                    self.findings.unchecked(
+                        f"{title}: hồ sơ có bản {version} mà thiếu bản {earlier}, không nêu lý do."
+                    )
+                    break
 
     def _document(
         self, part: str, report: Source | None, signatures: Signatures
@@ -233,10 +271,15 @@ class Enclosed:
         elif pdf is not None:
             self.findings.ok(f"{what} đúng là tệp mà máy chủ của chi bộ đã niêm phong.")
             if record["signed"]:
-                whole = all(line.data is not None for line in self.log)
-                log = self.data.read(EVIDENCE + LOG) if whole else b""
-                self.findings.found += signatures(self.data.read(part), pdf, log)
+                self._signed(record, list(signatures(self.data.read(part), pdf, self.whole_log)))
+            else:
+                self.findings.caveats.append(f"{what} chưa ai ký nên lời văn không được đối chiếu.")
         return record
+
+    def _signed(self, record: Mapping[str, Any], found: Sequence[Finding]) -> None:
+        self.findings.found += found
+        if record["signed"] == len(record["signers"]) and any(one.level == "note" for one in found):
+            self.findings.caveats.append(_NOT_INDEPENDENT)
 
     def _record_fault(self, part: str, record: Mapping[str, Any], signature: str) -> str:
         sealed = any(key.verify(record, signature) for key in self.evidence.cell)
@@ -244,6 +287,8 @@ class Enclosed:
             return "không có niêm phong của chi bộ"
         if part != f"{DOCUMENTS}{record['name']}-v{record['version']}.json":
             return "bị đặt vào chỗ của văn bản khác"
+        if not record["signers"] or not 0 <= record["signed"] <= len(record["signers"]):
+            return "ghi sai số người phải ký"
         line = self.log[record["seq"] - 1] if 0 < record["seq"] <= len(self.log) else None
         if line is None or (line.session, line.hash) != (record["session"], record["head"]):
             return "lập từ một nhật ký khác"

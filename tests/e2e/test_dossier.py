@@ -132,6 +132,7 @@ async def test_command_and_page_give_the_verdict_of_the_table(
 ):
     forger, path = Forger(truth, who if who == "committee" else "cell"), folder / f"{row}.zip"
     known = [forger.rows[-1]["hash"]] if row.endswith("-known") else []
+    known += [fingerprint(truth.keys["committee"].public)] if row == "own-acceptance" else []
     trust = truth.others.trusted(folder / "trust") if row.endswith("-trusted") else None
     made = await asyncio.to_thread(EVERY[row], forger)
     path.write_bytes(made if isinstance(made, bytes) else made.sealed())
@@ -151,6 +152,8 @@ async def test_command_and_page_give_the_verdict_of_the_table(
     assert await card.get_attribute("data-word") == word, shown
     assert await card.locator("h2").text_content() == verdict.headline
     assert await card.locator("h2 + ul li").all_text_contents() == verdict.reasons
+    assert await card.locator("h3 + ul li").all_text_contents() == verdict.skipped + verdict.caveats
+    assert verdict.about in shown
     checks = [f"{MARK[one.level]}: {one.sentence}" for one in verdict.findings.found]
     assert await card.locator("details li").all_text_contents() == checks
 
@@ -187,4 +190,7 @@ async def test_the_command_says_it(truth: Truth, tmp_path: Path, capsys):
     told = capsys.readouterr().out
     assert f"Kết luận: {WORDS['gaps']}.\n  - Biên bản: hồ sơ chưa có bản ký số." in told
     assert "mà đồng chí có khớp với hồ sơ" in told
+    assert "Lưu ý: Có chữ ký hoặc dấu thời gian do chính máy chủ của chi bộ cấp" in told
+    assert re.findall("Lưu ý: Chưa biết khóa có đúng là của (.+) không", told) == ["chi bộ"]
+    assert "Chi bộ bản Thử, buổi họp ngày" in told
     assert "Không kiểm" not in told

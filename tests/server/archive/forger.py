@@ -249,6 +249,25 @@ def upper_receipt(f: Forger) -> Forger:
     return f.put("receipts.json", canonical_bytes(signed))
 
 
+def destroyed(f: Forger, part: str, until: str | None = None, **record: str) -> bytes:
+    f.edit("metadata.json", retention=[{"kind": "papers", "until": until}]).drop(part)
+    return f.sealed(absent=[{"part": part, "reason": "destroyed", "rule": "7-QĐ/ĐU"}], **record)
+
+
+def own_acceptance(f: Forger) -> Forger:
+    listed = [*f.json("evidence/keys.json")["committees"], STRANGERS]
+    told = Forger(f.truth, "committee").json("receipts.json")[-1]["record"] | {"note": "Xuất sắc"}
+    f.put("receipts.json", canonical_bytes([{"record": told, "signature": STRANGER.sign(told)}]))
+    return f.edit("evidence/keys.json", committees=listed)
+
+
+def renumbered(f: Forger, stem: str, version: int, **fields: Any) -> Forger:
+    new = f"{stem[:-1]}{version}"
+    for form in ("json", "pdf"):
+        f.put(f"{new}.{form}", f.data.pop(f"{stem}.{form}"))
+    return f.record(new, version=version, **fields)
+
+
 # What gives the forger back is then sealed with the keeper's key.
 DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
     "untouched": lambda f: f.whole,
@@ -258,6 +277,7 @@ DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
     "byte": lambda f: zipped(f.bag | {f"data/{LOG}": flipped(f.data[LOG])}),
     "removed": lambda f: zipped(f.bag | {f"data/{PAPER}": None}),
     "added": lambda f: zipped(f.bag | {"data/nghi-quyet.pdf": b"%PDF"}),
+    "climbing": lambda f: zipped(f.bag | {f".Trashes/../data/{PAPER}": b"%PDF"}),
     "torn": lambda f: f.whole[: len(f.whole) // 2],
     "rehashed": lambda f: zipped(
         files_in(f.flip(PAPER).sealed()) | {"seal.json": f.bag["seal.json"]}
@@ -289,6 +309,7 @@ DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
         "report-received", **Forger(f.truth, "cell").cut("report-received").said("report-received")
     ),
     "keys-swapped": lambda f: f.edit("evidence/keys.json", committees=[STRANGERS]),
+    "own-acceptance": own_acceptance,
     "keys-removed": lambda f: f.drop("evidence/keys.json"),
     "device-swapped": lambda f: f.line("device-certified", key_id=STRANGER.key_id, **STRANGERS),
     "log-cut": lambda f: f.cut("closed"),
@@ -305,6 +326,10 @@ DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
     "paper-removed": lambda f: f.drop(PAPER),
     "paper-spliced": lambda f: f.put("papers/02.pdf", f.data[PAPER]),
     "paper-lost": lambda f: f.drop(PAPER).sealed(absent=[{"part": PAPER, "reason": "lost"}]),
+    "paper-destroyed": lambda f: destroyed(f, PAPER),
+    "term-invented": lambda f: destroyed(f, PAPER, "2000-12-31", made_at="2999-01-01T00:00:00Z"),
+    "record-destroyed": lambda f: destroyed(f, f"{RESOLUTION}.pdf"),
+    "smuggled": lambda f: f.put("evidence/nghi-quyet.pdf", f.data[PAPER]),
     "metadata-changed": lambda f: f.edit("metadata.json", date=LONG_AGO),
     "metadata-removed": lambda f: f.drop("metadata.json"),
     "metadata-spliced": lambda f: f.edit("metadata.json", identifier="s2"),
@@ -314,6 +339,12 @@ DEEDS: dict[str, Callable[[Forger], Forger | bytes]] = {
     "document-unsigned": lambda f: f.put(f"{MINUTES}.pdf", f.data["report/minutes.pdf"]).record(
         MINUTES, signed=0
     ),
+    "nobody-signs": lambda f: f.put(f"{RESOLUTION}.pdf", f.data[PAPER]).record(
+        RESOLUTION, signed=0, signers=[]
+    ),
+    "mislabelled": lambda f: f.record(RESOLUTION, title="Quyết định"),
+    "version-removed": lambda f: renumbered(f, RESOLUTION, 2, signed=0),
+    "addendum-older": lambda f: renumbered(f, "documents/addendum-v2", 1),
     "document-replayed": document_replayed,
     "document-spliced": lambda f: f.record(RESOLUTION, session="s2"),
     "document-dated": lambda f: f.record(RESOLUTION, issued_at=LONG_AGO),

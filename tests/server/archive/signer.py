@@ -15,7 +15,7 @@ from server.issuing.kinds import course_of
 from server.issuing.record import Record
 from server.signatures import checking
 from server.signatures.signing import preserve, sign
-from tests.server.archive.forger import LOG, MINUTES, RESOLUTION, Forger, flipped
+from tests.server.archive.forger import LOG, MINUTES, RESOLUTION, Forger, flipped, redacted
 from tests.server.issuing.authorities import in_years
 from tests.server.issuing.samples import OTHER_LAYOUT, set_otherwise
 from tests.server.issuing.test_signatures import another_page
@@ -43,6 +43,10 @@ def signed(f: Forger, pdf: bytes, at: datetime | None = None, name: str = "") ->
 def reset(f: Forger, rules: str) -> Forger:
     document = document_of(record_of(f), course_of(entries_in(f.data[LOG])))
     return signed(f, set_otherwise(document, rules))
+
+
+def reworded(f: Forger) -> Forger:
+    return reset(f, f'#show "{f.said("motion-proposed")["text"]}": [Bán nhà]')
 
 
 def usurped(f: Forger) -> Forger:
@@ -86,13 +90,15 @@ def without_the_key(pdf: bytes) -> bytes:
     return pdf.replace(*(one.hex().upper().encode() for one in (value, flipped(value))))
 
 
-SIGNED: dict[str, Callable[[Forger], Forger]] = {
+SIGNED: dict[str, Callable[[Forger], Forger | bytes]] = {
     "other-layout": lambda f: reset(f, OTHER_LAYOUT),
-    "reworded": lambda f: reset(f, f'#show "{f.said("motion-proposed")["text"]}": [Bán nhà]'),
+    "reworded": reworded,
+    "reworded-redacted": lambda f: redacted(reworded(f)),
     "overlaid": lambda f: reset(
         f, '#show "300": box[#text(white)[3#[]0#h(0pt)0]#place(bottom)[900]]'
     ),
     "appended": appended,
+    "trailing": lambda f: f.put(PDF, f.data[PDF] + b"1 0 obj null endobj\n").record(RESOLUTION),
     "addendum-replaced": lambda f: in_place_of(f, "documents/addendum-v2", MINUTES),
     "signature-removed": lambda f: f.put(PDF, unsigned(f)).record(RESOLUTION),
     "signature-replayed": lambda f: in_place_of(f, RESOLUTION, "documents/report-v1"),

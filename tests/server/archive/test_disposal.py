@@ -1,6 +1,7 @@
 """Papers and lesser documents at the end of their term, at the cell and at the committee."""
 
-from datetime import UTC, datetime
+import json
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -13,6 +14,7 @@ from server.submission.comparing import Comparing
 from server.submission.fingerprints import fingerprint
 from server.verify.command import verify_dossier
 from server.verify.dossier import Means
+from tests.server.archive.forger import files_in, zipped
 from tests.server.archive.kept import forwarded, held
 from tests.server.archive.test_archive import CHECKS, OURS, faults
 from tests.server.archive.test_papers import THEIRS
@@ -35,6 +37,14 @@ async def aged(cell, committee) -> None:
     for site, table in ((cell, t.session), (committee, followed)):
         long_ago = table.update().values(starts_at=datetime(2000, 1, 3, tzinfo=UTC))
         await site.services.database.write(lambda conn, query: conn.execute(query), long_ago)
+
+
+def made_at(dossier: bytes, at: datetime, key) -> bytes:
+    files = files_in(dossier)
+    seal = json.loads(files["seal.json"])
+    seal["record"]["made_at"] = at.isoformat()
+    seal["signature"] = key.sign(seal["record"])
+    return zipped(files | {"seal.json": json.dumps(seal).encode()})
 
 
 async def left(site) -> list[int]:
@@ -101,11 +111,15 @@ async def test_two_people_destroy_a_kind_after_its_term_and_nothing_else(pair, t
         assert (await left(committee), await left(cell)) == ([0, 0], [0, 3])  # the resolution's
 
         for site, ask, base in ((cell, chair, OURS), (committee, officer.request, THEIRS)):
-            (tmp_path / "dossier.zip").write_bytes((await ask("GET", f"{base}/dossier")).content)
-            verdict = verify_dossier(
-                tmp_path / "dossier.zip",
-                Means(known=[fingerprint(site.services.keys.seal.public.spki)]),
-            )
+            # The log was not aged: to a verifier the term is over only in years to come.
+            path, key = tmp_path / "dossier.zip", site.services.keys.seal
+            later = datetime.now(UTC) + timedelta(days=7 * 365)
+            means = Means(known=[fingerprint(key.public.spki)], now=later)
+            path.write_bytes((await ask("GET", f"{base}/dossier")).content)
+            early = verify_dossier(path, means)
+            assert (early.word, "phải lưu đến hết" in early.reasons[0]) == ("unknown", True)
+            path.write_bytes(made_at(path.read_bytes(), later, key))
+            verdict = verify_dossier(path, means)
             named = [one for one in verdict.reasons if "12-QĐ/ĐU" in one]
             assert (verdict.word, len(named), await faults(site)) == ("destroyed", 2, ""), (
                 verdict.reasons

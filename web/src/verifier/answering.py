@@ -33,4 +33,4 @@ def answer(path: str, known: str, trust: str) -> str:
     verdict = verify_dossier(Path(path), means) or cannot_tell(NO_DOSSIER)
     told = {name: getattr(verdict, name) for name in ("word", "headline", "reasons", "skipped")}
     checks = [f"{MARK[one.level]}: {one.sentence}" for one in verdict.findings.found]
-    return json.dumps(told | {"checks": checks})
+    return json.dumps(told | {"about": verdict.about, "caveats": verdict.caveats, "checks": checks})

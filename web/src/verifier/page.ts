@@ -4,9 +4,11 @@ import type { Question } from './worker';
 
 interface Verdict {
   word: string;
+  about: string;
   headline: string;
   reasons: string[];
   skipped: string[];
+  caveats: string[];
   checks: string[];
 }
 
@@ -61,12 +63,14 @@ function failed(error: unknown): Verdict {
   );
   started = undefined;
   const told = { headline: words.unknown, reasons: [words.failed], checks: [String(error)] };
-  return { word: 'unknown', skipped: [], ...told };
+  return { word: 'unknown', about: '', skipped: [], caveats: [], ...told };
 }
 
 function show(verdict: Verdict, card: HTMLElement) {
   card.lastChild?.replaceWith(make('h2', verdict.headline), list(verdict.reasons));
+  if (verdict.about) card.firstChild?.after(make('p', verdict.about));
   if (verdict.skipped.length) card.append(make('h3', words.skipped), list(verdict.skipped));
+  if (verdict.caveats.length) card.append(make('h3', words.caveats), list(verdict.caveats));
   card.append(make('details', make('summary', words.checks), list(verdict.checks)));
   card.dataset.word = verdict.word;
 }

@@ -6,6 +6,7 @@ export const verifier = {
   drop: 'hoặc kéo tệp ho-so-….zip thả vào đây',
   checking: 'Đang kiểm. Buổi họp dài có thể mất vài phút.',
   checks: 'Xem từng mục đã kiểm',
+  caveats: 'Lưu ý',
   skipped: 'Không kiểm được',
   'trust.help':
     'Nếu chữ ký số hoặc dấu thời gian do nơi khác cấp, mời đồng chí chọn chứng thư gốc và danh sách thu hồi của nơi đó. Xin lấy từ chính nơi cấp, không lấy từ người đưa hồ sơ.',

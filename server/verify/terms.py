@@ -1,0 +1,27 @@
+"""Whether what a keeper declares destroyed might be. Nobody countersigns that, so it is held
+against the calendar and the terms that the same dossier states (docs/archive.md)."""
+
+import re
+from collections.abc import Mapping
+from datetime import date, datetime
+from typing import Any
+
+from server.verify.session import VIETNAM
+
+_KINDS = {
+    "papers": r"papers/\d+\.pdf",
+    "documents": r"documents/(conclusion|notice|summons|attendance|tally)-v\d+\.pdf",
+}
+
+
+def objection(part: str, metadata: Mapping[str, Any], convened: datetime, by: datetime) -> str:
+    """Why that file could not lawfully be gone `by` then; empty if it could."""
+    kind = next((kind for kind, names in _KINDS.items() if re.fullmatch(names, part)), None)
+    if kind is None:
+        return "phần này của hồ sơ không được hủy"
+    until = {one["kind"]: one["until"] for one in metadata.get("retention", ())}.get(kind)
+    if until is None:
+        return "phiếu thông tin không ghi ngày hết hạn lưu"
+    # Whatever the keeper states, a term does not begin before the year is out.
+    last = max(date.fromisoformat(until), date(convened.astimezone(VIETNAM).year, 12, 31))
+    return "" if last < by.astimezone(VIETNAM).date() else f"phải lưu đến hết ngày {last:%d/%m/%Y}"
