@@ -23,6 +23,9 @@ MAX_DATAGRAM = 2048
 # EMPTY looks in a row have found nothing.
 BUSY, PAUSE, EMPTY = 0.004, 0.002, 4
 LONGEST_PAUSE = 0.02  # on a full machine: one packet of sound
+# Seconds behind that one large room causes by itself. Longer pauses for that would make larger
+# batches, by which we are further behind.
+USUAL = 0.01
 # Batches read before anything else has its turn. With one, upkeep and signalling would get most of
 # a full machine, the port would run over, and repairing that is more upkeep still.
 IN_A_ROW = 16
@@ -157,7 +160,7 @@ class Mux:
     def save(self, behind: float) -> None:
         """Looks more seldom while the process waits `behind` seconds for a processor anyway:
         larger batches cost less for each packet."""
-        self._pause = min(LONGEST_PAUSE, max(PAUSE, 2 * behind))
+        self._pause = min(LONGEST_PAUSE, max(PAUSE, 3 * (behind - USUAL)))
 
     def behind(self, now: float) -> float:
         """For how many seconds more has come than we could read."""
