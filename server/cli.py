@@ -157,9 +157,9 @@ def recorder(_options: argparse.Namespace) -> int:
 
 
 def scribe(_options: argparse.Namespace) -> int:
-    from server.priority import stand_back
+    from server.priority import take_only_idle_time
 
-    stand_back()  # before anything else is loaded: the others are starting too
+    take_only_idle_time()  # before anything else is loaded: the others are starting too
     from server.logs import configure
     from server.scribe.service import run
 

@@ -19,3 +19,12 @@ def stand_back() -> None:
     if os.getsid(0) == os.getpid():
         with contextlib.suppress(OSError):  # a kernel without it, where `nice` is enough
             Path("/proc/self/autogroup").write_text(str(NICE))
+
+
+def take_only_idle_time() -> None:
+    """For work that goes on all through a meeting. Its core still counts as free when the media
+    engine wakes, which else would queue on the other one."""
+    stand_back()
+    if hasattr(os, "SCHED_IDLE"):
+        with contextlib.suppress(OSError):
+            os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))

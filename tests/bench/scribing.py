@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from server.priority import stand_back
+from server.priority import take_only_idle_time
 from server.scribe.ears import Ears
 from server.scribe.service import Scribe
 from server.scribe.yielding import Load
@@ -33,7 +33,7 @@ def scribing(recording: Path) -> Iterator[Callable[[], dict[str, Any]]]:
 
 
 def main(recording: Path) -> None:
-    stand_back()
+    take_only_idle_time()
     book, begun = Notebook(recording, captions=True), time.monotonic()
     scribe = Scribe(recording.parent, book, Ears(WordsSettings()), Load().busy)
     threading.Thread(target=scribe.serve, daemon=True).start()
