@@ -95,7 +95,8 @@ async def _written(call: Call, write: Callable[[Connection], bool]) -> bool:
 
 async def record_sitting(call: Call, act: Act, **more: str) -> None:
     """One line for a sitting, however often it asks: players ask for hundreds of files."""
-    key = (call.path["session_id"], call.principal.sign_in_id, act, *more.values())
+    here = call.services.config.instance
+    key = (here, call.path["session_id"], call.principal.sign_in_id, act, *more.values())
     now = time.monotonic()
     async with _turns.setdefault(key, asyncio.Lock()):  # the first few come at once
         if now - _sittings.get(key, -ONE_SITTING) >= ONE_SITTING:
