@@ -13,7 +13,6 @@ from websockets.asyncio.client import connect
 
 from recording.disk import SessionDisk
 from server.http.origin import csrf_token
-from server.recordings import accesses
 from server.scribe.control import Application
 from server.scribe.ears import Ears
 from server.session.log import events as e
@@ -98,7 +97,6 @@ class Sitting:
 
 @pytest.fixture
 async def sitting(tmp_path: Path) -> AsyncIterator[Sitting]:
-    accesses._sittings.clear()  # the process remembers looks, and every test has the same ids
     site = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ bản Thử", "installation1")
     site.config = replace(site.config, words=ON)
     await site.start()
