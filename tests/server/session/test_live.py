@@ -70,9 +70,10 @@ async def test_a_vote_goes_from_the_waiting_room_to_its_result_over_the_wire(
         answer = await town["p05"].post("reply", {"coming": False, "reason": "Trực biên giới"})
         assert answer.status_code == 200, answer.text
         set_exempt(tmp_path, "member6", True)
+        view = snapshot["view"]
         async with asyncio.timeout(40):  # without a word from anybody
-            while (await heard(first, "update"))["patch"].get("next") is None:
-                pass
+            while (view["next"]["blocked"] or {}).get("code") != "roster_changed":
+                view = patched(view, (await heard(first, "update"))["patch"])
         told = (await chair.view())["next"]["blocked"]
         assert told["code"] == "roster_changed"
         early = await chair.post("commands/open", {"command_id": "too-early"})
@@ -107,8 +108,7 @@ async def test_a_vote_goes_from_the_waiting_room_to_its_result_over_the_wire(
         assert (again.status_code, again.json()["code"]) == (409, "nobody_to_remind")
         await chair.give("close-vote", motion="m1")
         await chair.give("announce", motion="m1")
-        view = snapshot["view"]  # one patch may tell of many acts
-        async with asyncio.timeout(40):
+        async with asyncio.timeout(40):  # one patch may tell of many acts
             while (view["motion"] or {}).get("state") != "announced":
                 update = await heard(first, "update")
                 view = patched(view, update["patch"])
