@@ -167,6 +167,9 @@ async def sitting(folder: Path, agenda: dict[str, str], **told: str) -> AsyncIte
                     await s.at[person].press(re.compile("Có mặt"))
                 else:
                     await s.desk.give("mark-in-room", person=person)
+            async with asyncio.timeout(30):  # a press is still being signed and sent
+                while (await s.desk.view())["next"]["blocked"]:  # noqa: ASYNC110
+                    await asyncio.sleep(0.1)
             for command in ("finish-roll-call", "approve-agenda"):
                 await s.desk.give(command)
             await s.desk.give("start-item", item="i1")
