@@ -251,6 +251,8 @@ class Worker:
         followers = self.witness.followers
         for gone in set(followers) - {*running, *ended}:
             del followers[gone]
+        for session_id in ended:
+            await self.witness.hurry(session_id)
         due = [s for s in (*running, *ended) if self._is_due(s)]
         unlinked = bool(due) and await database.read(submission.committee) is None
         if unlinked or not (running or ended):

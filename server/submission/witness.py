@@ -106,6 +106,16 @@ class Witness:
                 break
         await self._note(follower, answer, from_base64url(committee["spki"]))
 
+    async def hurry(self, session_id: str) -> None:
+        """Of an ended session: the end of its recording does not wait for the beat. Without it
+        the officer, who has the report by then, cannot check the last minute."""
+        follower = self.followers.get(session_id)
+        state = follower.state if follower else None
+        if follower and state and state.recorder.checkpoint_at and not state.recording_finished:
+            await follower.read_on(self.services)
+            if follower.state and follower.state.recording_finished:
+                follower.due_at = None
+
     async def _tell(self, follower: Follower, to: To) -> Countersignature | None:
         assert follower.state is not None
         body = running_body(follower.state, follower.headers, follower.keys, follower.told)

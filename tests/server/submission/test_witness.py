@@ -243,3 +243,22 @@ async def test_an_opened_session_cannot_be_talked_off_the_board(pair: Pair):
             [tile] = ok(await officer.get("/api/officer/board"))["tiles"]
         assert tile["state"] in ("in_session", "late")
         assert datetime.fromisoformat(tile["starts_at"]) == body.starts_at
+
+
+async def test_the_end_of_the_recording_does_not_wait_for_the_beat(pair: Pair, monkeypatch):
+    monkeypatch.setattr("server.submission.witness.EVERY", timedelta(hours=1))
+    cell_side, committee = pair
+    m = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()
+    m.append([e.Checkpointed("0" * 64, "key", 1, "0" * 64, "", 1, 1, 1)], e.RECORDER)
+    await cell_side.hold(m.voted(p01="approve").to_close())
+    end = {"head": "ab" * 32, "segments": 1, "duration_ms": 1000, "bytes": 10}
+
+    async def recorded():
+        rows = await committee.services.database.read(lambda c: c.execute(followed.select()).all())
+        return rows[0].status.get("recorded")
+
+    async with cell_side.worker():
+        await until(lambda: cell_side.events("head-witnessed"))
+        session, now = cell_side.services.session, datetime.now(UTC)
+        await session.note_system(m.state.session, e.RecordingFinished.TYPE, end, now)
+        assert (await until(recorded))["head"] == end["head"]
