@@ -249,7 +249,9 @@ async def test_the_end_of_the_recording_does_not_wait_for_the_beat(pair: Pair, m
     monkeypatch.setattr("server.submission.witness.EVERY", timedelta(hours=1))
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()
-    m.append([e.Checkpointed("0" * 64, "key", 1, "0" * 64, "", 1, 1, 1)], e.RECORDER)
+    sums = {"manifest_seq": 1, "tracks": 1, "segments": 1, "bytes": 1}
+    point = e.Checkpointed(hash="0" * 64, key_id="key", manifest_head="0" * 64, nonce="", **sums)
+    m.append([point], e.RECORDER)
     await cell_side.hold(m.voted(p01="approve").to_close())
     end = {"head": "ab" * 32, "segments": 1, "duration_ms": 1000, "bytes": 10}
 
