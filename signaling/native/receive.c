@@ -68,11 +68,12 @@ static int is_next(const relay_t *relay, const packet_t *packet)
            !(relay->attention == KEYFRAMES && begins_keyframe(packet));
 }
 
-/* Of a picture that nobody takes, what is missing before `seq` will not be asked for. */
+/* Of a picture that nobody takes, what is missing before `seq` will not be asked for. Not while
+ * a keyframe is awaited: it may be on its way to Python, and only look missing. */
 void relay_give_up(relay_t *relay, uint16_t seq)
 {
     int16_t missing = (int16_t)(uint16_t)(seq - relay->highest - 1);
-    if (missing > 0 && relay->codec == VP8 && !relay->outlet_count && !relay->paced)
+    if (missing > 0 && relay->codec == VP8 && !relay->outlet_count && !relay->attention)
         relay->highest += missing;
 }
 
