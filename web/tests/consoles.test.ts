@@ -18,6 +18,7 @@ import { pointsOf } from '../src/routes/dossier/points';
 import { sectionsOf } from '../src/routes/secretary/notes';
 import {
   correction,
+  jumps,
   mainPerson,
   personRows,
   segmentAt,
@@ -379,13 +380,12 @@ describe('a recording', () => {
   });
 
   it('closes small distances unheard and jumps over large ones', () => {
-    const calm = { jump: false, rate: 1 };
-    expect(correction(-0.01, 1, 1, 'audio')).toEqual(calm);
-    expect(correction(0.1, 1, 1, 'audio').rate).toBeCloseTo(1.05);
-    expect(correction(0.02, 1, 1.05, 'audio').rate, 'until nothing of it is left').toBe(1.05);
-    expect(correction(0.005, 1, 1.05, 'audio')).toEqual(calm);
-    expect(correction(-0.1, 2, 2, 'video').rate).toBeLessThan(2);
-    expect(correction(2, 1, 1, 'audio').jump).toBe(true);
+    expect(correction(-0.01, 1, 1, 'audio')).toBe(1);
+    expect(correction(0.1, 1, 1, 'audio')).toBeCloseTo(1.05);
+    expect(correction(0.02, 1, 1.05, 'audio'), 'until nothing of it is left').toBe(1.05);
+    expect(correction(0.005, 1, 1.05, 'audio')).toBe(1);
+    expect(correction(-0.1, 2, 2, 'video')).toBeLessThan(2);
+    expect([0.1, -2].map(jumps)).toEqual([false, true]);
   });
 
   it('sends the officer to incidents and votes that did not carry', () => {

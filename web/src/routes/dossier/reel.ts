@@ -1,6 +1,6 @@
 /** One track on the common clock: two media elements, so that the next file is ready before its turn. */
 import type { TrackListed } from '$lib/api/types';
-import { correction, segmentAt } from './timeline';
+import { correction, jumps, segmentAt } from './timeline';
 
 export type ReelState = 'playing' | 'loading' | 'gap' | 'failed';
 
@@ -89,11 +89,11 @@ export class Reel {
     const wanted = Math.min(offset, end);
     const late = wanted - element.currentTime;
     const { kind } = this.track;
-    const { jump } = correction(late, speed, element.playbackRate, kind);
+    const jump = jumps(late);
     this.#lately = jump
       ? 0
       : this.#lately + (late - this.#lately) * (kind === 'audio' ? WEIGHT : 1);
-    const { rate } = correction(this.#lately, speed, element.playbackRate, kind);
+    const rate = correction(this.#lately, speed, element.playbackRate, kind);
     if (jump && !element.seeking) element.currentTime = wanted;
     if (element.playbackRate !== rate) element.playbackRate = rate;
     if (playing && element.paused && !element.ended) this.#play(element);

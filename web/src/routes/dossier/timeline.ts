@@ -182,17 +182,12 @@ const APART = 0.25;
 const UNEVEN = 0.03;
 const EVEN = 0.008;
 
-/** How one element, which now runs at `rate`, follows the common clock. Of sound a little speed
- * goes unheard; pictures may hurry. */
-export function correction(
-  late: number,
-  speed: number,
-  rate: number,
-  kind: string,
-): { jump: boolean; rate: number } {
-  const far = Math.abs(late);
-  if (far > APART) return { jump: true, rate: speed };
-  if (far < (rate === speed ? UNEVEN : EVEN)) return { jump: false, rate: speed };
+export const jumps = (late: number) => Math.abs(late) > APART;
+
+/** The rate at which an element, which now runs at `rate`, follows the common clock. Of sound a
+ * little speed goes unheard; pictures may hurry. */
+export function correction(late: number, speed: number, rate: number, kind: string): number {
+  if (Math.abs(late) < (rate === speed ? UNEVEN : EVEN)) return speed;
   const more = kind === 'video' ? 0.3 : 0.05;
-  return { jump: false, rate: speed * (late > 0 ? 1 + more : 1 - more) };
+  return speed * (late > 0 ? 1 + more : 1 - more);
 }
