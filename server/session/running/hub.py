@@ -29,6 +29,7 @@ from server.store.database import Connection, Database
 TURN = 0.5  # seconds
 GATHER_EVERY = 2  # turns
 LEASES_EVERY = 5  # turns
+LEASES_OVERDUE = 3.5  # seconds, from which they are renewed out of turn
 ROSTER_EVERY = 4.0  # seconds, until the opening: leaders change it by hand
 HEADS_EVERY = 10  # turns between looks at other processes' events while they tell us themselves
 LISTEN_AGAIN = 1.0  # seconds after the line to the database was lost
@@ -76,13 +77,15 @@ class Hub:
         self._seen: dict[str, _Seen] = {}
         self._versions: dict[str, int] = {}  # of the views of watched sessions
         self._tasks: list[asyncio.Task[None]] = []
+        self._renewed = 0.0  # monotonic
         self._told = False  # by others of what they append
         self.unwatched: Callable[[str], None] = lambda _session_id: None
         self.serving_since = clock()
         self.lapsed: Callable[[str], Awaitable[None]] = _nothing  # has nobody to preside any more
 
     def start(self) -> None:
-        self._tasks = [asyncio.create_task(part()) for part in (self._run, self._listen)]
+        parts = (self._run, self._listen, self._keep_leases)
+        self._tasks = [asyncio.create_task(part()) for part in parts]
 
     async def stop(self) -> None:
         for task in self._tasks:
@@ -204,7 +207,7 @@ class Hub:
         if turn % GATHER_EVERY == 0 and watched:
             await self._gather_all(watched)
         if turn % LEASES_EVERY == 0:
-            await self._renew(list(self._devices))
+            await self._renew_all()
             if going_on := await self._database.write(_going_on):
                 await self._look_at_all(sorted(going_on))
 
@@ -216,6 +219,21 @@ class Hub:
         for state, decide in zip(states, signs, strict=True):
             if decide(state, now) or lapsed(state, self.serving_since, now):
                 await self.look_at(state.session)
+
+    async def _keep_leases(self) -> None:
+        """On a full machine turns take longer than a lease lasts, and members who are there would
+        be logged as gone."""
+        while True:
+            await asyncio.sleep(TURN)
+            if time.monotonic() - self._renewed > LEASES_OVERDUE:
+                try:
+                    await self._renew_all()
+                except Exception as error:
+                    log.warning("leases_wait", reason=type(error).__name__)
+
+    async def _renew_all(self) -> None:
+        self._renewed = time.monotonic()
+        await self._renew(list(self._devices))
 
     async def _renew(self, keys: list[tuple[str, str, str]]) -> None:
         now = time.monotonic()

@@ -4,6 +4,8 @@ import asyncio
 import time
 from datetime import timedelta
 
+import pytest
+
 from server.app import build_services
 from server.config import Config
 from server.session.running.hub import Heard
@@ -67,3 +69,20 @@ async def test_an_instance_tells_its_readers_what_another_one_wrote(config: Conf
     assert seen.members["p03"].connected
     for services in (one, other):
         services.database.close()
+
+
+async def test_who_is_heard_keeps_the_lease_however_long_a_turn_takes(
+    config: Config, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    services = build_services(config)
+    hub, heard = services.session.hub, Heard(time.monotonic() - 20)
+    monkeypatch.setattr(hub, "_turn", lambda turn: asyncio.sleep(600))
+    await hub.heard(SESSION, "p02", "device1", heard)
+    assert not await services.database.read(presence.devices, [SESSION])
+    heard.at = time.monotonic()
+    hub.start()
+    async with asyncio.timeout(10):
+        while not await services.database.read(presence.devices, [SESSION]):  # noqa: ASYNC110
+            await asyncio.sleep(0.1)
+    await hub.stop()
+    services.database.close()
