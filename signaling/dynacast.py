@@ -15,6 +15,7 @@ from livekit.protocol.rtc import (
 from signaling.sfu.wishes import OFF
 
 PAUSE_DELAY = 5.0  # seconds before a layer nobody takes is switched off: people scroll back
+HURRIED = 0.5  # the same on a full machine: time for a recorder to reach the smaller layer
 
 
 class Dynacast:
@@ -27,7 +28,9 @@ class Dynacast:
         self._announced: dict[str, int] = {}
         self._less_since: dict[str, float] = {}
 
-    def look(self, track_sid: str, wishes: Iterable[int], now: float) -> int | None:
+    def look(
+        self, track_sid: str, wishes: Iterable[int], now: float, hurried: bool = False
+    ) -> int | None:
         """The largest layer to announce now (OFF for none); None if there is nothing new.
 
         A fresh track runs whole until somebody has had the time to ask for it.
@@ -39,7 +42,7 @@ class Dynacast:
             return None
         if before is not None and top < before:
             since = self._less_since.setdefault(track_sid, now)
-            if now - since < PAUSE_DELAY:
+            if now - since < (HURRIED if hurried else PAUSE_DELAY):
                 return None
         self._less_since.pop(track_sid, None)
         self._announced[track_sid] = top

@@ -64,7 +64,7 @@ class Engine:
         self._next_tokens = 0.0
         self._sweep_at: float | None = None
         self.revocations = Revocations()
-        self.strain, self.turns = Strain(), Turns()
+        self.strain, self.turns = Strain(), Turns(self.clock)
         self._permissions = Permissions()  # of rooms that another worker has lost
 
     def clock(self) -> float:

@@ -35,7 +35,7 @@ from signaling.effects import (
 )
 from signaling.room import Room
 from signaling.sfu.speakers import Speaker, Speakers
-from signaling.strain import Strain
+from signaling.strain import Strain, Yield
 from signaling.turns import Turns
 
 log = logging.getLogger(__name__)
@@ -172,8 +172,7 @@ class RoomRuntime:
         news = known != self._strain
         due = [each for each in self.connections.values() if news or not each.rests(now)]
         async for connection in self._in_turn(due):
-            connection.downlink.give_way(strain.yields, strain.late, now)
-            reason = connection.tick(now, strain.overrun)
+            reason = connection.tick(now, strain)
             if reason is not None:
                 log.info("connection ended", extra={"reason": DisconnectReason.Name(reason)})
                 self.remove(connection, reason, LeaveRequest.RECONNECT)
@@ -182,7 +181,7 @@ class RoomRuntime:
             await self._announce_speakers(changed)
         if now >= self._next_quality:
             self._next_quality = now + QUALITY_INTERVAL
-            self._announce_wanted(now)
+            self._announce_wanted(now, strain.yields >= Yield.LARGE)
         if now >= self._next_connection:
             self._next_connection = now + CONNECTION_INTERVAL
             self._announce_connections(now)
@@ -200,7 +199,7 @@ class RoomRuntime:
         """A wish changed: look at once whether a layer has to be switched on."""
         self._next_quality = 0.0
 
-    def _announce_wanted(self, now: float) -> None:
+    def _announce_wanted(self, now: float, hurried: bool) -> None:
         """Tells publishers which layers somebody takes; fewer only after a while (dynacast)."""
         for publisher in self.connections.values():
             for track_sid, track in publisher.tracks.items():
@@ -211,7 +210,7 @@ class RoomRuntime:
                     for other in self.connections.values()
                     if other is not publisher
                 )
-                top = self._dynacast.look(track_sid, wishes, now)
+                top = self._dynacast.look(track_sid, wishes, now, hurried)
                 if top is not None:
                     layers = len(track.layers)
                     publisher.send(announcement(track_sid, track.codec, top, layers))

@@ -8,18 +8,25 @@ WEIGHT = 0.1  # of each look, twenty of which come in a second
 MOST = 0.25  # seconds that one look may add: a single stall is no lasting one
 STRAINED = 0.06  # seconds behind, on average: more waits than a burst of keyframes
 RELIEVED = 0.03  # two cores that are four fifths busy are some 0.01 behind
+DIRE = 0.15  # on average, though members hardly get a picture: what comes in is too much
 OVERRUN = 0.5  # seconds behind at which the port is about to lose media: no time for steps
 TELLS = 1.0  # seconds until a step shows in how far we are behind
-PATIENCE, LONGEST = 2.0, 60.0  # seconds of relief before pictures grow again
+PATIENCE, LONGEST = 1.5, 60.0  # seconds of relief before pictures grow again
 
 
 class Yield(IntEnum):
-    """What gives way. Sound never does, nor what a recorder takes."""
+    """What gives way. Sound never does, and a recorder never loses a picture."""
 
     NOTHING = 0
     LISTENERS = 1  # who does not speak is seen small
     SIZE = 2  # everybody is
     PICTURES = 3  # only who speaks is seen, small
+    LARGE = 4  # cameras leave out their large layer, and are recorded in the middle one
+    MIDDLE = 5  # they send only the smallest
+
+    def cap(self, layer: int) -> int:
+        """The best that is still sent of the layers up to this one."""
+        return layer if self < Yield.LARGE else min(layer, Yield.MIDDLE - self)
 
 
 class Strain:
@@ -48,17 +55,18 @@ class Strain:
         twice, self._last = min(behind, self._last) > OVERRUN, behind
         self.overrun = twice or (self.overrun and behind > STRAINED)
         if self.overrun:
-            while self.yields < Yield.PICTURES:
+            while self.yields < Yield.MIDDLE:
                 self._give(now)
         elif self.behind > STRAINED:
-            if self.yields < Yield.PICTURES and now - self._stepped >= TELLS:
+            last = Yield.MIDDLE if self.behind > DIRE else Yield.PICTURES
+            if self.yields < last and now - self._stepped >= TELLS:
                 self._give(now)
         elif self.yields and self._relieved_since is not None:
             relieved = now - max(self._relieved_since, self._stepped)
             if relieved >= self._patience[self.yields]:
                 self.yields = Yield(self.yields - 1)
                 self._stepped = self._grew = now
-        if now - self._stepped > LONGEST and self.yields < Yield.PICTURES:
+        if now - self._stepped > LONGEST and self.yields < Yield.MIDDLE:
             self._patience[Yield(self.yields + 1)] = PATIENCE  # this step has held
         return self.yields
 

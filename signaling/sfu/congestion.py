@@ -67,7 +67,7 @@ class LineEstimator:
         self._draining: float | None = None  # the queue at the last look, while it runs empty
         self._drains_since = 0.0
         self._full_since: float | None = None
-        self._quiet_until = 0.0
+        self._quiet_until = self._excused_until = 0.0
         self._calm_since = 0.0
         self._raised_at = self._lowered_at = float("-inf")
         self._leaping = False
@@ -171,7 +171,9 @@ class LineEstimator:
         return queue > LONG_QUEUE or (since is not None and now - since >= PERSIST)
 
     def excuse(self, now: float) -> None:
-        """Whatever has waited lately did so at our side: it says nothing about the line."""
+        """Whatever has waited lately did so at our side: it says nothing about the line. Nor
+        does silence, for feedback is what a full machine leaves unread."""
+        self._excused_until = now + EXCUSED
         self._quiet_until = max(self._quiet_until, now + EXCUSED)
         if self.limit is not None and now - self._lowered_at < EXCUSED:
             self.limit = self._trial = self._draining = None
@@ -258,7 +260,7 @@ class LineEstimator:
         """To be called every round with the number of packets sent since the last one."""
         self._sent_since += sent
         silent = self._heard is not None and now - self._heard > STALL + self.round_trip
-        if silent and self._sent_since >= BUSY and not self.stalled:
+        if silent and self._sent_since >= BUSY and not self.stalled and now >= self._excused_until:
             self.stalled = True
             self.probe = None
             self._trial = None

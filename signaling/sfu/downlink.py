@@ -159,8 +159,6 @@ class Downlink:
     def give_way(self, yields: Yield, late: bool, now: float) -> None:
         """What the machine cannot do; `late`: what the line seems to delay may have waited here."""
         self.late = late
-        if self.unlimited:
-            return
         if late and yields:
             self._line.excuse(now)
         if yields != self._yields:
@@ -169,9 +167,9 @@ class Downlink:
             self._next_choice = 0.0
 
     def wanted(self, track_sid: str) -> int:
-        """The index of the layer wished for, OFF if none."""
+        """The index of the layer wished for, as far as the machine takes it in; OFF if none."""
         entry = self._entries.get(track_sid)
-        return OFF if entry is None else entry.wanted
+        return OFF if entry is None else self._yields.cap(entry.wanted)
 
     def on_rtcp(self, item: rtcp.Item, now: float) -> None:
         match item:
@@ -209,7 +207,7 @@ class Downlink:
             self._line.on_summary(*gathered)
 
     def _rest(self, now: float) -> None:
-        self.rests_until = now + (LONG_REST if self._yields else REST)
+        self.rests_until = now + (LONG_REST if self._yields and not self.unlimited else REST)
         ceiling = None if self.worst_loss else self._line.calm_below(now)
         if self._reader is not None and ceiling is not None:
             self._reader.gather(ceiling, self._line.latest)
@@ -338,7 +336,6 @@ class Downlink:
         with the layer wished for: on a line that loses much always the smallest, on a long
         one the smallest first; less where the machine cannot keep up."""
         found = []
-        only_small = self._line.lossy and not self.unlimited
         for track_sid, entry in self._entries.items():
             down = entry.down
             if not down.bound:
@@ -347,13 +344,15 @@ class Downlink:
                 down.aim(None if entry.wish.disabled else down.sound)
             elif entry.wanted == OFF:
                 self._show(track_sid, entry, None, None, now)
-            elif self._yields == Yield.PICTURES and track_sid not in self._spoke:
+            elif self.unlimited:
+                found.append((track_sid, entry, self._yields.cap(entry.wanted)))
+            elif self._yields >= Yield.PICTURES and track_sid not in self._spoke:
                 self._note_paused(track_sid, entry, True, now)
                 self._show(track_sid, entry, None, None, now)
             else:
                 heard = track_sid in self._spoke
                 yields = self._yields > (Yield.LISTENERS if heard else Yield.NOTHING)
-                small = only_small or yields or self._opening(entry, now)
+                small = self._line.lossy or yields or self._opening(entry, now)
                 small = small and not down.source.muted
                 found.append((track_sid, entry, 0 if small else entry.wanted))
         return found

@@ -231,7 +231,9 @@ class Mux:
             if len(agent.addresses) > MAX_ADDRESSES:
                 self._by_address.pop(old := agent.spare(), None)
                 agent.lose(old)
-            self._tell_native()
+                self._tell_native()
+            elif self._native is not None and agent.native is not None and isinstance(key, tuple):
+                self._native.add(sockaddr(key), agent.native)
         path.send(stun.success(request, host, port, password))
         return agent
 

@@ -33,7 +33,8 @@ export function options(small: boolean): RoomOptions {
   const camera = small ? SMALL : CAMERA;
   return {
     adaptiveStream: true,
-    dynacast: false,
+    // A full server asks for fewer layers, so that it loses no sound and no recording.
+    dynacast: true,
     reconnectPolicy: new DefaultReconnectPolicy(RESUME_MS),
     videoCaptureDefaults: { resolution: camera.resolution, ...devices.camera() },
     audioOutput: { deviceId: devices.chosen('audiooutput') },
@@ -64,7 +65,10 @@ export async function trim(camera: LocalTrack) {
   const { width = 0, height = 0 } = camera.mediaStreamTrack.getSettings();
   const parameters = camera.sender?.getParameters();
   const largest = parameters?.encodings.at(-1);
-  if (!largest || largest.active === false) return;
+  if (!largest) return;
   largest.scaleResolutionDownBy = Math.max(1, Math.min(width, height) / LARGEST);
+  // In Firefox the library sets a layer that was paused back to its own copy of this.
+  const kept = (camera as unknown as Partial<RTCRtpSendParameters>).encodings?.at(-1);
+  if (kept) kept.scaleResolutionDownBy = largest.scaleResolutionDownBy;
   await camera.sender?.setParameters(parameters!);
 }
