@@ -7,6 +7,7 @@ each new version to it.
 from __future__ import annotations
 
 import asyncio
+import ctypes
 import time
 from collections.abc import Callable, Sequence
 from typing import Any, cast
@@ -24,6 +25,7 @@ CONTRACT = {
     "aiortc.RTCDtlsTransport": (
         "_rx_srtp",
         "_tx_srtp",
+        "_role",
         "_set_role",
         "_register_data_receiver",
         "_ssl",
@@ -90,6 +92,12 @@ def srtp_functions() -> tuple[int, int, int]:
     names = ("srtp_protect", "srtp_unprotect", "srtp_unprotect_rtcp")
     protect, unprotect, control = (_address(_ffi.addressof(_lib, name)) for name in names)
     return protect, unprotect, control
+
+
+def openssl_function(name: str) -> int | None:
+    """Its address in the OpenSSL that libsrtp uses; None if that is hidden, or another library."""
+    function = getattr(ctypes.CDLL(_binding.__file__), name, None)
+    return None if function is None else ctypes.cast(function, ctypes.c_void_p).value
 
 
 def _address(pointer: Any) -> int:
@@ -175,11 +183,24 @@ class Transport(RTCDtlsTransport):
             return
         await self.transport._send(flight)
 
+    def srtp(self) -> Srtp:
+        """Once the keys are there."""
+        assert self._ssl is not None
+        name, gcm = self._ssl.get_selected_srtp_profile(), b""
+        if b"GCM" in name:  # RFC 5764 §4.2
+            profile = next(one for one in self._srtp_profiles if one.openssl_profile == name)
+            size = 2 * (profile.key_length + profile.salt_length)
+            both = self._ssl.export_keying_material(b"EXTRACTOR-dtls_srtp", size)
+            gcm = profile.get_key_and_salt(both, int(self._role == "server"))
+        return Srtp(self._rx_srtp, self._tx_srtp, gcm)
+
 
 class Srtp:
-    """Both directions of one transport. Results of `protect` are good until the next call."""
+    """Both directions of one transport. Results of `protect` are good until the next call.
+    `gcm` is the master key and salt of `tx` if its cipher is AES-GCM."""
 
-    def __init__(self, rx: Session, tx: Session) -> None:
+    def __init__(self, rx: Session, tx: Session, gcm: bytes = b"") -> None:
+        self.gcm = gcm
         self._sessions = (rx, tx)  # which own what the two below point to
         self._rx, self._tx = rx._srtp[0], tx._srtp[0]
 
@@ -263,7 +284,7 @@ class Handshake:
         if self.transport.state != "connected":
             raise ConnectionError("the DTLS handshake failed")
         self.transport.on("statechange", self._changed)
-        return self._early or Srtp(self.transport._rx_srtp, self.transport._tx_srtp)
+        return self._early or self.transport.srtp()
 
     def _about_to_send(self, flight: bytes) -> None:
         """On a client's side: after its hello comes what completes its keys."""
@@ -276,7 +297,7 @@ class Handshake:
         transport._validate_peer_identity(self._expected)
         transport._setup_srtp()
         if transport.state == "connecting":
-            self._early = Srtp(transport._rx_srtp, transport._tx_srtp)
+            self._early = transport.srtp()
             asyncio.get_running_loop().call_soon(self._tell_keys, self._early)
 
     def _tell_keys(self, srtp: Srtp) -> None:

@@ -81,7 +81,8 @@ int vp8_parse(vp8_t *found, const uint8_t *payload, int size);
 
 /* Room for one outgoing packet; `slot_send` protects and queues what was written there. */
 uint8_t *slot_next(media_t *media);
-void slot_send(media_t *media, transport_t *to, int size);
+void slot_send(media_t *media, transport_t *to, int head, int size, uint32_t rollover);
+int seal_packet(const seal_t *seal, uint8_t *packet, int head, int size, uint32_t rollover);
 
 /* Temporal layers and picture numbers, in vp8.c. */
 int temporal_passes(temporal_t *temporal, const vp8_t *vp8, int octets, double now);

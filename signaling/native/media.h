@@ -37,12 +37,32 @@ typedef struct {
     relay_t *relay, *whole;
 } stream_t;
 
+/* Functions of <openssl/evp.h>, found by these names. */
+typedef struct {
+    int (*EVP_EncryptInit_ex)(void *, const void *, void *, const uint8_t *, const uint8_t *);
+    int (*EVP_EncryptUpdate)(void *, uint8_t *, int *, const uint8_t *, int);
+    int (*EVP_EncryptFinal_ex)(void *, uint8_t *, int *);
+    int (*EVP_CIPHER_CTX_ctrl)(void *, int, int, void *);
+    void *(*EVP_CIPHER_CTX_new)(void);
+    void (*EVP_CIPHER_CTX_free)(void *);
+    const void *(*EVP_aes_128_gcm)(void);
+    const void *(*EVP_aes_256_gcm)(void);
+} openssl_t;
+
+/* The session key and salt of outgoing RTP; without a `context` libsrtp encrypts it. */
+typedef struct {
+    openssl_t *openssl;
+    void *context;
+    uint8_t salt[12];
+} seal_t;
+
 /* One client's transport. `tx` NULL sends plain text, for tests; no address means that Python
  * sends what is protected, as over TCP. */
 typedef struct {
     int id, open, plain;
     int records; /* its feedback is read however late */
     void *tx, *rx;
+    seal_t seal;
     int socket, address_size;
     uint8_t address[28];
     uint32_t round; /* of the newest packet queued for it, which is in slot `tail` */
@@ -92,7 +112,7 @@ struct relay {
 /* A packet sent: which incoming one it was, and what its header said that is not derived. For
  * padding `seq` holds the timestamp. */
 typedef struct {
-    uint32_t seq, send_time;
+    uint32_t seq, send_time, rollover;
     uint16_t wire, number, segment, picture;
     uint8_t tl0, kind;
 } sent_t;
@@ -136,10 +156,10 @@ struct outlet {
     int payload_type, rtx_payload_type;
     int abs_send_time, transport_cc, passed_count;
     passed_t passed[PASSED];
-    uint16_t rtx_seq, segment;
+    uint16_t segment;
     uint32_t mask;
     sent_t *ring;
-    int64_t highest, last_seq;
+    int64_t highest, last_seq, rtx_seq;
     uint32_t time_offset, last_time;
     double last_sent;
     int mid_frame;

@@ -88,7 +88,7 @@ static void slot_link(media_t *media, transport_t *to, int index)
     to->tail = index;
 }
 
-void slot_send(media_t *media, transport_t *to, int size)
+void slot_send(media_t *media, transport_t *to, int head, int size, uint32_t rollover)
 {
     slot_t *slot = &media->slots[media->slot_count];
     if (!to->open)
@@ -97,7 +97,11 @@ void slot_send(media_t *media, transport_t *to, int size)
         hand_over(media, to, slot->data, size);
         return;
     }
-    if (!to->tx || media->protect(to->tx, slot->data, &size) != SRTP_OK)
+    if (to->seal.context)
+        size = seal_packet(&to->seal, slot->data, head, size, rollover);
+    else if (!to->tx || media->protect(to->tx, slot->data, &size) != SRTP_OK)
+        size = 0;
+    if (!size)
         return;
     to->sent_bytes += (uint64_t)size;
     if (!to->address_size) {

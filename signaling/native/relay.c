@@ -11,6 +11,7 @@
 
 #define BLOCK (4 + (PASSED + 2) * 257 + 4)
 #define MAX_KEPT 4096
+#define AHEAD 16 /* outlets whose memory is fetched together */
 
 /* Retransmission ring */
 
@@ -76,7 +77,8 @@ void relay_restart(relay_t *relay)
 typedef struct {
     uint32_t ssrc, timestamp, send_time;
     int payload_type;
-    uint16_t seq, number, picture;
+    int64_t seq; /* SRTP's index */
+    uint16_t number, picture;
     uint8_t tl0;
     int original; /* the number of the packet repeated by RTX, or -1 */
 } label_t;
@@ -147,7 +149,7 @@ static void send_labelled(media_t *media, outlet_t *outlet, const packet_t *pack
         return;
     out[0] = size ? 0x90 : 0x80;
     out[1] = (uint8_t)(packet->marker | label->payload_type);
-    put16(out + 2, label->seq);
+    put16(out + 2, (uint16_t)label->seq);
     put32(out + 4, label->timestamp);
     put32(out + 8, label->ssrc);
     memcpy(out + 12, block, (size_t)size);
@@ -158,7 +160,7 @@ static void send_labelled(media_t *media, outlet_t *outlet, const packet_t *pack
     memcpy(out + at, packet->payload, (size_t)packet->payload_size);
     if (vp8)
         vp8_put(out + at, vp8, label->picture, label->tl0);
-    slot_send(media, outlet->to, total);
+    slot_send(media, outlet->to, 12 + size, total, (uint32_t)(label->seq >> 16));
 }
 
 /* The time of sending in 6.18 fixed point, and the transport-wide number where negotiated. */
@@ -230,8 +232,9 @@ static void remember(outlet_t *outlet, const label_t *label, int kind, uint32_t 
     sent_t *sent = &outlet->ring[label->seq & outlet->mask];
     sent->seq = seq;
     sent->send_time = label->send_time;
-    sent->wire = label->seq;
+    sent->wire = (uint16_t)label->seq;
     sent->number = label->number;
+    sent->rollover = (uint32_t)(label->seq >> 16);
     sent->segment = outlet->segment;
     sent->picture = label->picture;
     sent->tl0 = label->tl0;
@@ -251,7 +254,7 @@ static void outlet_forward(media_t *media, outlet_t *outlet, const packet_t *pac
     }
     if (!shifts_find(&outlet->shifts, seq, &offset))
         return;
-    label.seq = (uint16_t)(seq + offset);
+    label.seq = seq + offset;
     label.timestamp = packet->timestamp + outlet->time_offset;
     if (seq > outlet->highest) {
         outlet->highest = seq;
@@ -269,15 +272,34 @@ static void outlet_forward(media_t *media, outlet_t *outlet, const packet_t *pac
     send_labelled(media, outlet, packet, vp8, &label);
 }
 
-/* Fetches what the next packet to an outlet needs while another one is made. */
-static void outlet_expect(const outlet_t *outlet)
+static inline __attribute__((always_inline)) void expect(const void *from, size_t size)
 {
-    const char *at = (const char *)outlet;
-    __builtin_prefetch(at);
-    __builtin_prefetch(at + 64);
-    __builtin_prefetch(at + 128);
-    __builtin_prefetch(&outlet->shifts);
-    __builtin_prefetch(&outlet->pictures);
+    size_t at;
+    for (at = 0; at < size + 63; at += 64)
+        __builtin_prefetch((const char *)from + at);
+}
+
+/* Fetches what packets to the next outlets need, one step along the pointers for all at once:
+ * memory answers many questions as soon as one. */
+static inline __attribute__((always_inline)) void outlets_expect(outlet_t *const *outlets, int left)
+{
+    outlet_t *const *end = outlets + (left < AHEAD ? left : AHEAD), *const *at;
+    for (at = outlets; at < end; at++) {
+        expect(*at, offsetof(outlet_t, shifts.list[1]));
+        __builtin_prefetch(&(*at)->pictures);
+        __builtin_prefetch(&(*at)->temporal);
+    }
+    for (at = outlets; at < end; at++) {
+        expect((*at)->to, offsetof(transport_t, rejected));
+        __builtin_prefetch(&(*at)->ring[((*at)->last_seq + 1) & (*at)->mask]);
+        __builtin_prefetch((*at)->log_counter);
+    }
+    for (at = outlets; at < end; at++) {
+        uint64_t number = *(*at)->log_counter & (*at)->log_mask;
+        __builtin_prefetch(&(*at)->log_times[number]);
+        __builtin_prefetch(&(*at)->log_sizes[number]);
+        __builtin_prefetch((*at)->to->seal.context);
+    }
 }
 
 /* Sends up to RUN packets to all who take the stream, and keeps them for those who will miss one. */
@@ -295,8 +317,8 @@ void forward(media_t *media, relay_t *relay, const packet_t *packets, const int6
             relay_keep(relay, &packets[at], seqs[at], now);
     }
     for (index = 0; index < relay->outlet_count; index++) {
-        if (index + 1 < relay->outlet_count)
-            outlet_expect(relay->outlets[index + 1]);
+        if (index % AHEAD == 0)
+            outlets_expect(relay->outlets + index, relay->outlet_count - index);
         for (at = 0; at < count; at++)
             if (whole[at])
                 outlet_forward(media, relay->outlets[index], &packets[at],
@@ -341,13 +363,13 @@ static void send_padding(media_t *media, outlet_t *outlet, const label_t *label)
     int size = block_put(block, &bare, &nothing, label), total = 12 + size + PADDING;
     out[0] = size ? 0xB0 : 0xA0;
     out[1] = (uint8_t)label->payload_type;
-    put16(out + 2, label->seq);
+    put16(out + 2, (uint16_t)label->seq);
     put32(out + 4, label->timestamp);
     put32(out + 8, label->ssrc);
     memcpy(out + 12, block, (size_t)size);
     memset(out + 12 + size, 0, PADDING - 1);
     out[total - 1] = PADDING;
-    slot_send(media, outlet->to, total);
+    slot_send(media, outlet->to, 12 + size, total, (uint32_t)(label->seq >> 16));
 }
 
 static void label_rtx(label_t *label, outlet_t *outlet)
@@ -371,7 +393,7 @@ int media_pad(media_t *media, outlet_t *outlet, double now)
     } else {
         outlet->last_seq++;
         outlet_shift(outlet, 1);
-        label.seq = (uint16_t)outlet->last_seq;
+        label.seq = outlet->last_seq;
         remember(outlet, &label, SENT_PADDING, outlet->last_time);
     }
     send_padding(media, outlet, &label);
@@ -423,7 +445,7 @@ int media_resend(media_t *media, outlet_t *outlet, uint16_t wire, double now)
     int has_vp8;
     if (!sent)
         return -2;
-    label.seq = wire;
+    label.seq = (int64_t)sent->rollover << 16 | wire;
     label.send_time = sent->send_time;
     label.number = sent->number;
     label.picture = sent->picture;

@@ -13,6 +13,7 @@ from types import ModuleType
 from typing import Any, NamedTuple
 from weakref import WeakValueDictionary
 
+from signaling.sfu import seal
 from signaling.sfu.codecs import Vp8Descriptor
 from signaling.sfu.relay import HEAD, KEEP, MAX_PASSED
 from signaling.sfu.sent import OVERHEAD, SIZE, SentLog
@@ -136,6 +137,7 @@ class NativeTransport:
         self.on_rtcp: Plain = lambda data, now: None
         self.waited = 0.0  # seconds that the packet given to `on_rtp` lay in the kernel
         self.feedback: object = None  # what `state.calm` points into
+        self._seal: object = None  # what `state.seal` points into
         self._streams: Any = None
         self._expected: list[Expected] = []  # what `_streams` points into
 
@@ -146,8 +148,11 @@ class NativeTransport:
         """One media packet that came by other ways than the port."""
         self.media.ingest(self, data, now)
 
-    def open(self, tx: int, rx: int) -> None:
-        """Begins with libsrtp's sessions, given by address; their owner keeps them alive."""
+    def open(self, tx: int, rx: int, gcm: bytes = b"") -> None:
+        """Begins with libsrtp's sessions, given by address; their owner keeps them alive.
+        `gcm` is as in `Srtp`."""
+        if gcm:
+            self._seal = seal.prepare(self.media.ffi, self.state.seal, gcm)
         cast = self.media.ffi.cast
         self.state.tx, self.state.rx = cast("void *", tx), cast("void *", rx)
         self.state.open = 1

@@ -135,7 +135,7 @@ class Peer:
         self._srtp = srtp
         self.ice.on_media = self._on_media
         if self.native is not None:
-            self.native.open(*srtp.addresses)
+            self.native.open(*srtp.addresses, srtp.gcm)
             self.ice.on_media = self.native.ingest
         self.connected = True
         self.on_connected()

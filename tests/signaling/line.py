@@ -46,7 +46,7 @@ class Member:
     def begin(self) -> None:
         """In place of DTLS."""
         rx = session(self.keys[0], Policy.SSRC_ANY_INBOUND)
-        self.peer.begin(Srtp(rx, session(self.keys[1], Policy.SSRC_ANY_OUTBOUND)))
+        self.peer.begin(Srtp(rx, session(self.keys[1], Policy.SSRC_ANY_OUTBOUND), self.keys[1]))
 
     def send(self, packet: bytes) -> None:
         self.sock.send(self.tx.protect(packet))
