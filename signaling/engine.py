@@ -141,7 +141,7 @@ class Engine:
         if (yields := self.strain.look(behind, now)) > before:
             waits = round(self.strain.behind * 1000)
             log.warning("media wait %s ms for a processor: pictures give way (%s)", waits, yields)
-        self._mux.save(self.strain.behind)
+        self._mux.looks.save(self.strain.behind)
 
     def _departed(self) -> None:
         """A connection and its transports refer to each other, with some hundred kilobytes of C

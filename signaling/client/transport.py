@@ -22,6 +22,8 @@ DATAGRAMS_PER_WAKE = 64
 # are looked at in the same wake-up. No multiple of a frame's length, so that some packets of each
 # stream are seen the moment they come: the recorder dates a track by its quickest packet.
 PAUSE = 0.037  # seconds
+# A look that comes so late shows a full machine, and the next one takes more packets at once.
+LATE, LONG_PAUSE = 0.008, 3 * PAUSE
 EARLY = 0.001  # seconds by which a timer may come before its time
 CONNECT_WITHIN = 10.0
 
@@ -68,6 +70,7 @@ class MediaTransport:
         self._connected = False
         self._closed = False
         self._heard = False
+        self._due = 0.0  # when the next look is
         self.behind = False  # more has come than was read
         self._buffer = bytearray(2048)
         self._view = memoryview(self._buffer)
@@ -161,6 +164,7 @@ class MediaTransport:
         """Something has come after a while of nothing."""
         if self._connected:
             self._loop.remove_reader(self._socket)
+            self._due = self._loop.time()
             self._look()
         else:
             self._read()
@@ -175,9 +179,15 @@ class MediaTransport:
                 if self.behind:
                     self._loop.call_soon(self._look)
                 elif count:
-                    self._loop.call_later(PAUSE - self._loop.time() % PAUSE + EARLY, self._look)
+                    self._look_later()
                 else:
                     self._loop.add_reader(self._socket, self._readable)
+
+    def _look_later(self) -> None:
+        now = self._loop.time()
+        pause = LONG_PAUSE if now - self._due > LATE else PAUSE
+        self._due = now + pause - now % pause + EARLY
+        self._loop.call_at(self._due, self._look)
 
     def _read(self) -> int:
         """Takes what has come, a number of datagrams at most. Returns how many there were."""

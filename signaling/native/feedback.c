@@ -1,4 +1,4 @@
-/* Transport-wide feedback of a subscriber, summed up.
+/* Transport-wide feedback of a subscriber, summed up, and that to a publisher.
  *
  * Source: draft-holmer-rmcat-transport-wide-cc-extensions-01 §3.1. signaling/sfu/{twcc,sent,gauge}.py
  * say the same at length; the two must agree.
@@ -204,4 +204,24 @@ int calm_takes(calm_t *calm, const uint8_t *data, int size, double now)
         return 1;
     calm->next_report = now + REPORT_EVERY;
     return 0;
+}
+
+/* Takes a transport's arrivals if they are numbered from `first` on and each delta fits a byte.
+ * Returns their reference time, else -1. */
+int64_t arrivals_run(transport_t *transport, uint16_t first, uint8_t *deltas)
+{
+    int64_t reference = (int64_t)(transport->arrival_times[0] / REFERENCE);
+    int64_t clock = reference * llrint(REFERENCE / TICK), ticks;
+    int index;
+    if (!transport->arrival_count || reference < 0)
+        return -1;
+    for (index = 0; index < transport->arrival_count; index++) {
+        ticks = llrint(transport->arrival_times[index] / TICK) - clock;
+        if (transport->arrival_numbers[index] != first++ || ticks < 0 || ticks > 255)
+            return -1;
+        deltas[index] = (uint8_t)ticks;
+        clock += ticks;
+    }
+    transport->arrival_count = 0;
+    return reference;
 }

@@ -242,3 +242,4 @@ void outlet_forget(outlet_t *outlet);
 void outlet_skip(outlet_t *outlet, int64_t seq);
 int outlet_kept(outlet_t *outlet, uint16_t wire);
 int told_read(told_t *told, const uint8_t *body, int size);
+int64_t arrivals_run(transport_t *transport, uint16_t first, uint8_t *deltas);

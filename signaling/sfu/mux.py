@@ -12,20 +12,16 @@ from signaling.config import BUFFER
 from signaling.sfu import media_path, stun
 from signaling.sfu.addresses import HOST_UDP
 from signaling.sfu.ice import MAX_ADDRESSES, IceLite, Path
+from signaling.sfu.looks import WITHIN, Looks
 from signaling.sfu.native import NativePort, address_of, sockaddr
 
 log = logging.getLogger(__name__)
 
 BATCH = 64  # datagrams read per wake-up, so that a flood cannot starve signalling
 MAX_DATAGRAM = 2048
-# A port that wakes us twice within BUSY seconds is not waited at, but looked at every PAUSE
-# seconds: what came meanwhile costs one wake-up and leaves together. It is waited at again when
-# EMPTY looks in a row have found nothing.
-BUSY, PAUSE, EMPTY = 0.004, 0.002, 4
-LONGEST_PAUSE = 0.02  # on a full machine: one packet of sound
-# Seconds behind that one large room causes by itself. Longer pauses for that would make larger
-# batches, by which we are further behind.
-USUAL = 0.01
+# A port that wakes us twice within BUSY seconds is not waited at, but looked at. It is waited at
+# again when EMPTY looks in a row have found nothing.
+BUSY, EMPTY = 0.004, 4
 # Batches read before anything else has its turn. With one, upkeep and signalling would get most of
 # a full machine, the port would run over, and repairing that is more upkeep still.
 IN_A_ROW = 16
@@ -58,7 +54,8 @@ class Mux:
         self._sock: socket.socket | None = None
         self._woken = float("-inf")
         self._empty = 0
-        self._pause = PAUSE
+        self.looks = Looks()
+        self._due = 0.0  # when the look under way was to begin
         self._emptied = clock()
         self._full = False  # the last look found a whole batch
         self._admitted: frozenset[str] | None = None
@@ -98,10 +95,10 @@ class Mux:
             return
         before, self._woken = self._woken, now
         if now - before > BUSY:
-            self._drain(sock, now)
+            self._read(sock)
         else:
             asyncio.get_running_loop().remove_reader(sock)
-            self._empty = 0
+            self._empty, self._due = 0, now
             self._look()
 
     def _look(self) -> None:
@@ -110,9 +107,7 @@ class Mux:
         if sock is None:
             return
         try:
-            for _ in range(IN_A_ROW if self._native is not None else 1):
-                if (count := self._drain(sock, self._clock())) < BATCH:
-                    break
+            count = self._read(sock)
         finally:  # whatever goes wrong with one datagram, the next ones are read
             self._empty = 0 if count else self._empty + 1
             self._wait(count)
@@ -124,11 +119,16 @@ class Mux:
         if count == BATCH:
             loop.call_soon(self._look)
         elif self._empty < EMPTY:
-            loop.call_later(self._pause, self._look)
+            now = self._clock()
+            # Only native code knows when a datagram came: senders would take a pause for jitter.
+            pause = self.looks.pause(WITHIN if self._native is None else now - self._due, now)
+            self._due = now + pause
+            loop.call_later(pause, self._look)
         else:
             loop.add_reader(self._sock, self._wake)
 
     def new_agent(self) -> IceLite:
+        self.looks.hurry(self._clock())
         agent = IceLite(self._forget)
         self.listen(agent)
         return agent
@@ -157,14 +157,19 @@ class Mux:
                 }
             )
 
-    def save(self, behind: float) -> None:
-        """Looks more seldom while the process waits `behind` seconds for a processor anyway:
-        larger batches cost less for each packet."""
-        self._pause = min(LONGEST_PAUSE, max(PAUSE, 3 * (behind - USUAL)))
-
     def behind(self, now: float) -> float:
         """For how many seconds more has come than we could read."""
         return now - self._emptied if self._full else 0.0
+
+    def _read(self, sock: socket.socket) -> int:
+        """Reads some batches and sends what results. Returns the size of the last one."""
+        if self._native is None:
+            return self._drain(sock, self._clock())
+        with self._native.media:
+            for _ in range(IN_A_ROW):
+                if (count := self._drain(sock, self._clock())) < BATCH:
+                    break
+        return count
 
     def _drain(self, sock: socket.socket, now: float) -> int:
         """Reads a batch at most. Returns how many datagrams there were."""

@@ -41,6 +41,7 @@ class NativeMedia:
         self.handle = self.ffi.gc(self.lib.media_new(), self.lib.media_free)
         self.transports: WeakValueDictionary[int, NativeTransport] = WeakValueDictionary()
         self.batching = False
+        self.deltas = self.ffi.new("uint8_t[]", self.lib.ARRIVALS)
         self._next = 0
         self._item = self.ffi.new("item_t *")
         self._count = self.ffi.new("int *")
@@ -55,6 +56,14 @@ class NativeMedia:
         self._next += 1
         self.transports[self._next] = transport
         return self._next
+
+    def __enter__(self) -> None:
+        """Begins a batch, which leaves together at its end."""
+        self.batching = True
+
+    def __exit__(self, *error: object) -> None:
+        self.batching = False
+        self.flush()
 
     def settle(self) -> None:
         """After something may have been queued: sends it, unless a batch is under way."""
@@ -185,20 +194,27 @@ class NativeTransport:
         self.state.streams, self.state.stream_count = self._streams, len(streams)
         self.state.transport_cc, self.state.level = transport_cc & 0xFF, level & 0xFF
 
-    def take_arrivals(self) -> tuple[int, list[int], list[float]]:
-        """The SSRC last heard and the transport-wide numbers and times of what C has received."""
+    def take_run(self, first: int) -> tuple[int, bytes] | None:
+        """What C has received, if it simply follows from number `first` on, as `Arrivals.run`
+        takes it."""
+        deltas, count = self.media.deltas, self.state.arrival_count
+        reference = self.media.lib.arrivals_run(self.state, first & 0xFFFF, deltas)
+        return None if reference < 0 else (reference, self.media.ffi.buffer(deltas, count)[:])
+
+    def take_arrivals(self) -> Iterator[tuple[int, float]]:
+        """The transport-wide numbers and times of what C has received."""
         state, unpack = self.state, self.media.ffi.unpack
         count = state.arrival_count
         numbers, times = unpack(state.arrival_numbers, count), unpack(state.arrival_times, count)
         state.arrival_count = 0
-        return state.last_ssrc, numbers, times
+        return zip(numbers, times, strict=True)
 
 
 class NativePort:
     """The addresses known on one UDP socket, and reading from it."""
 
     def __init__(self, media: NativeMedia) -> None:
-        self._media = media
+        self.media = media
         self._lib = media.lib
         self._ffi = media.ffi
         self._handle = media.ffi.gc(media.lib.port_new(secrets.randbits(64)), media.lib.port_free)
@@ -215,23 +231,19 @@ class NativePort:
         self._lib.port_listen(self._handle, address, len(address), transport.state)
 
     def receive(self, fd: int, now: float, datagram: Callable[[bytes, bytes], None]) -> int:
-        """Reads a batch; `datagram(data, address)` gets what is not media. Sends what resulted.
+        """Reads a batch; `datagram(data, address)` gets what is not media.
 
         Returns how many datagrams there were."""
-        media, items = self._media, self._items
+        media, items = self.media, self._items
         count = self._lib.media_receive(media.handle, self._handle, fd, now, items, self._count)
-        media.batching = True
-        try:
-            for index in range(count):
-                item = items[index]
-                data = bytes(self._ffi.buffer(item.data, item.size))
-                if item.kind == self._lib.DATAGRAM:
-                    datagram(data, bytes(self._ffi.buffer(item.address, item.address_size)))
-                elif (transport := media.transports.get(item.transport)) is not None:
-                    transport.take(item, data, now)
-        finally:
-            media.batching = False
-            media.flush()
+        for index in range(count):
+            item = items[index]
+            data = self._ffi.buffer(item.data, item.size)[:]
+            if item.kind == self._lib.DATAGRAM:
+                datagram(data, self._ffi.buffer(item.address, item.address_size)[:])
+            elif (transport := media.transports.get(item.transport)) is not None:
+                transport.take(item, data, now)
+        media.settle()
         return int(self._count[0])
 
 

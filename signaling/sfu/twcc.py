@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import struct
 from dataclasses import dataclass
-from operator import sub
 
 from signaling.wire.rtp import unwrap
 
@@ -99,21 +98,17 @@ class Arrivals:
         if extended >= self._next:
             self._times.setdefault(extended, now)
 
-    def feedback_with(self, numbers: list[int], times: list[float]) -> list[bytes]:
-        """As `add` of each, then `feedback`; quick where they simply follow one another."""
-        first, count = self._next, len(numbers)
-        if first is not None and not self._times and 0 < count <= MAX_PACKETS:
-            reference = int(times[0] / REFERENCE)
-            ticks = [round(at / TICK) for at in times]
-            deltas = list(map(sub, ticks, [reference * TICKS, *ticks]))
-            in_order = numbers == list(range(first & 0xFFFF, (first & 0xFFFF) + count))
-            if in_order and min(deltas) >= 0 and max(deltas) <= 255:
-                self._highest, self._next = first + count - 1, first + count
-                run = struct.pack("!H", 1 << 13 | count)
-                return [self._body(first, count, reference, run + bytes(deltas))]
-        for number, at in zip(numbers, times, strict=True):
-            self.add(number, at)
-        return self.feedback()
+    @property
+    def following(self) -> int | None:
+        """The next number, if all before it have been told."""
+        return None if self._times else self._next
+
+    def run(self, reference: int, deltas: bytes) -> bytes:
+        """The feedback on packets from `following` on, each so many ticks after the one before."""
+        first, count = self._next, len(deltas)
+        assert first is not None
+        self._highest, self._next = first + count - 1, first + count
+        return self._body(first, count, reference, struct.pack("!H", 1 << 13 | count) + deltas)
 
     def feedback(self) -> list[bytes]:
         """Bodies of the feedback packets for everything received since the last call."""

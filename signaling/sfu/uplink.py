@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 
+from signaling.sfu.looks import beat
 from signaling.sfu.native import Expected, NativeTransport
 from signaling.sfu.tracks import KEYFRAME_INTERVAL, STALE, Layer, UpTrack
 from signaling.sfu.twcc import Arrivals
@@ -90,13 +91,18 @@ class Uplink:
         """Catches up with what native code has received; returns the feedback on all that came."""
         if self._native is None:
             return self._arrivals.feedback()
-        self._last_ssrc, numbers, times = self._native.take_arrivals()
+        self._last_ssrc = self._native.state.last_ssrc
         for source in self._sources.values():
             if source.track.kind == "audio":
                 for level in source.track.layers[0].relay.take_levels():
                     if source.track.on_level is not None:
                         source.track.on_level(level, now)
-        return self._arrivals.feedback_with(numbers, times)
+        first = self._arrivals.following
+        if first is not None and (run := self._native.take_run(first)) is not None:
+            return [self._arrivals.run(*run)]
+        for number, at in self._native.take_arrivals():
+            self._arrivals.add(number, at)
+        return self._arrivals.feedback()
 
     def _assign(self, source: Source) -> None:
         """Streams announced by SSRC; never used with simulcast, where Firefox lists them too."""
@@ -203,10 +209,10 @@ class Uplink:
         if now < self.rests_until:
             return
         if now >= self._next_feedback:
-            self._next_feedback = now + FEEDBACK_INTERVAL
+            self._next_feedback = beat(now, FEEDBACK_INTERVAL)
             self._feed_back(now)
         if not self._sources:
-            self.rests_until = now + REPORT_INTERVAL
+            self.rests_until = beat(now, REPORT_INTERVAL)
             return
         self.rests_until = self._next_feedback
         for source in self._sources.values():
@@ -224,7 +230,7 @@ class Uplink:
                         self._send(rtcp.nack(self._ssrc, layer.ssrc, wire))
         self.request_keyframes(now)
         if now >= self._next_report:
-            self._next_report = now + REPORT_INTERVAL
+            self._next_report = beat(now, REPORT_INTERVAL)
             self._report(now)
 
     def _feed_back(self, now: float) -> None:

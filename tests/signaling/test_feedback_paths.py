@@ -135,7 +135,10 @@ def test_a_calm_line_keeps_back_no_request_and_no_loss() -> None:
     well, lossy = (
         rtcp.receiver_report(1, [rtcp.report_block(2, lost, 0, 0, 0, 0, 0)]) for lost in (0, 0.1)
     )
-    (body,) = Arrivals().feedback_with([0, 1, 2], [100.1] * 3)
+    arrivals = Arrivals()
+    for number in range(3):
+        arrivals.add(number, 100.1)
+    (body,) = arrivals.feedback()
     parts = [well, lossy, rtcp.transport_feedback(1, 2, body), rtcp.pli(1, 2), rtcp.nack(1, 2, [7])]
     kept = 0
     for _ in range(3000):

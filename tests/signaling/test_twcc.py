@@ -1,10 +1,16 @@
 import random
 import struct
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from signaling.sfu import media_path
+from signaling.sfu.native import NativeTransport
+from signaling.sfu.tracks import UpTrack
 from signaling.sfu.twcc import MAX_PACKETS, MAX_STATUSES, REFERENCE, TICK, Arrivals, decode
+from signaling.sfu.uplink import Source, Uplink
+from signaling.wire import rtp
 
 
 def read(body: bytes) -> dict[int, float | None]:
@@ -92,17 +98,22 @@ def test_a_feedback_cut_short_is_refused(seed: int, cut: int) -> None:
     assert cut >= len(body) or decode(body[:cut]) is None
 
 
-def test_arrivals_given_together_are_told_as_those_given_one_by_one() -> None:
-    chance, together, singly = random.Random(3), Arrivals(), Arrivals()
-    number, now = 60_000, 50.0
+def test_arrivals_in_native_code_are_told_as_those_in_python(native_library, setting_kept) -> None:
+    chance, singly, said = random.Random(3), Arrivals(), []
+    client = NativeTransport(media_path.media(), pytest.fail, pytest.fail, plain=True)
+    track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, said.append, client)
+    client.on_rtp = uplink.on_rtp
+    uplink.configure([Source("0", track, 96, None, [7])], {rtp.TRANSPORT_CC: 3})
+    seq, number, now = 0, 60_000, 50.0
     for _ in range(800):
-        numbers, times = [], []
         for _ in range(chance.randrange(30)):
-            number += chance.choices((1, 3, -2), (100, 1, 1))[0]
+            seq, number = seq + 1, number + chance.choices((1, 3, -2), (100, 1, 1))[0]
             now += chance.choices((0.004, 0.1, -0.002), (100, 1, 1))[0]
-            numbers.append(number & 0xFFFF)
-            times.append(now)
-            singly.add(numbers[-1], now)
-        told = together.feedback_with(numbers, times)
+            extensions = {3: (number & 0xFFFF).to_bytes(2)}
+            client.ingest(rtp.build(rtp.Packet(96, 0, seq, seq, 7, extensions, b"x")), now)
+            singly.add(number & 0xFFFF, now)
+        said.clear()
+        uplink.tick(now := now + 0.2, 0.05)
+        told = [data[12:] for data in said if data[1] == 205]
         assert [decode(body) for body in told] == [decode(body) for body in singly.feedback()]
     assert number > 0xFFFF
