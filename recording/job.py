@@ -124,6 +124,14 @@ class RecordingJob:
     def update(self, spec: JobSpec) -> None:
         self.spec = spec
 
+    @property
+    def behind(self) -> float:
+        """Seconds since it last had read all that came."""
+        return self._client.unread
+
+    def take_layer(self, layer: int) -> None:
+        self._client.take_layer(layer)
+
     async def stop(self, *, final: bool) -> dict[str, Any]:
         """Closes all segments; `final` ends the recording, otherwise it is to be continued.
         Returns the facts that the application is told at the end."""

@@ -13,6 +13,7 @@ from typing import Any
 import uvloop
 
 from recording import manifest
+from recording.appetite import Appetite
 from recording.config import RecorderConfig
 from recording.control import Application, Jobs
 from recording.disk import SessionDisk, refusal
@@ -68,6 +69,7 @@ class Recorder:
         self._application = application
         self._jobs: dict[str, RecordingJob] = {}
         self._told: dict[str, _Told] = {}
+        self._appetite = Appetite()
         self._news = asyncio.Event()
         self._reports: set[asyncio.Task[None]] = set()
         self._untold: dict[str, dict[str, Any]] = {}
@@ -110,10 +112,19 @@ class Recorder:
         answer, or other sessions are being ended, chairs would wait for them."""
         while True:
             await asyncio.sleep(BREATH)
+            self._keep_up()
             for session_id, job in self._jobs.items():
                 told = self._told.get(session_id)
                 if told is not None and time.monotonic() - told.when >= DUE:
                     self._report_if_due(job.spec)
+
+    def _keep_up(self) -> None:
+        behind = max((job.behind for job in self._jobs.values()), default=0.0)
+        before = self._appetite.layer
+        if (layer := self._appetite.look(behind, time.monotonic())) < before:
+            log.warning("%.1f s behind: cameras are recorded smaller (layer %s)", behind, layer)
+        for job in self._jobs.values():
+            job.take_layer(layer)
 
     async def _ask(self) -> Jobs | None:
         """Asks for jobs, and says whether they could be done: also while there are none."""

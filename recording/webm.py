@@ -109,6 +109,7 @@ def decodes(head: SegmentHead, keyframe: bytes) -> bool:
     """Whether a picture's keyframe really is a picture of the size it says."""
     context = av.CodecContext.create("vp8", "r")
     context.thread_count = 2  # not one for each core; with one, damage passes unnoticed
+    context.options = {"skip_loop_filter": "all"}  # it only smooths
     try:
         frames = context.decode(av.Packet(keyframe))
     except av.FFmpegError:

@@ -62,6 +62,17 @@ class HeadlessClient:
     def connected(self) -> bool:
         return self._connection is not None and self._connection.joined
 
+    @property
+    def unread(self) -> float:
+        """For how many seconds this process has not caught up with what comes."""
+        subscriber = self._connection.subscriber if self._connection else None
+        return subscriber.unread if subscriber else 0.0
+
+    def take_layer(self, layer: int) -> None:
+        """Of every picture, 0 (small) to 2; each connection begins with the largest."""
+        if self._connection and self._connection.subscriber:
+            self._connection.subscriber.take_layer(layer)
+
     def request_keyframe(self, track_sid: str) -> None:
         if self._connection and self._connection.subscriber:
             self._connection.subscriber.request_keyframe(track_sid)

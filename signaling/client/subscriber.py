@@ -21,6 +21,7 @@ MIMES = {"audio": "audio/opus", "video": "video/vp8"}
 PLI_AT_MOST_EVERY_NS = 300_000_000
 BLOCKS_PER_REPORT = 31
 OWN_SSRC = 1
+QUALITIES = (VideoQuality.LOW, VideoQuality.MEDIUM, VideoQuality.HIGH)
 
 
 @dataclass(slots=True)
@@ -47,6 +48,7 @@ class Subscriber:
         self._transport: MediaTransport | None = None
         self._ufrag = ""
         self._version = 1
+        self._quality = VideoQuality.HIGH
         self._offered: dict[str, tuple[int, int]] = {}  # track sid: ssrc, level extension id
         self._streams: dict[int, _Stream] = {}
         self._early: list[Address] = []
@@ -103,10 +105,22 @@ class Subscriber:
             )
             self._streams[ssrc] = _Stream(track, StreamReceiver(ssrc, CLOCK_RATES[kind]))
             if kind == "video":
-                settings = UpdateTrackSettings(track_sids=[sid], quality=VideoQuality.HIGH)
-                self._send(SignalRequest(track_setting=settings))
+                self._ask_for([sid])
             self._handler.on_track(track)
             self.request_keyframe(sid)
+
+    @property
+    def unread(self) -> float:
+        return self._transport.unread if self._transport else 0.0
+
+    def take_layer(self, layer: int) -> None:
+        if QUALITIES[layer] != self._quality:
+            self._quality = QUALITIES[layer]
+            self._ask_for([s.track.sid for s in self._streams.values() if s.track.kind == "video"])
+
+    def _ask_for(self, sids: list[str]) -> None:
+        settings = UpdateTrackSettings(track_sids=sids, quality=self._quality)
+        self._send(SignalRequest(track_setting=settings))
 
     def request_keyframe(self, track_sid: str) -> None:
         now = now_ns()

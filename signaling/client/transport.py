@@ -26,6 +26,7 @@ PAUSE = 0.037  # seconds
 LATE, LONG_PAUSE = 0.008, 3 * PAUSE
 EARLY = 0.001  # seconds by which a timer may come before its time
 CONNECT_WITHIN = 10.0
+NEVER = float("inf")
 
 PacketSink = Callable[[bytes, int], None]
 
@@ -70,7 +71,8 @@ class MediaTransport:
         self._connected = False
         self._closed = False
         self._heard = False
-        self._due = 0.0  # when the next look is
+        self._due = NEVER  # when the look that comes, or goes on, was to begin
+        self._late = 0.0  # seconds after that at which the last one ended
         self.behind = False  # more has come than was read
         self._buffer = bytearray(2048)
         self._view = memoryview(self._buffer)
@@ -110,6 +112,11 @@ class MediaTransport:
     @property
     def connected(self) -> bool:
         return self._connected and not self._closed
+
+    @property
+    def unread(self) -> float:
+        """For how many seconds packets should have been read, and not all were."""
+        return max(self._late, self._loop.time() - self._due)
 
     def send_rtp(self, packet: bytes) -> None:
         if self.connected and self._srtp is not None:
@@ -181,11 +188,13 @@ class MediaTransport:
                 elif count:
                     self._look_later()
                 else:
+                    self._due, self._late = NEVER, 0.0
                     self._loop.add_reader(self._socket, self._readable)
 
     def _look_later(self) -> None:
         now = self._loop.time()
-        pause = LONG_PAUSE if now - self._due > LATE else PAUSE
+        self._late = now - self._due
+        pause = LONG_PAUSE if self._late > LATE else PAUSE
         self._due = now + pause - now % pause + EARLY
         self._loop.call_at(self._due, self._look)
 
