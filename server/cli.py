@@ -136,11 +136,13 @@ def app(_options: argparse.Namespace) -> int:
 
 def media(_options: argparse.Namespace) -> int:
     from server.logs import configure
+    from server.priority import go_first
     from signaling.config import MediaConfig
     from signaling.endpoint import run
 
     config = MediaConfig.from_env(os.environ)
     configure("media")
+    go_first()
     run(config)
     return 0
 
@@ -149,9 +151,11 @@ def recorder(_options: argparse.Namespace) -> int:
     from recording.config import RecorderConfig
     from recording.service import run
     from server.logs import configure
+    from server.priority import go_first
 
     config = RecorderConfig.from_env(os.environ)
     configure("recorder")
+    go_first()
     run(config)
     return 0
 

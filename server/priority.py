@@ -2,9 +2,11 @@
 
 import contextlib
 import os
+import time
 from pathlib import Path
 
 NICE = 10  # a tenth of what a busy process gets
+FIRST = -3  # twice as much: more would starve the application, which takes the ballots
 
 
 def stand_back() -> None:
@@ -16,9 +18,27 @@ def stand_back() -> None:
     os.nice(NICE)
     with contextlib.suppress(OSError):  # it leads a session already, or a shell's job
         os.setsid()
-    if os.getsid(0) == os.getpid():
-        with contextlib.suppress(OSError):  # a kernel without it, where `nice` is enough
-            Path("/proc/self/autogroup").write_text(str(NICE))
+    _weigh_session(NICE)
+
+
+def go_first() -> None:
+    """For what is lost if it waits. It takes root, or `LimitNICE` as in our unit."""
+    with contextlib.suppress(PermissionError):
+        _weigh_session(os.nice(FIRST))
+
+
+def _weigh_session(nice: int) -> None:
+    if os.getsid(0) != os.getpid():
+        return
+    for _ in range(3):
+        try:
+            Path("/proc/self/autogroup").write_text(str(nice))
+        except BlockingIOError:  # the kernel takes ten a second, from all users together
+            time.sleep(0.1)
+            continue
+        except OSError:  # a kernel without it, where `nice` is enough
+            pass
+        return
 
 
 def take_only_idle_time() -> None:

@@ -32,3 +32,16 @@ def test_work_that_stands_back_leaves_most_of_a_core_to_a_meeting() -> None:
             os.write(process.stdin.fileno(), b"!")
         taken = float(meeting.stdout.readline())
         assert float(work.communicate()[0]) < taken / 2
+
+
+def test_who_may_not_go_first_works_all_the_same() -> None:
+    program = """
+import os, resource
+from server.priority import go_first
+resource.setrlimit(resource.RLIMIT_NICE, (0, 0))
+if not os.getuid():
+    os.setuid(65534)
+go_first()
+print(os.nice(0))
+"""
+    assert int(subprocess.check_output([sys.executable, "-c", program])) == os.nice(0)
