@@ -190,7 +190,7 @@ async def metrics(request: Request) -> Response:
             "chibo_media_yielding",
             "Which pictures give way for want of processors: 0 none, 1 those who listen are small, "
             "2 everybody is, 3 only who speaks is seen, 4 and 5 cameras are recorded smaller",
-            engine.strain.yields,
+            engine.strain.on(len(engine.rooms) - 1, len(engine.rooms)).yields,
         ),
     ):
         Gauge(name, text, registry=registry).set(value)

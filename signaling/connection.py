@@ -45,7 +45,7 @@ from signaling.sfu.speakers import Speakers
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
 from signaling.sfu.wishes import Wish
-from signaling.strain import Strain
+from signaling.strain import Pressure
 from signaling.turns import Turns
 from signaling.wire import rtcp, sdp
 
@@ -475,12 +475,12 @@ class Connection:
         """Whether it needs no upkeep now, as most do most of the time."""
         return now < self.downlink.rests_until and now < self._uplink.rests_until
 
-    def tick(self, now: float, strain: Strain) -> DisconnectReason | None:
+    def tick(self, now: float, pressure: Pressure) -> DisconnectReason | None:
         """Every 50 ms. Returns why the connection has to end, if it has to."""
-        wait = self.downlink.round_trip + (LATE if strain.late else 0.0)
-        self._uplink.overrun = strain.overrun
+        wait = self.downlink.round_trip + (LATE if pressure.late else 0.0)
+        self._uplink.overrun = pressure.overrun
         self._uplink.tick(now, wait)
-        self.downlink.give_way(strain.yields, strain.late, now)
+        self.downlink.give_way(pressure.yields, pressure.late, now)
         self.downlink.tick(now)
         grace = self.room.config.resume_grace
         if self.detached_at is not None and now - self.detached_at > grace:

@@ -13,13 +13,20 @@ from livekit.protocol.rtc import (
 )
 
 from signaling.sfu.wishes import OFF
+from signaling.strain import Pressure, Yield
 
 PAUSE_DELAY = 5.0  # seconds before a layer nobody takes is switched off: people scroll back
-HURRIED = 0.5  # the same on a full machine: time for a recorder to reach the smaller layer
+HURRIED = 0.4  # the same on a full machine: time for a recorder to reach the smaller layer
+
+
+def delay_under(pressure: Pressure) -> float:
+    if pressure.overrun:
+        return 0.0
+    return HURRIED if pressure.yields >= Yield.LARGE else PAUSE_DELAY
 
 
 class Dynacast:
-    """What publishers were told. More is asked for at once, less only after PAUSE_DELAY.
+    """What publishers were told. More is asked for at once, less only after a delay.
 
     Wishes count, not what a narrow line lets through: else no line could become better.
     """
@@ -29,7 +36,7 @@ class Dynacast:
         self._less_since: dict[str, float] = {}
 
     def look(
-        self, track_sid: str, wishes: Iterable[int], now: float, hurried: bool = False
+        self, track_sid: str, wishes: Iterable[int], now: float, delay: float = PAUSE_DELAY
     ) -> int | None:
         """The largest layer to announce now (OFF for none); None if there is nothing new.
 
@@ -42,7 +49,7 @@ class Dynacast:
             return None
         if before is not None and top < before:
             since = self._less_since.setdefault(track_sid, now)
-            if now - since < (HURRIED if hurried else PAUSE_DELAY):
+            if now - since < delay:
                 return None
         self._less_since.pop(track_sid, None)
         self._announced[track_sid] = top

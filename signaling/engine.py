@@ -110,13 +110,15 @@ class Engine:
             due = now + TICK
             await asyncio.sleep(TICK)
             now = self.clock()
+            before = self.strain.yields
             self._look_at_strain(max(now - due, self._mux.behind(now)), now)
-            if self.strain.late and self.strain.yields and now - upkeep_at < SPARING:
+            if self.strain.late and 0 < before == self.strain.yields and now - upkeep_at < SPARING:
                 continue
             upkeep_at = now
-            for runtime in list(self.rooms.values()):
+            rooms = list(self.rooms.values())
+            for number, runtime in enumerate(rooms):
                 try:
-                    await runtime.tick(now, self.strain)
+                    await runtime.tick(now, self.strain.on(number, len(rooms)))
                 except Exception:
                     log.exception("a room's upkeep failed")
                 stands = self.rooms.get(runtime.name) is runtime

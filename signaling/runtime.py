@@ -21,7 +21,7 @@ from livekit.protocol.rtc import (
 
 from signaling.config import MediaConfig
 from signaling.connection import Connection
-from signaling.dynacast import Dynacast, announcement
+from signaling.dynacast import Dynacast, announcement, delay_under
 from signaling.effects import (
     Deliver,
     Effect,
@@ -35,7 +35,7 @@ from signaling.effects import (
 )
 from signaling.room import Room
 from signaling.sfu.speakers import Speaker, Speakers
-from signaling.strain import Strain, Yield
+from signaling.strain import Pressure
 from signaling.turns import Turns
 
 log = logging.getLogger(__name__)
@@ -43,7 +43,7 @@ log = logging.getLogger(__name__)
 QUALITY_INTERVAL = 0.5  # seconds between looks at what layers are wanted
 CONNECTION_INTERVAL = 5.0
 GOOD_LOSS, POOR_LOSS = 0.02, 0.08
-UNSTRAINED = Strain()
+UNSTRAINED = Pressure()
 AT_ONCE = 10  # connections looked after or written to before media that came meanwhile is sent on
 
 
@@ -65,7 +65,7 @@ class RoomRuntime:
         self.config = config
         self.clock = clock
         self.turns = turns
-        self._strain = (UNSTRAINED.yields, UNSTRAINED.late)  # as the connections know it
+        self._pressure = UNSTRAINED  # as the connections know it
         self.connections: dict[str, Connection] = {}
         self.speakers = Speakers()
         self.empty_since = clock()
@@ -159,29 +159,29 @@ class RoomRuntime:
     async def _in_turn(self, those: list[Connection]) -> AsyncIterator[Connection]:
         """A few at a time: for a hundred at once, media would wait for many ms. Not while pictures
         give way: they would do so only after as many long turns of the event loop."""
-        yields, late = self._strain
+        yields, late, _ = self._pressure
         for number, connection in enumerate(those):
             if number and number % AT_ONCE == 0 and not (yields and late):
                 await asyncio.sleep(0)
             if self.connections.get(connection.sid) is connection:
                 yield connection
 
-    async def tick(self, now: float, strain: Strain = UNSTRAINED) -> None:
+    async def tick(self, now: float, pressure: Pressure = UNSTRAINED) -> None:
         """Every 50 ms: media upkeep, timeouts, announcements that come with time."""
-        known, self._strain = self._strain, (strain.yields, strain.late)
-        news = known != self._strain
+        known, self._pressure = self._pressure, pressure
+        news = known != self._pressure
         due = [each for each in self.connections.values() if news or not each.rests(now)]
         async for connection in self._in_turn(due):
-            reason = connection.tick(now, strain)
+            reason = connection.tick(now, pressure)
             if reason is not None:
                 log.info("connection ended", extra={"reason": DisconnectReason.Name(reason)})
                 self.remove(connection, reason, LeaveRequest.RECONNECT)
         changed = self.speakers.changes(now)
         if changed:
             await self._announce_speakers(changed)
-        if now >= self._next_quality:
+        if now >= self._next_quality or pressure.yields != known.yields:
             self._next_quality = now + QUALITY_INTERVAL
-            self._announce_wanted(now, strain.yields >= Yield.LARGE)
+            self._announce_wanted(now, delay_under(pressure))
         if now >= self._next_connection:
             self._next_connection = now + CONNECTION_INTERVAL
             self._announce_connections(now)
@@ -199,7 +199,7 @@ class RoomRuntime:
         """A wish changed: look at once whether a layer has to be switched on."""
         self._next_quality = 0.0
 
-    def _announce_wanted(self, now: float, hurried: bool) -> None:
+    def _announce_wanted(self, now: float, delay: float) -> None:
         """Tells publishers which layers somebody takes; fewer only after a while (dynacast)."""
         for publisher in self.connections.values():
             for track_sid, track in publisher.tracks.items():
@@ -210,7 +210,7 @@ class RoomRuntime:
                     for other in self.connections.values()
                     if other is not publisher
                 )
-                top = self._dynacast.look(track_sid, wishes, now, hurried)
+                top = self._dynacast.look(track_sid, wishes, now, delay)
                 if top is not None:
                     layers = len(track.layers)
                     publisher.send(announcement(track_sid, track.codec, top, layers))

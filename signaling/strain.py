@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from enum import IntEnum
+from typing import NamedTuple
 
 WEIGHT = 0.1  # of each look, twenty of which come in a second
 MOST = 0.25  # seconds that one look may add: a single stall is no lasting one
@@ -11,7 +12,9 @@ RELIEVED = 0.03  # two cores that are four fifths busy are some 0.01 behind
 DIRE = 0.15  # on average, though members hardly get a picture: what comes in is too much
 OVERRUN = 0.5  # seconds behind at which the port is about to lose media: no time for steps
 TELLS = 1.0  # seconds until a step shows in how far we are behind
-PATIENCE, LONGEST = 1.5, 60.0  # seconds of relief before pictures grow again
+# Seconds of relief before pictures grow again: at first, after one attempt in vain, at most.
+PATIENCE, AGAIN, LONGEST = 1.5, 4.0, 60.0
+SPREAD = 25  # relieved looks over which rooms grow in turn: all at once might overrun the port
 
 
 class Yield(IntEnum):
@@ -29,6 +32,14 @@ class Yield(IntEnum):
         return layer if self < Yield.LARGE else min(layer, Yield.MIDDLE - self)
 
 
+class Pressure(NamedTuple):
+    """The strain as one room bears it."""
+
+    yields: Yield = Yield.NOTHING
+    late: bool = False
+    overrun: bool = False
+
+
 class Strain:
     """`look` is asked every round with how far behind the process is, in seconds."""
 
@@ -40,6 +51,12 @@ class Strain:
         self._relieved_since: float | None = None
         self._patience = dict.fromkeys(Yield, PATIENCE)  # before each step is left upwards
         self._grew = float("-inf")
+        self._grown = SPREAD
+
+    def on(self, room: int, rooms: int) -> Pressure:
+        """For one of so many rooms, counted from 0."""
+        waits = room * SPREAD > self._grown * rooms
+        return Pressure(Yield(self.yields + waits), self.late, self.overrun)
 
     @property
     def late(self) -> bool:
@@ -52,6 +69,7 @@ class Strain:
             self._relieved_since = None
         elif self._relieved_since is None:
             self._relieved_since = now
+        self._grown += not self.late
         twice, self._last = min(behind, self._last) > OVERRUN, behind
         self.overrun = twice or (self.overrun and behind > STRAINED)
         if self.overrun:
@@ -63,9 +81,10 @@ class Strain:
                 self._give(now)
         elif self.yields and self._relieved_since is not None:
             relieved = now - max(self._relieved_since, self._stepped)
-            if relieved >= self._patience[self.yields]:
+            if relieved >= self._patience[self.yields] and self._grown >= SPREAD:
                 self.yields = Yield(self.yields - 1)
                 self._stepped = self._grew = now
+                self._grown = 0
         if now - self._stepped > LONGEST and self.yields < Yield.MIDDLE:
             self._patience[Yield(self.yields + 1)] = PATIENCE  # this step has held
         return self.yields
@@ -75,6 +94,6 @@ class Strain:
         steps below it, which held, come back as soon as ever."""
         self.yields = Yield(self.yields + 1)
         if now - self._grew < LONGEST:
-            self._patience[self.yields] = min(LONGEST, self._patience[self.yields] * 2)
+            self._patience[self.yields] = min(LONGEST, max(AGAIN, self._patience[self.yields] * 2))
             self._grew = float("-inf")
-        self._stepped = now
+        self._stepped, self._grown = now, SPREAD

@@ -64,6 +64,7 @@ struct media {
     int slot_count, heads[SLOTS], head_count; /* the first slots of each address */
     uint32_t round;                           /* numbers the batches of slots */
     int segmenting, refused;
+    double filled; /* the part of the port's buffer that is taken, while stale packets are read */
     uint8_t *handed_data;
     size_t handed_size, handed_room;
     handed_t *handed;

@@ -60,7 +60,7 @@ typedef struct {
  * sends what is protected, as over TCP. */
 typedef struct {
     int id, open, plain;
-    int records; /* its feedback is read however late */
+    int records; /* it gets all, and its feedback is read, however late */
     void *tx, *rx;
     seal_t seal;
     int socket, address_size;

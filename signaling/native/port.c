@@ -2,6 +2,7 @@
 
 #define _GNU_SOURCE
 #include <errno.h>
+#include <linux/sock_diag.h>
 #include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
@@ -266,6 +267,15 @@ static double waited(struct msghdr *header, const struct timespec *read)
     return seconds > 0 && seconds < LONGEST_WAIT ? seconds : 0;
 }
 
+static double filled(int fd)
+{
+    uint32_t memory[SK_MEMINFO_VARS];
+    socklen_t size = sizeof memory;
+    if (getsockopt(fd, SOL_SOCKET, SO_MEMINFO, memory, &size))
+        return 0;
+    return (double)memory[SK_MEMINFO_RMEM_ALLOC] / memory[SK_MEMINFO_RCVBUF];
+}
+
 /* Reads up to BATCH datagrams. Returns how many `items` are for Python, -1 for a socket error;
  * `received` says how many there were. Items stay good until the next call. */
 int media_receive(media_t *media, port_t *port, int fd, double now, item_t *items,
@@ -293,6 +303,8 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
     if (count < 0)
         return errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR ? 0 : -1;
     *received = count;
+    if (count == BATCH && waited(&messages[0].msg_hdr, &read) > STALE)
+        media->filled = filled(fd);
     for (index = 0; index < count; index++) {
         if (messages[index].msg_hdr.msg_flags & MSG_TRUNC)
             continue;
@@ -301,5 +313,6 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
                           transport_at(port, &media->from[index]), now, &items[found]);
     }
     run_end(media);
+    media->filled = 0;
     return found;
 }

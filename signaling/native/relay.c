@@ -11,6 +11,11 @@
 
 #define BLOCK (4 + (PASSED + 2) * 257 + 4)
 #define MAX_KEPT 4096
+/* How full the port is when members miss packets so that it does not run over: the recorder would
+ * miss them too, and no vote could be opened. */
+#define NO_PICTURES 0.5
+#define NO_SOUND 0.75
+#define PICTURE_CLOCK 90000
 #define AHEAD 16 /* outlets whose memory is fetched together */
 
 /* Retransmission ring */
@@ -308,6 +313,7 @@ void forward(media_t *media, relay_t *relay, const packet_t *packets, const int6
 {
     vp8_t vp8[RUN];
     int index, at, whole[RUN], has_vp8 = relay->codec == VP8;
+    int sheds = media->filled > (relay->clock_rate == PICTURE_CLOCK ? NO_PICTURES : NO_SOUND);
     if (!(relay->outlet_count || relay->paced))
         return;
     for (at = 0; at < count; at++) {
@@ -319,6 +325,8 @@ void forward(media_t *media, relay_t *relay, const packet_t *packets, const int6
     for (index = 0; index < relay->outlet_count; index++) {
         if (index % AHEAD == 0)
             outlets_expect(relay->outlets + index, relay->outlet_count - index);
+        if (sheds && !relay->outlets[index]->to->records)
+            continue;
         for (at = 0; at < count; at++)
             if (whole[at])
                 outlet_forward(media, relay->outlets[index], &packets[at],

@@ -24,9 +24,11 @@ def client(native_library: None, setting_kept: None) -> NativeTransport:
     return NativeTransport(media_path.media(), pytest.fail, pytest.fail, plain=True)
 
 
-def read_late(client: NativeTransport, *datagrams: bytes) -> None:
+def read_late(client: NativeTransport, *datagrams: bytes) -> int:
+    """Returns how many of them the port had room for."""
     with socket.socket(type=socket.SOCK_DGRAM) as sock:
         sock.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMPNS, 1)
+        sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 200_000)
         sock.bind(("127.0.0.1", 0))
         time.sleep(STALE)  # the kernel begins to stamp a moment after it was asked to
         port = NativePort(client.media)
@@ -34,7 +36,27 @@ def read_late(client: NativeTransport, *datagrams: bytes) -> None:
         for data in datagrams:
             sock.sendto(data, sock.getsockname())
         time.sleep(STALE)
-        assert port.receive(sock.fileno(), 1.0, pytest.fail) == len(datagrams)
+        return sum(iter(lambda: port.receive(sock.fileno(), 1.0, pytest.fail), 0))
+
+
+@pytest.mark.parametrize("count", [100, 2000])
+def test_only_at_a_port_that_is_nearly_full_the_recorder_alone_is_served(client, count) -> None:
+    track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, pytest.fail, client)
+    client.on_rtp = uplink.on_rtp
+    uplink.configure([Source("0", track, 96, None, [7])], {})
+    heard, recorded = [], []
+    for got in (heard, recorded):
+        taker = NativeTransport(client.media, pytest.fail, got.append, plain=True)
+        taker.state.records = got is recorded
+        down = DownTrack(track, 8, taker, SentLog())
+        down.bind(96, {})
+        down.aim(track.layers[0])
+    first, *more = (rtp.build(rtp.Packet(96, 0, n, n, 7, {}, b"sound")) for n in range(count))
+    client.ingest(first, 0.9)
+    came = 1 + read_late(client, *more)
+    assert len(recorded) == came
+    assert (heard == recorded) == (count == 100)
+    assert heard[-50:] == recorded[-50:]
 
 
 @pytest.mark.parametrize("records", [False, True])
@@ -62,6 +84,21 @@ def test_only_a_picture_that_somebody_takes_is_repaired(client, taken: bool) -> 
     uplink.tick(1.0, 0.05)
     asked = [one.seqs for data in said for one in rtcp.parse(data) if isinstance(one, rtcp.Nack)]
     assert asked == ([(0,)] if taken else [])
+
+
+def test_an_awaited_keyframe_is_taken_however_late_it_is_read(client) -> None:
+    got = []
+    track, uplink = UpTrack("TR_1", "video", "vp8", "", 90000, []), Uplink(1, pytest.fail, client)
+    client.on_rtp = uplink.on_rtp
+    uplink.configure([Source("0", track, 96, None, [7])], {})
+    down = DownTrack(track, 8, got.append, SentLog())
+    down.bind(96, {})
+    down.aim(track.layers[0])
+    frames = [bytes((0x10, n != 1)) * 50 for n in range(4)]
+    first, *more = (rtp.build(rtp.Packet(96, 0, n, n, 7, {}, frames[n])) for n in range(4))
+    client.ingest(first, 0.9)
+    read_late(client, *more)
+    assert [rtp.parse(data).payload for data in got] == frames[1:]
 
 
 @pytest.mark.usefixtures("media_path")

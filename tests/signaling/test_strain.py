@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from signaling.sfu.congestion import LineEstimator
 from signaling.sfu.downlink import Downlink
+from signaling.sfu.gauge import Summary
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.wishes import Wish
 from signaling.strain import Strain, Yield
@@ -46,7 +48,7 @@ def test_pictures_give_way_in_steps_and_all_are_back_ten_seconds_after_a_burst()
 def test_a_port_about_to_run_over_leaves_no_time_for_steps_but_one_stall_is_none() -> None:
     machine = Machine()
     assert machine.run(TICK, 3.0) + machine.run(TICK, 0.002) == [Yield.NOTHING] * 2
-    assert machine.run(2 * TICK, 0.6)[-1] == Yield.PICTURES
+    assert machine.run(2 * TICK, 0.6)[-1] == Yield.MIDDLE
     assert machine.run(10, 0.002)[-1] == Yield.NOTHING
 
 
@@ -67,8 +69,39 @@ def test_a_full_machine_is_where_it_was_ten_seconds_after_a_burst() -> None:
     machine = Machine()
     for _ in range(100 * 20):
         machine.run(TICK, 0.002 if machine.strain.yields else 0.1)
-    assert machine.run(5, 0.2)[-1] == Yield.PICTURES
+    assert machine.run(5, 0.2)[-1] == Yield.MIDDLE
     assert machine.run(10, 0.002)[-1] == Yield.LISTENERS
+
+
+def test_recordings_stay_large_while_the_machine_is_only_late() -> None:
+    assert Machine().run(60, 0.1)[-1] == Yield.PICTURES
+
+
+def test_rooms_give_way_together_and_grow_in_turn_while_there_is_time() -> None:
+    machine = Machine()
+
+    def small() -> int:
+        return sum(machine.strain.on(n, 10).yields == Yield.MIDDLE for n in range(10))
+
+    machine.run(2 * TICK, 0.6)
+    assert small() == 10
+    while small() == 10:
+        machine.run(TICK, 0.002)
+    assert small() == 9
+    machine.run(10, 0.05)
+    assert 0 < small() < 9
+    machine.run(1.5, 0.002)
+    assert small() == 0
+
+
+def test_feedback_that_we_left_unread_is_no_dead_line() -> None:
+    line = LineEstimator()
+    line.on_summary(Summary(1, 1, 0, 100, 0.01, 1.0, 1.0, 1.0), 1.0)
+    line.excuse(4.0)
+    line.tick(300, 4.0)
+    assert line.budget is None
+    line.tick(300, 7.0)
+    assert line.budget == 0
 
 
 class Viewer:
@@ -153,6 +186,8 @@ def test_a_late_machine_repeats_sound_for_all_and_pictures_for_the_recorder(reco
 
 
 @pytest.mark.usefixtures("media_path")
-def test_the_recorder_gives_nothing_up() -> None:
+def test_the_recorder_gives_way_last_and_keeps_every_picture() -> None:
     viewer = Viewer(recorder=True)
     assert viewer.shown(Yield.PICTURES) == {"a": 1, "b": 1, "s": 0}
+    assert viewer.shown(Yield.MIDDLE) == {"a": 0, "b": 0, "s": 0}
+    assert viewer.downlink.wanted("a") == 0  # which the camera is told
