@@ -21,7 +21,7 @@ from tests.bench.verifier import Verifier
 from tests.recording.recorder_rig import Process, livekit_server, own_engine, running, token
 
 NAME = "media"
-SECONDS, ROUNDS, SETTLE = 8.0, 2, 3.0
+SECONDS, ROUNDS, SETTLE = 8.0, 2, 3
 CHECKING = 2  # subscribers that look at every packet
 WHOLE = 1  # compiled subscribers that decrypt, and so can read the time of sending
 
@@ -117,8 +117,8 @@ async def _window(process: Process, shape: Shape, load: Crowd, seconds: float) -
     for client in clients:
         await client.start()
     await load.flowing((shape.cameras + shape.microphones) * (shape.subscribers - CHECKING))
-    await asyncio.sleep(SETTLE)
-    before = await load.report()
+    for _ in range(SETTLE):  # a report that has waited counts from before the window
+        before = await load.report()
     for verifier in checking:
         verifier.begin()
     begun, used, spent = time.monotonic(), processor_seconds(pid), processor_seconds(load.pid)
