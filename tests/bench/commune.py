@@ -14,6 +14,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import Any
 
 from server.app import build_services
 from server.config import Config
@@ -22,6 +23,7 @@ from server.launch import prepare, with_secrets
 from server.supervisor import die_with_parent
 from tests.bench.processes import tree
 from tests.bench.results import ROOT
+from tests.bench.scenery import LAYERS
 from tests.e2e.stack import free_ports
 from tests.server.session.meeting import AGENDA, convened
 from tests.server.session.town import Device, enter
@@ -93,8 +95,9 @@ class Commune:
             return max(int(float(s[1])) for s in samples if s[0].startswith("chibo_media_yielding"))
         return 0
 
-    def recorded(self) -> dict[str, float]:
-        """What is missing from all recordings: % of packets, and seconds of gaps."""
+    def recorded(self) -> dict[str, Any]:
+        """What is missing from all recordings, % of packets and seconds of gaps, and how much of
+        the cameras they hold in each size."""
         records = [
             json.loads(line)
             for path in self._data.rglob("manifest.jsonl")
@@ -106,7 +109,15 @@ class Commune:
         for one in stated:
             print(f"a gap of {one['to_ms'] - one['from_ms']} ms: {one['reason']} {one['track']}")
         gaps = sum(one["to_ms"] - one["from_ms"] for one in stated)
-        return {"lost": round(100 * lost / (lost + packets), 3), "gaps": round(gaps / 1000, 1)}
+        sizes = [
+            sum(one["duration_ms"] for one in segments if one["width"] == width)
+            for width, *_ in reversed(LAYERS)
+        ]
+        return {
+            "lost": round(100 * lost / (lost + packets), 3),
+            "gaps": round(gaps / 1000, 1),
+            "sizes": [round(100 * each / sum(sizes)) for each in sizes],
+        }
 
     def stop(self) -> None:
         self._child.send_signal(signal.SIGINT)

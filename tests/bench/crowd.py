@@ -31,8 +31,8 @@ class Crowd:
         self._stdin = cast(IO[str], child.stdin)
 
     def join(self, name: str, given: str = "", **does: bool) -> None:
-        """`does`: video, audio, speaks, repeats, subscribe, whole (else a subscriber only counts).
-        `given` is a token of the application's."""
+        """`does`: video, audio, speaks, repeats, dynacast, subscribe, whole (else a subscriber
+        only counts). `given` is a token of the application's."""
         self._tell({"name": name, "token": given or token(name), **does})
 
     def leave(self, name: str) -> None:
@@ -63,7 +63,7 @@ class Crowd:
 def _serve_first(pid: int) -> None:
     """Phones do not wait for the server's processor."""
     try:
-        Path(f"/proc/{pid}/autogroup").write_text("-5")
+        Path(f"/proc/{pid}/autogroup").write_text("-6")
     except OSError as error:
         print(f"The load has no priority ({error.strerror}): on full cores it sends in bursts.")
 

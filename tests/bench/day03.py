@@ -25,9 +25,10 @@ from tests.bench.scenery import painted
 from tests.bench.seats import Gate, Sitting
 
 NAME = "day03"
-SIZES = (16, 20, 25)  # sessions at once
+SIZES = (16, 25, 26)  # sessions at once
 MEMBERS, CAMERAS, MICROPHONES = 15, 4, 2
 LAYER = 1  # what a phone takes with one large picture and three small ones, on average
+AS_BROWSERS = {"subscribe": True, "repeats": True, "dynacast": True}
 TILE = 320  # pixels across, for which a browser asks the same layer
 TALK, BURST = 15.0, 5.0  # seconds: undisturbed, and with foreign load
 RECOVERY = 10.0  # seconds after the burst in which all may become well again
@@ -112,12 +113,12 @@ class _Day:
                 url = f"ws://127.0.0.1:{self._commune.media_port}"
                 self._eye = await stack.enter_async_context(eye.opened(url, tokens.pop(), TILE))
             for n, given in enumerate(tokens):
-                does = {"video": n < CAMERAS, "audio": n < MICROPHONES, "subscribe": True}
-                self._people.join(f"{sitting.id}.{n}", given, speaks=n == 0, repeats=True, **does)
+                does = {"video": n < CAMERAS, "audio": n < MICROPHONES, "speaks": n == 0}
+                self._people.join(f"{sitting.id}.{n}", given, **AS_BROWSERS, **does)
             flowing += (CAMERAS + MICROPHONES) * (len(tokens) - 1)
             deadline = time.monotonic() + FLOWING_WITHIN
             while (said := await self._people.told())["flowing"] < flowing:
-                if await asyncio.to_thread(self._commune.yielding) == Yield.PICTURES:
+                if await asyncio.to_thread(self._commune.yielding) >= Yield.PICTURES:
                     await asyncio.sleep(ENTERING)
                     break  # they are not all to flow now
                 if time.monotonic() > deadline:
@@ -150,7 +151,7 @@ class _Day:
             if now["errors"] > before["errors"]:
                 self._note("members were cut off from media", lasting=True)
             before = now
-            lately = dropped(owners)
+            lately = thrown if len(self._reports) % 5 else dropped(owners)  # it takes a while
             for name, count in lately.items():
                 if count > thrown.get(name, 0):
                     self._note(f"datagrams to {name} were dropped")
@@ -250,9 +251,10 @@ def as_table(found: Mapping[str, Any]) -> str:
     lines = [
         "| sessions | held to the end | media to members, Mbit/s | pictures give way | lost, % | "
         "missing from the recordings, % of packets and s | "
+        "cameras recorded large, middle, small, % of the time | "
         "ballots acknowledged after, s | longest wait of a chair, s | well after the burst, s | "
         "what gave, first to last |",
-        "|---|---|---|---|---|---|---|---|---|---|",
+        "|---" * 11 + "|",
         *(_held(run) for run in runs),
         "",
         "| sessions | " + " | ".join(names) + " |",
@@ -274,6 +276,7 @@ def _held(run: Mapping[str, Any]) -> str:
         run.get("yielding", ""),
         run["lost"],
         "{lost:g}, {gaps:g}".format(**run["recorded"]),
+        ", ".join(map(str, run["recorded"]["sizes"])),
         ", ".join(f"{each:.2f}" for each in run["ballots"]),
         run["longest_wait"],
         "never" if back is None else back,

@@ -2,6 +2,7 @@
 // the LiveKit protocol in dual mode, complete DTLS, and count what arrives.
 //
 // Standard input: one line of JSON for the plan, then one per participant as it comes or goes.
+// The load ends with it.
 // Standard output: a line of JSON each second with the totals since the start.
 package main
 
@@ -10,6 +11,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"runtime"
 	"sync"
 	"time"
 )
@@ -33,8 +35,9 @@ type Participant struct {
 	Token     string `json:"token"`
 	Video     bool   `json:"video"`
 	Audio     bool   `json:"audio"`
-	Speaks    bool   `json:"speaks"`  // its sound says that it is speech
-	Repeats   bool   `json:"repeats"` // its sound is redundant, as that of browsers
+	Speaks    bool   `json:"speaks"`   // its sound says that it is speech
+	Repeats   bool   `json:"repeats"`  // its sound is redundant, as that of browsers
+	Dynacast  bool   `json:"dynacast"` // sends only the layers asked for, as our web client
 	Subscribe bool   `json:"subscribe"`
 	Whole     bool   `json:"whole"` // decrypts, repairs and measures delay; others only count
 }
@@ -70,6 +73,9 @@ func main() {
 	if err := plan.read(); err != nil {
 		fail(err)
 	}
+	if plan.Thrifty {
+		reserve()
+	}
 	counts := newCounts()
 	go counts.print()
 	crowd := crowd{plan: plan, counts: counts, clients: map[string]*client{}}
@@ -85,7 +91,16 @@ func main() {
 		go crowd.join(one)
 		time.Sleep(20 * time.Millisecond) // a crowd arrives, but not in one instant
 	}
-	select {}
+}
+
+// reserve has the kernel hand out now the memory that garbage will fill: page by page during a run
+// it is an eighth of the load's work.
+func reserve() {
+	memory := make([]byte, 4<<30)
+	for at := 0; at < len(memory); at += os.Getpagesize() {
+		memory[at] = 1
+	}
+	runtime.GC()
 }
 
 func fail(words ...any) {

@@ -232,15 +232,19 @@ func (c *client) pumpLayer(track *webrtc.TrackLocalStaticRTP, one layer, sender 
 	if one.pictures != nil {
 		next = played(one.pictures)
 	}
+	paused := false
 	c.every(time.Second/time.Duration(one.rate), func() {
-		key := false
+		packet.Timestamp += uint32(90000 / one.rate)
+		key := paused
+		if paused = c.unwanted[one.quality].Load(); paused {
+			return
+		}
 		select {
 		case <-wanted:
 			key = true
 		default:
 		}
 		picture = (picture + 1) & 0x7fff
-		packet.Timestamp += uint32(90000 / one.rate)
 		payloads := next(picture, key)
 		for n, payload := range payloads {
 			packet.SequenceNumber++

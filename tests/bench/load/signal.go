@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/gorilla/websocket"
@@ -24,6 +25,8 @@ type client struct {
 	writes sync.Mutex
 	api    *webrtc.API
 	sink   *sink // for the cheap kind of subscriber
+
+	unwanted [3]atomic.Bool // layers of its camera, by quality
 
 	left chan struct{} // closed when the participant goes
 	once sync.Once     // it goes once, by its own will or the application's
@@ -183,6 +186,12 @@ func (c *client) handle(message *livekit.SignalResponse) error {
 			c.once.Do(c.end) // the application's session is over
 		default:
 			c.failed(fmt.Errorf("sent away: %v", body.Leave.Reason))
+		}
+	case *livekit.SignalResponse_SubscribedQualityUpdate:
+		for _, codec := range body.SubscribedQualityUpdate.SubscribedCodecs {
+			for _, one := range codec.Qualities {
+				c.unwanted[one.Quality].Store(c.who.Dynacast && !one.Enabled)
+			}
 		}
 	case *livekit.SignalResponse_Update:
 		c.ask(body.Update.Participants)
