@@ -25,6 +25,7 @@ from tests.e2e.new_key import (
 )
 from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium
 from tests.e2e.stack import ROOT, Stack
+from tests.starving import starved
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
 
@@ -83,6 +84,24 @@ async def sees_another_picture(screen: Screen, known: list[str]) -> None:
     )
 
 
+THREE_LAYERS = "addEventListener('DOMContentLoaded', () => localStorage.removeItem('capture'))"
+SENT = """(() => {
+  const real = RTCRtpSender.prototype.setParameters;
+  RTCRtpSender.prototype.setParameters = async function (given) {
+    await real.call(this, given);
+    if (this.track?.kind === 'video') window.layers = given.encodings.map(one => one.active);
+  };
+})()"""
+
+
+async def a_full_machine_is_sent_less(stack: Stack, screen: Screen) -> None:
+    await screen.page.evaluate(SENT)
+    async with starved(stack.pid("media"), 0.6):
+        only_small = "() => window.layers?.lastIndexOf(true) === 0"
+        await screen.page.wait_for_function(only_small, timeout=PATIENCE)
+    await screen.page.wait_for_function("() => layers.every(Boolean)", timeout=PATIENCE)
+
+
 async def the_committee_has_another_key(
     stack: Stack, chair: Screen, sen: Screen, thinh: Screen
 ) -> str:
@@ -124,13 +143,14 @@ async def test_everybody_is_seen_and_heard_again_after_the_media_engine_was_kill
     tmp_path: Path,
 ) -> None:
     assert (ROOT / "web/dist/index.html").exists(), "the web bundle is not built: make browser"
-    stack = Stack(tmp_path / "data")
+    stack = Stack(tmp_path / "data", CHIBO_MEDIA_WORKERS="1")
     stack.start()
     try:
         async with chromium() as browser:
             sen = await Screen.open(stack, browser, "Lường Thị Sen", PHONE)
             thinh = await Screen.open(stack, browser, "Quàng Văn Thịnh", DESKTOP)
             lost = await a_line_that_drops(sen)
+            await sen.page.add_init_script(THREE_LAYERS)  # who opens the camera first sets its size
             await refuses(sen, 1)
             await refuses(thinh, 1000)
             for screen in (sen, thinh):
@@ -147,6 +167,7 @@ async def test_everybody_is_seen_and_heard_again_after_the_media_engine_was_kill
             await expect(thinh.button(MICROPHONE)).to_contain_text("đang bật")
             await sen.hears()
             assert {Path(path).suffix for path in lost} == {".js", ".css"}, lost
+            await a_full_machine_is_sent_less(stack, sen)
             stack.kill("media")
             killed = time.monotonic()
             for screen in (sen, thinh):

@@ -1,0 +1,49 @@
+"""Whether the engine or the recorder cannot keep up: a camera is recorded smaller, and whole."""
+
+import asyncio
+from itertools import pairwise
+from pathlib import Path
+
+import pytest
+
+from recording import journal, manifest
+from tests.bench.crowd import crowd
+from tests.bench.recorded import Record, recording
+from tests.bench.scenery import painted
+from tests.recording.recorder_rig import assert_decodes_fully, own_engine, running, until
+from tests.starving import starved
+
+
+async def recorded_in(record: Record, width: int) -> None:
+    def so() -> bool:
+        try:
+            found = [journal.read(path) for path in (record.folder / "open").iterdir()]
+        except FileNotFoundError:  # closed meanwhile
+            return False
+        return any(one and one.head.width == width for one in found)
+
+    await asyncio.to_thread(until, so, what=f"no picture is {width} wide")
+
+
+@pytest.mark.real_time
+@pytest.mark.parametrize("slow", ["engine", "recorder"])
+async def test_a_camera_is_recorded_small_and_then_large_again(slow: str, tmp_path: Path) -> None:
+    engine = own_engine(tmp_path)
+    engine.environment["CHIBO_MEDIA_WORKERS"] = "1"
+    with (
+        running(engine),
+        crowd(engine.url, 1, painted(tmp_path)) as people,
+        recording(tmp_path, engine) as record,
+    ):
+        people.join("an", video=True, audio=True, dynacast=True)
+        await asyncio.to_thread(record.wait_for, 2)
+        await recorded_in(record, 640)
+        async with starved(*((engine.child.pid, 0.6) if slow == "engine" else (record.pid, 1.2))):
+            await recorded_in(record, 160)
+        await recorded_in(record, 640)
+        found = record.end()
+    assert (found["gaps"], found["fault"]) == (0, "")
+    segments = [one for one in manifest.read(record.folder)[0] if one.get("kind") == "video"]
+    for one, following in pairwise(segments):
+        assert_decodes_fully(record.folder / one["file"])
+        assert abs(one["start_utc_ms"] + one["duration_ms"] - following["start_utc_ms"]) < 200
