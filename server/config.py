@@ -19,7 +19,8 @@ from signaling.client.inside import reachable
 
 MIN_SECRET = 32  # characters; an HS256 key shorter than its hash is weaker than the hash
 KINDS = ("cell", "committee")
-SESSIONS_PER_CORE = 8  # of fifteen members, recorded, with all processes on it: docs/scaling.md
+# Sessions of fifteen members, recorded, with all processes on one machine: docs/scaling.md
+SESSIONS_PER_CORE, ON_TWO_CORES = 8, 25
 
 
 _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X25519 keys
@@ -155,9 +156,7 @@ class Config:
             tls_cert=tls_cert,
             tls_key=tls_key,
             metrics_token=read.secret("CHIBO_METRICS_TOKEN"),
-            sessions_at_once=read.number(
-                "CHIBO_SESSIONS_AT_ONCE", SESSIONS_PER_CORE * len(os.sched_getaffinity(0))
-            ),
+            sessions_at_once=read.number("CHIBO_SESSIONS_AT_ONCE", _sessions_carried()),
             trusted_proxies=env.get("CHIBO_TRUSTED_PROXIES", ""),
             web_dist=read.path("CHIBO_WEB_DIST", Path(__file__).parent.parent / "web" / "dist"),
             mail=read.mail_server(),
@@ -305,3 +304,8 @@ class _Reader:
                 told = {"name": f"{name}_FILE", "file": file, "reason": error.strerror}
                 self.problems.append(say("config.secret_file", **told))
         return Secret(self.env.get(name, ""))
+
+
+def _sessions_carried() -> int:
+    cores = len(os.sched_getaffinity(0))
+    return max(SESSIONS_PER_CORE * cores, ON_TWO_CORES if cores > 1 else 0)
