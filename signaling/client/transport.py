@@ -200,7 +200,6 @@ class MediaTransport:
 
     def _read(self) -> int:
         """Takes what has come, a number of datagrams at most. Returns how many there were."""
-        arrival = now_ns()
         for count in range(DATAGRAMS_PER_WAKE):
             if self._closed:  # a sink may have ended the connection
                 return count
@@ -212,7 +211,7 @@ class MediaTransport:
                 continue
             first = self._buffer[0]
             if 127 < first < 192:
-                self._secured(size, arrival)
+                self._secured(size, now_ns())  # of each: we may have been held up since the first
             elif 19 < first < 64:
                 self._records.push(bytes(self._view[:size]))
             elif first < 4:
