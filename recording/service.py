@@ -123,6 +123,8 @@ class Recorder:
         before = self._appetite.layer
         if (layer := self._appetite.look(behind, time.monotonic())) < before:
             log.warning("%.1f s behind: cameras are recorded smaller (layer %s)", behind, layer)
+        elif layer > before:
+            log.info("cameras are recorded larger again (layer %s)", layer)
         for job in self._jobs.values():
             job.take_layer(layer)
 

@@ -141,8 +141,10 @@ class Engine:
     def _look_at_strain(self, behind: float, now: float) -> None:
         before = self.strain.yields
         if (yields := self.strain.look(behind, now)) > before:
-            waits = round(self.strain.behind * 1000)
+            waits = round(max(behind, self.strain.behind) * 1000)
             log.warning("media wait %s ms for a processor: pictures give way (%s)", waits, yields)
+        elif yields < before:
+            log.info("pictures grow again (%s)", yields)
         self._mux.looks.save(self.strain.behind)
 
     def _departed(self) -> None:
