@@ -65,7 +65,7 @@ def test_of_stale_feedback_only_clocks_and_the_recorders_are_read(client, record
     client.on_rtcp = lambda data, now: seen.append(data)
     client.state.records = records
     clock, asked = rtcp.sender_report(1, 2, 3, 4, 5), rtcp.nack(1, 2, [7])
-    read_late(client, clock, asked)
+    assert read_late(client, clock, asked) == 2
     assert seen == ([clock, asked] if records else [clock])
 
 
@@ -80,7 +80,7 @@ def test_only_a_picture_that_somebody_takes_is_repaired(client, taken: bool) -> 
     down.aim(track.layers[0] if taken else None)
     first, third = (rtp.build(rtp.Packet(96, 0, n, n, 7, {}, b"\x10\0" * 50)) for n in (65535, 1))
     client.ingest(first, 0.9)
-    read_late(client, third)
+    assert read_late(client, third) == 1
     uplink.tick(1.0, 0.05)
     asked = [one.seqs for data in said for one in rtcp.parse(data) if isinstance(one, rtcp.Nack)]
     assert asked == ([(0,)] if taken else [])
@@ -97,7 +97,7 @@ def test_an_awaited_keyframe_is_taken_however_late_it_is_read(client) -> None:
     frames = [bytes((0x10, n != 1)) * 50 for n in range(4)]
     first, *more = (rtp.build(rtp.Packet(96, 0, n, n, 7, {}, frames[n])) for n in range(4))
     client.ingest(first, 0.9)
-    read_late(client, *more)
+    assert read_late(client, *more) == 3
     assert [rtp.parse(data).payload for data in got] == frames[1:]
 
 
