@@ -223,12 +223,14 @@ static void outlet_shift(outlet_t *outlet, int by)
         shifts_add(shifts, outlet->highest + 1, shifts->list[last].offset + by);
 }
 
-/* Leaves no gap for a packet that is not sent; those missing before it keep theirs. */
+/* Leaves no gap for a packet that is not sent. Those missing before it keep their numbers, which
+ * therefore count as used: padding and the next layer must not take them. */
 void outlet_skip(outlet_t *outlet, int64_t seq)
 {
     if (seq > outlet->highest && outlet->shifts.count) {
         outlet->highest = seq;
         outlet_shift(outlet, -1);
+        outlet->last_seq = seq + outlet->shifts.list[outlet->shifts.count - 1].offset;
     }
 }
 

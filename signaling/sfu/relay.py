@@ -323,10 +323,12 @@ class PythonOutlet:
         return HEADER.pack(first, second, label.wire, label.timestamp, label.ssrc) + block
 
     def skip(self, seq: int) -> None:
-        """Leaves no gap for a packet that is not sent; those missing before it keep theirs."""
+        """Leaves no gap for a packet that is not sent. Those missing before it keep their numbers,
+        which therefore count as used: padding and the next layer must not take them."""
         if seq > self._highest and self._offsets:
             self._highest = seq
             self._shift(-1)
+            self.last_seq = seq + self._offsets[-1][1]
 
     def _shift(self, by: int) -> None:
         """Moves all numbers after the newest packet."""

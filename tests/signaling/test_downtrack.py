@@ -151,6 +151,27 @@ def test_padding_leaves_no_gap(track: UpTrack) -> None:
     assert [p.seq for p in viewer.packets] == [500, 501, 502, 503]
 
 
+@pytest.mark.parametrize("then", ["padding", "another layer"])
+def test_the_number_of_a_late_packet_is_given_to_no_other(track: UpTrack, then: str) -> None:
+    """Two texts under one number would give away the key of an AEAD cipher."""
+    feed, other = Feed(track, 0, 1, 500, 9000), Feed(track, 1, 2, 7000, 9000)
+    viewer = Subscriber(track)
+    viewer.down.bind(100, {rtp.TRANSPORT_CC: 3})
+    viewer.down.aim(track.layers[0])
+    feed.frame(10.0, key=True)
+    late = feed.packets()
+    feed.layer.receive(rtp.Packet(96, 0, feed.seq, feed.timestamp, 1, {}, b""), 10.1)
+    if then == "padding":
+        assert viewer.down.pad(1, 10.1)
+    for packet in late:
+        feed.layer.receive(packet, 10.2)
+    if then == "another layer":
+        viewer.down.aim(track.layers[1])
+        other.frame(10.3, key=True)
+    assert sorted(p.seq for p in viewer.packets) == list(range(500, 500 + len(viewer.wire)))
+    assert len(viewer.wire) > 4
+
+
 def test_reordering_is_passed_on_and_duplicates_are_not(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
     viewer.down.aim(track.layers[0])
