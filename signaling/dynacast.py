@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 
 from livekit.protocol.models import VideoQuality
 from livekit.protocol.rtc import (
@@ -13,52 +14,64 @@ from livekit.protocol.rtc import (
 )
 
 from signaling.sfu.wishes import OFF
-from signaling.strain import Pressure, Yield
+from signaling.strain import Yield
 
 PAUSE_DELAY = 5.0  # seconds before a layer nobody takes is switched off: people scroll back
-HURRIED = 0.4  # the same on a full machine: time for a recorder to reach the smaller layer
+REPEAT, SELDOM = 1.0, 16.0  # seconds until the same is said again: at first, and at last
 
 
-def delay_under(pressure: Pressure) -> float:
-    if pressure.overrun:
-        return 0.0
-    return HURRIED if pressure.yields >= Yield.LARGE else PAUSE_DELAY
+@dataclass(slots=True)
+class _Told:
+    top: int
+    at: float
+    repeat: float = REPEAT
+    less_since: float | None = None
 
 
 class Dynacast:
-    """What publishers were told. More is asked for at once, less only after a delay.
+    """What publishers were told. More is asked for at once, less only after a delay, unless the
+    machine is full.
 
-    Wishes count, not what a narrow line lets through: else no line could become better.
+    Wishes count, not what a narrow line lets through: else no line could become better. It is all
+    said again now and then: a browser passes over what comes before it has finished publishing,
+    and goes on with what it was told in its last room.
     """
 
     def __init__(self) -> None:
-        self._announced: dict[str, int] = {}
-        self._less_since: dict[str, float] = {}
+        self._told: dict[str, _Told] = {}
 
     def look(
-        self, track_sid: str, wishes: Iterable[int], now: float, delay: float = PAUSE_DELAY
+        self, track_sid: str, wishes: Iterable[int], now: float, yields: Yield = Yield.NOTHING
     ) -> int | None:
-        """The largest layer to announce now (OFF for none); None if there is nothing new.
+        """The largest layer to announce now (OFF for none); None if nothing is to be said.
 
         A fresh track runs whole until somebody has had the time to ask for it.
         """
         top = max(wishes, default=OFF)
-        before = self._announced.get(track_sid)
-        if top == before or (before is None and top == OFF):
-            self._less_since.pop(track_sid, None)
+        told = self._told.get(track_sid)
+        if told is None and top == OFF:
             return None
-        if before is not None and top < before:
-            since = self._less_since.setdefault(track_sid, now)
-            if now - since < delay:
-                return None
-        self._less_since.pop(track_sid, None)
-        self._announced[track_sid] = top
+        if told is not None and top <= told.top:
+            if top == told.top:
+                told.less_since = None
+            elif told.less_since is None:
+                told.less_since = now
+            delay = 0.0 if yields >= Yield.LARGE else PAUSE_DELAY
+            if told.less_since is None or now - told.less_since < delay:
+                return _again(told, now)
+        self._told[track_sid] = _Told(top, now)
         return top
 
     def forget(self, track_sid: str) -> None:
         """The track has ended, or its publisher may have missed what it was told."""
-        self._announced.pop(track_sid, None)
-        self._less_since.pop(track_sid, None)
+        self._told.pop(track_sid, None)
+
+
+def _again(told: _Told, now: float) -> int | None:
+    if now - told.at < told.repeat:
+        return None
+    told.at, told.repeat = now, min(2 * told.repeat, SELDOM)
+    return told.top
 
 
 def announcement(track_sid: str, codec: str, top: int, layers: int) -> SignalResponse:

@@ -21,7 +21,7 @@ from livekit.protocol.rtc import (
 
 from signaling.config import MediaConfig
 from signaling.connection import Connection
-from signaling.dynacast import Dynacast, announcement, delay_under
+from signaling.dynacast import Dynacast, announcement
 from signaling.effects import (
     Deliver,
     Effect,
@@ -181,7 +181,7 @@ class RoomRuntime:
             await self._announce_speakers(changed)
         if now >= self._next_quality or pressure.yields != known.yields:
             self._next_quality = now + QUALITY_INTERVAL
-            self._announce_wanted(now, delay_under(pressure))
+            self._announce_wanted(now)
         if now >= self._next_connection:
             self._next_connection = now + CONNECTION_INTERVAL
             self._announce_connections(now)
@@ -199,7 +199,7 @@ class RoomRuntime:
         """A wish changed: look at once whether a layer has to be switched on."""
         self._next_quality = 0.0
 
-    def _announce_wanted(self, now: float, delay: float) -> None:
+    def _announce_wanted(self, now: float) -> None:
         """Tells publishers which layers somebody takes; fewer only after a while (dynacast)."""
         for publisher in self.connections.values():
             for track_sid, track in publisher.tracks.items():
@@ -210,7 +210,7 @@ class RoomRuntime:
                     for other in self.connections.values()
                     if other is not publisher
                 )
-                top = self._dynacast.look(track_sid, wishes, now, delay)
+                top = self._dynacast.look(track_sid, wishes, now, self._pressure.yields)
                 if top is not None:
                     layers = len(track.layers)
                     publisher.send(announcement(track_sid, track.codec, top, layers))

@@ -167,9 +167,15 @@ class Downlink:
             self._next_choice = 0.0
 
     def wanted(self, track_sid: str) -> int:
-        """The index of the layer wished for, as far as the machine takes it in; OFF if none."""
+        """The index of the layer wished for, as far as the machine takes it in; OFF if none.
+
+        A recorder needs the layer that it has until a keyframe of the smaller one has come.
+        """
         entry = self._entries.get(track_sid)
-        return OFF if entry is None else self._yields.cap(entry.wanted)
+        if entry is None:
+            return OFF
+        needed = entry.down.current if self.unlimited else None
+        return max(self._yields.cap(entry.wanted), needed.index if needed else OFF)
 
     def on_rtcp(self, item: rtcp.Item, now: float) -> None:
         match item:
@@ -364,11 +370,7 @@ class Downlink:
         for track_sid, entry, wanted in self._wishes(now):
             if entry.short_since is not None or entry.paused:
                 self._note_paused(track_sid, entry, False, now)
-            layer, level = entry.best(wanted, now)
-            shown = entry.shown
-            held = shown is not None and (shown.layer, shown.temporal) == (layer, level)
-            if not held or entry.down.pacer is not None:
-                self._show(track_sid, entry, Option(layer, level, 0.0), None, now)
+            self._show(track_sid, entry, Option(*entry.best(wanted, now), 0.0), None, now)
             entry.down.hope(wanted)
 
     def _grows(self, entry: Taken, now: float) -> bool:

@@ -1,0 +1,106 @@
+"""However the steps of a full machine follow each other, a camera that obeys is recorded whole."""
+
+import random
+from itertools import pairwise
+
+import pytest
+
+from signaling.dynacast import Dynacast
+from signaling.sfu.downlink import Downlink
+from signaling.sfu.tracks import KEYFRAME_INTERVAL, UpTrack
+from signaling.sfu.uplink import SELDOM
+from signaling.strain import Yield
+from signaling.wire import rtp
+
+pytestmark = pytest.mark.usefixtures("media_path")
+
+TICK = 0.05
+
+
+class Scene:
+    """A camera that does what it is told `lag` seconds later, the engine, and its recorder."""
+
+    def __init__(self, lag: float) -> None:
+        self.now, self.lag = 10.0, lag
+        self.recorded: list[float] = []
+        self.camera = UpTrack("TR_v", "video", "vp8", "", 90000, ["q", "h", "f"])
+        self.downlink = Downlink(lambda data: self.recorded.append(self.now), lambda data: None)
+        self.downlink.unlimited = self.downlink.ready = True
+        self.down = self.downlink.add(self.camera, ())
+        self.downlink.bind("TR_v", 96, {})
+        self.dynacast = Dynacast()
+        self.top = 2
+        self.told: list[tuple[float, int]] = []
+        self.keyframes = dict.fromkeys(range(3), 0.0)  # when each layer's next one is due
+        self.seqs = [0, 0, 0]
+        for layer in self.camera.layers:
+            layer.reset(layer.index + 1)
+
+    def run(self, seconds: float, yields: Yield, overrun: bool = False) -> None:
+        """A port that runs over loses every request for a keyframe."""
+        for _ in range(round(seconds / TICK)):
+            self.now += TICK
+            self._send()
+            if round(self.now / TICK) % 2:
+                self.camera.look(self.now)
+            self.downlink.give_way(yields, overrun, self.now)
+            self.downlink.tick(self.now)
+            for layer in self.camera.layers:
+                due = layer.keyframe_due(self.now, SELDOM if overrun else KEYFRAME_INTERVAL)
+                if due and not overrun:
+                    self.keyframes.setdefault(layer.index, self.now + self.lag)
+            wishes = [self.downlink.wanted("TR_v")]
+            if (top := self.dynacast.look("TR_v", wishes, self.now, yields)) is not None:
+                self.told.append((self.now + self.lag, top))
+
+    def _send(self) -> None:
+        while self.told and self.told[0][0] <= self.now:
+            before, self.top = self.top, self.told.pop(0)[1]
+            self.keyframes |= dict.fromkeys(range(before + 1, self.top + 1), 0.0)
+        for layer in self.camera.layers[: self.top + 1]:
+            key = self.keyframes.get(layer.index, float("inf")) <= self.now
+            if key:
+                del self.keyframes[layer.index]
+            self.seqs[layer.index] += 1
+            seq, payload = self.seqs[layer.index], bytes((0x10, not key)) * 20
+            stamp = round(self.now * 90000)
+            layer.receive(rtp.Packet(96, 0x80, seq, stamp, layer.ssrc, {}, payload), self.now)
+
+    def longest_silence(self) -> float:
+        return max(after - before for before, after in pairwise([*self.recorded, self.now]))
+
+
+@pytest.mark.parametrize("between", [0.05, 0.1, 0.15, 0.2, 0.3])
+@pytest.mark.parametrize("lag", [0.0, 0.1])
+def test_a_step_that_is_taken_back_at_once_stops_no_recording(between: float, lag: float) -> None:
+    scene = Scene(lag)
+    scene.run(2, Yield.NOTHING)
+    scene.run(3, Yield.MIDDLE)
+    scene.run(between, Yield.LARGE)
+    scene.run(10, Yield.MIDDLE)
+    assert (scene.down.current.index, scene.top) == (0, 0)
+    assert scene.longest_silence() < 1
+
+
+def test_a_camera_keeps_its_large_layer_until_the_recorder_has_reached_the_small_one() -> None:
+    scene = Scene(0.05)
+    scene.run(2, Yield.NOTHING)
+    scene.run(3.5, Yield.MIDDLE, overrun=True)
+    assert scene.top == 2
+    scene.run(1, Yield.MIDDLE)
+    assert (scene.down.current.index, scene.top) == (0, 0)
+    assert scene.longest_silence() < 2 * TICK
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_any_steps_at_any_time(seed: int) -> None:
+    chance = random.Random(seed)
+    scene = Scene(chance.choice((0.0, 0.05, 0.15)))
+    scene.run(1, Yield.NOTHING)
+    for _ in range(60):
+        yields = Yield(chance.randint(Yield.PICTURES, Yield.MIDDLE))
+        overrun = yields == Yield.MIDDLE and chance.random() < 0.3
+        scene.run(chance.choice((0.05, 0.1, 0.2, 0.5, 1, 3)), yields, overrun)
+    scene.run(2, Yield.NOTHING)
+    assert scene.down.current.index == 2
+    assert scene.longest_silence() < 1
