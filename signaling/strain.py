@@ -65,11 +65,14 @@ class Strain:
 
     def look(self, behind: float, now: float) -> Yield:
         self.behind += (min(behind, MOST) - self.behind) * WEIGHT
-        if self.late:
+        # Recordings grow again on a machine that is still too late for members' pictures to.
+        recorded_small = self.yields + (self._grown < SPREAD) >= Yield.LARGE
+        relieved = self.behind <= (STRAINED if recorded_small else RELIEVED)
+        if not relieved:
             self._relieved_since = None
         elif self._relieved_since is None:
             self._relieved_since = now
-        self._grown += not self.late
+        self._grown += relieved
         twice, self._last = min(behind, self._last) > OVERRUN, behind
         self.overrun = twice or (self.overrun and behind > STRAINED)
         if self.overrun:
@@ -80,13 +83,13 @@ class Strain:
             if self.yields < last and now - self._stepped >= TELLS:
                 self._give(now)
         elif self.yields and self._relieved_since is not None:
-            relieved = now - max(self._relieved_since, self._stepped)
-            if relieved >= self._patience[self.yields] and self._grown >= SPREAD:
+            waited = now - max(self._relieved_since, self._stepped)
+            if waited >= self._patience[self.yields] and self._grown >= SPREAD:
                 self.yields = Yield(self.yields - 1)
                 self._stepped = self._grew = now
                 self._grown = 0
-        if now - self._stepped > LONGEST and self.yields < Yield.MIDDLE:
-            self._patience[Yield(self.yields + 1)] = PATIENCE  # this step has held
+        if now - self._stepped > LONGEST:  # this step has held
+            self._patience |= {step: PATIENCE for step in Yield if step > self.yields}
         return self.yields
 
     def _give(self, now: float) -> None:

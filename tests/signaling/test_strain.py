@@ -77,6 +77,23 @@ def test_recordings_stay_large_while_the_machine_is_only_late() -> None:
     assert Machine().run(60, 0.1)[-1] == Yield.PICTURES
 
 
+def test_and_grow_again_on_one_that_stays_a_little_late() -> None:
+    machine = Machine()
+    machine.run(2 * TICK, 0.6)
+    assert machine.run(6, 0.04)[-1] == Yield.PICTURES
+    assert machine.strain.on(9, 10).yields == Yield.PICTURES
+    assert set(machine.run(60, 0.04)) == {Yield.PICTURES}
+
+
+def test_a_bad_hour_is_not_held_against_the_next_burst() -> None:
+    machine = Machine()
+    for _ in range(300 * 20):
+        machine.run(TICK, 0.002 if machine.strain.yields == Yield.MIDDLE else 0.2)
+    assert machine.run(180, 0.002)[-1] == Yield.NOTHING
+    assert machine.run(5, 0.2)[-1] == Yield.MIDDLE
+    assert machine.run(10, 0.002)[-1] == Yield.NOTHING
+
+
 def test_rooms_give_way_together_and_grow_in_turn_while_there_is_time() -> None:
     machine = Machine()
 
@@ -88,7 +105,7 @@ def test_rooms_give_way_together_and_grow_in_turn_while_there_is_time() -> None:
     while small() == 10:
         machine.run(TICK, 0.002)
     assert small() == 9
-    machine.run(10, 0.05)
+    machine.run(10, 0.1)
     assert 0 < small() < 9
     machine.run(1.5, 0.002)
     assert small() == 0
