@@ -15,6 +15,7 @@ from livekit.protocol.models import (
     DisconnectReason,
     SubscriptionError,
     TrackInfo,
+    TrackSource,
     TrackType,
     VideoQuality,
 )
@@ -297,6 +298,7 @@ class Connection:
             item.track_sid, item.kind, item.codec.name, item.codec.fmtp, item.codec.clock, rids
         )
         track.muted = publication.info.muted
+        track.screen = publication.info.source == TrackSource.SCREEN_SHARE
         codec = "opus" if item.kind == "audio" else track.codec.upper()
         publication.info.mime_type = f"{item.kind}/{codec}"
         if item.kind == "audio":

@@ -346,17 +346,17 @@ class Downlink:
             down = entry.down
             if not down.bound:
                 continue
+            heard = track_sid in self._spoke or down.source.screen
             if down.source.kind == "audio":
                 down.aim(None if entry.wish.disabled else down.sound)
             elif entry.wanted == OFF:
                 self._show(track_sid, entry, None, None, now)
             elif self.unlimited:
                 found.append((track_sid, entry, self._yields.cap(entry.wanted)))
-            elif self._yields >= Yield.PICTURES and track_sid not in self._spoke:
+            elif self._yields >= Yield.PICTURES and not heard:
                 self._note_paused(track_sid, entry, True, now)
                 self._show(track_sid, entry, None, None, now)
             else:
-                heard = track_sid in self._spoke
                 yields = self._yields > (Yield.LISTENERS if heard else Yield.NOTHING)
                 small = self._line.lossy or yields or self._opening(entry, now)
                 small = small and not down.source.muted

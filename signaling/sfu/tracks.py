@@ -315,6 +315,7 @@ class UpTrack:
         self.codec = codec
         self.fmtp = fmtp
         self.clock_rate = clock_rate
+        self.screen = False  # what is shown there is talked about, whoever speaks
         self.closed = False
         self.loss = 0.0
         self._muted = False

@@ -176,6 +176,14 @@ def test_who_speaks_is_seen_longest_and_always_heard() -> None:
 
 
 @pytest.mark.usefixtures("media_path")
+def test_a_shared_page_does_not_stand_still_while_others_talk_about_it() -> None:
+    viewer = Viewer()
+    viewer.tracks[1].screen = True
+    assert viewer.shown(Yield.PICTURES) == {"a": 0, "b": 0, "s": 0}
+    assert viewer.paused == {}
+
+
+@pytest.mark.usefixtures("media_path")
 def test_a_line_at_rest_follows_a_new_speaker_and_a_new_wish_at_once() -> None:
     viewer = Viewer()
     downlink = viewer.downlink
