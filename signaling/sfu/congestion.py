@@ -63,6 +63,7 @@ class LineEstimator:
         self._gauge = Gauge()
         self._heard: float | None = None
         self._sent_since = 0
+        self._sent_at = 0.0
         self._trial: _Trial | None = None
         self._draining: float | None = None  # the queue at the last look, while it runs empty
         self._drains_since = 0.0
@@ -173,7 +174,7 @@ class LineEstimator:
     def excuse(self, now: float) -> None:
         """Whatever has waited lately did so at our side: it says nothing about the line. Nor
         does silence, for feedback is what a full machine leaves unread."""
-        self._excused_until = now + EXCUSED
+        self._excused_until, self._sent_since = now + EXCUSED, 0
         self._quiet_until = max(self._quiet_until, now + EXCUSED)
         if self.limit is not None and now - self._lowered_at < EXCUSED:
             self.limit = self._trial = self._draining = None
@@ -259,6 +260,11 @@ class LineEstimator:
     def tick(self, sent: int, now: float) -> None:
         """To be called every round with the number of packets sent since the last one."""
         self._sent_since += sent
+        if sent:
+            self._sent_at = now
+        elif self.stalled and now - self._sent_at > STALL:
+            # Nobody speaks, and without a packet no answer can come: pictures have to ask.
+            self.stalled, self._heard, self._sent_since = False, now, 0
         silent = self._heard is not None and now - self._heard > STALL + self.round_trip
         if silent and self._sent_since >= BUSY and not self.stalled and now >= self._excused_until:
             self.stalled = True

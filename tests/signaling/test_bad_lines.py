@@ -185,6 +185,17 @@ def test_an_outage_of_thirty_seconds_ends_with_picture_and_sound_within_a_second
     assert broken.sound_lost(39, 49) == 0
 
 
+def test_pictures_come_back_after_an_outage_though_nobody_speaks() -> None:
+    quiet = call()
+    quiet.downlink.wish("TR_a", Wish(disabled=True))
+    quiet.run(8)
+    quiet.down.down = quiet.up.down = True
+    quiet.run(10)
+    quiet.down.down = quiet.up.down = False
+    quiet.run(12)
+    assert quiet.frames(22, 30) > 15, timeline(quiet, range(16, 30))
+
+
 @pytest.mark.parametrize("delay", [0.2, 0.5])
 def test_a_longer_route_is_not_mistaken_for_a_queue(delay: float) -> None:
     moved = call()

@@ -121,6 +121,15 @@ def test_feedback_that_we_left_unread_is_no_dead_line() -> None:
     assert line.budget == 0
 
 
+def test_nor_is_its_answer_awaited_afterwards() -> None:
+    line = LineEstimator()
+    line.on_summary(Summary(1, 1, 0, 100, 0.01, 1.0, 1.0, 1.0), 1.0)
+    line.tick(300, 1.5)
+    line.excuse(2.0)
+    line.tick(1, 7.0)
+    assert line.budget is None
+
+
 class Viewer:
     """One member who sees two cameras of three layers, of whom the first one speaks."""
 
