@@ -264,8 +264,8 @@ class TrackRecorder:
         return effects
 
     def _write(self, unit: Unit, size: tuple[int, int]) -> list[Effect]:
-        if self._returned:
-            self._returned = False
+        returned, self._returned = self._returned, False
+        if returned:
             late = unit.arrival_ns - self._clock.utc_ns(unit.ticks) > STILL_NS
             if self._open is None and late:
                 self._clock.restart()  # a microphone that is off may stop its RTP time
@@ -278,6 +278,8 @@ class TrackRecorder:
             self._judge_loss(unit)
         if ahead is not None:
             if self._jumps(unit, ahead):
+                if not returned and self._paused(unit):
+                    self._hole = self._hole or "no-media"
                 effects += self._close("cut")
             elif unit.key and (self._needs_cut(unit) or size != self._size):
                 effects += self._close("cut", unit)
@@ -301,6 +303,12 @@ class TrackRecorder:
             data += journal.clock_bytes(unit.ticks, utc)
         effects.append(Append(self._open.head, data, utc))
         return effects
+
+    def _paused(self, unit: Unit) -> bool:
+        """Whether an open camera sent nothing before this, for too short a time to be a stall."""
+        assert self._open is not None
+        waited = unit.arrival_ns - self._open.last.arrival_ns
+        return self.track.source == "camera" and not self.muted and waited > JUMP_NS
 
     def _judge_loss(self, unit: Unit) -> None:
         """Browsers number padding and sound alike. Between two packets of sound of which one

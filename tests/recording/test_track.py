@@ -262,6 +262,22 @@ def test_an_open_track_that_falls_silent_is_a_stated_gap(asset: Path) -> None:
     assert 7500 < gap.to_ms - gap.from_ms < 9000
 
 
+@pytest.mark.parametrize("muted", [False, True])
+def test_so_is_a_camera_that_pauses_for_three_seconds_unless_it_said_so(
+    flash_and_beep: tuple[Path, Path], muted: bool
+) -> None:
+    stage = Stage(flash_and_beep[0])
+    stage.play(4)
+    stage.recorder.set_muted(muted, EPOCH + int(stage.now * SECOND))
+    stage.now += 3
+    stage.recorder.set_muted(False, EPOCH + int(stage.now * SECOND))
+    stage.publication.set_muted(False)
+    stage.play(3)
+    stage.end()
+    stated = [(gap.reason, round((gap.to_ms - gap.from_ms) / 1000)) for gap in stage.gaps()]
+    assert stated == ([] if muted else [("no-media", 3)])
+
+
 def test_a_device_whose_clock_stops_with_it_is_a_gap_too(flash_and_beep: tuple[Path, Path]) -> None:
     stage = Stage(flash_and_beep[1])
     stage.play(4)
