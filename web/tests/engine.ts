@@ -38,7 +38,7 @@ export class Source extends EventTarget {
   stop = () => void (this.readyState = 'ended');
 }
 
-class Stream extends EventTarget {
+export class Stream extends EventTarget {
   constructor(readonly tracks: Source[] = []) {
     super();
   }

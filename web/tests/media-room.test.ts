@@ -11,7 +11,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { devices } from '../src/lib/media/devices.svelte';
 import { MediaRoom } from '../src/lib/media/room.svelte';
 import { mediaNotice } from '../src/routes/member/room/media-notice';
-import { engine, type Source } from './engine';
+import { engine, Source, Stream } from './engine';
 
 setLogLevel('silent');
 const token = async () => ({ url: 'ws://127.0.0.1:1', token: 'a.b.c', ice_servers: [] });
@@ -97,6 +97,25 @@ test('a camera is sent in three sizes', async () => {
   const [camera] = seen.senders;
   const sizes = () => camera!.parameters.encodings.map((one) => 540 / one.scaleResolutionDownBy!);
   await vi.waitFor(() => expect(sizes()).toEqual([90, 180, 360]));
+});
+
+test.each([[0], [2]])('and so is the next camera, with %i layers paused', async (paused) => {
+  const seen = engine();
+  await enter({ ...listening, camera: true });
+  await vi.waitFor(() => expect(room.camera).toBe(true));
+  const [camera] = seen.senders;
+  const sizes = (of: number) =>
+    camera!.parameters.encodings.map((one) => of / one.scaleResolutionDownBy!);
+  await vi.waitFor(() => expect(sizes(540)).toEqual([90, 180, 360]));
+  camera!.parameters.encodings.forEach((one, index) => (one.active = index < 3 - paused));
+  const next = new Source('video', { width: 1280, height: 720 });
+  seen.devices.getUserMedia = async () => new Stream([next]);
+  await room.use('videoinput', 'back');
+  expect(camera!.track).toBe(next);
+  await vi.waitFor(() => expect(sizes(720)).toEqual([90, 180, 360]));
+  await new Promise((go) => soon(go, 50));
+  expect(sizes(720)).toEqual([90, 180, 360]);
+  devices.choose('videoinput', '');
 });
 
 test('a microphone that a telephone call takes is said to be unheard, until it is back', async () => {

@@ -60,15 +60,33 @@ export function options(small: boolean): RoomOptions {
   };
 }
 
-/** The largest layer of the camera is sent at 640×360, whatever the camera gives. */
+/** What livekit-client keeps to itself of a camera. */
+interface Inside {
+  senderLock: { lock(): Promise<() => void> };
+  /** In Firefox it sets a layer that was paused back to this copy. */
+  encodings?: RTCRtpEncodingParameters[];
+}
+
+/**
+ * Each layer is sent in its size, the largest at 640×360, whatever the camera gives. After a change
+ * of camera the library sets the largest to the camera's own size, and leaves out paused layers.
+ */
 export async function trim(camera: LocalTrack) {
-  const { width = 0, height = 0 } = camera.mediaStreamTrack.getSettings();
-  const parameters = camera.sender?.getParameters();
-  const largest = parameters?.encodings.at(-1);
-  if (!largest) return;
-  largest.scaleResolutionDownBy = Math.max(1, Math.min(width, height) / LARGEST);
-  // In Firefox the library sets a layer that was paused back to its own copy of this.
-  const kept = (camera as unknown as Partial<RTCRtpSendParameters>).encodings?.at(-1);
-  if (kept) kept.scaleResolutionDownBy = largest.scaleResolutionDownBy;
-  await camera.sender?.setParameters(parameters!);
+  const inside = camera as unknown as Inside;
+  await new Promise((go) => setTimeout(go)); // so that the library has its turn first
+  const unlock = await inside.senderLock.lock();
+  try {
+    const { width = 0, height = 0 } = camera.mediaStreamTrack.getSettings();
+    const parameters = camera.sender?.getParameters();
+    if (!parameters) return;
+    for (const layers of [parameters.encodings, inside.encodings ?? []]) {
+      layers.forEach((layer, index) => {
+        const size = index === layers.length - 1 ? LARGEST : LAYERS[index]!.height;
+        layer.scaleResolutionDownBy = Math.max(1, Math.min(width, height) / size);
+      });
+    }
+    await camera.sender?.setParameters(parameters);
+  } finally {
+    unlock();
+  }
 }
