@@ -94,12 +94,20 @@ SENT = """(() => {
 })()"""
 
 
-async def a_full_machine_is_sent_less(stack: Stack, screen: Screen) -> None:
-    await screen.page.evaluate(SENT)
+PAUSED = "Hình tạm dừng để giữ tiếng"
+
+
+async def a_full_machine_is_sent_less(stack: Stack, silent: Screen, watching: Screen) -> None:
     async with starved(stack.pid("media"), 0.6):
         only_small = "() => window.layers?.lastIndexOf(true) === 0"
-        await screen.page.wait_for_function(only_small, timeout=PATIENCE)
-    await screen.page.wait_for_function("() => layers.every(Boolean)", timeout=PATIENCE)
+        await silent.page.wait_for_function(only_small, timeout=PATIENCE)
+        await expect(watching.page.get_by_text(PAUSED)).to_be_attached(timeout=PATIENCE)
+        await watching.look("117-pictures-give-way")
+
+
+async def all_pictures_are_back(silent: Screen, watching: Screen) -> None:
+    await silent.page.wait_for_function("() => layers.every(Boolean)", timeout=PATIENCE)
+    await expect(watching.page.get_by_text(PAUSED)).to_have_count(0, timeout=PATIENCE)
 
 
 async def the_committee_has_another_key(
@@ -167,7 +175,10 @@ async def test_everybody_is_seen_and_heard_again_after_the_media_engine_was_kill
             await expect(thinh.button(MICROPHONE)).to_contain_text("đang bật")
             await sen.hears()
             assert {Path(path).suffix for path in lost} == {".js", ".css"}, lost
-            await a_full_machine_is_sent_less(stack, sen)
+            await sen.page.evaluate(SENT)
+            await a_full_machine_is_sent_less(stack, sen, thinh)
+            await all_pictures_are_back(sen, thinh)
+            await a_full_machine_is_sent_less(stack, sen, thinh)
             stack.kill("media")
             killed = time.monotonic()
             for screen in (sen, thinh):
@@ -177,6 +188,7 @@ async def test_everybody_is_seen_and_heard_again_after_the_media_engine_was_kill
             await sen.hears()
             await expect(thinh.button(MICROPHONE)).to_contain_text("đang bật")
             print(f"and the sound {time.monotonic() - killed:.1f} s after, at the latest")
+            await all_pictures_are_back(sen, thinh)  # whatever the last engine had asked for
             chair = await Screen.open(stack, browser, CHAIR, DESKTOP)
             new = await the_committee_has_another_key(stack, chair, sen, thinh)
             await ended_without_a_resolution(chair, sen, thinh)

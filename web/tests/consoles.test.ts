@@ -33,6 +33,7 @@ const seat = (person: string | null, more: Partial<Seat> = {}): Seat => ({
   name: person ?? 'room',
   camera: null,
   screen: null,
+  paused: [],
   microphone: true,
   speaking: false,
   own: false,

@@ -10,6 +10,8 @@ export interface Seat {
   name: string;
   camera: Track | null;
   screen: Track | null;
+  /** Of those two, what the server sends no more of for now: the line or the machine is full. */
+  paused: Track[];
   microphone: boolean;
   speaking: boolean;
   own: boolean;
@@ -21,13 +23,17 @@ export function seatOf(one: Participant, own: boolean): Seat {
     if (!publication?.track || publication.isMuted) return null;
     return publication.track as LocalVideoTrack;
   };
+  const [camera, screen] = [shown(Track.Source.Camera), shown(Track.Source.ScreenShare)];
   return {
     identity: one.identity,
     person: personOf(one.identity),
     room: isRoomDevice(one.identity),
     name: one.name ?? '',
-    camera: shown(Track.Source.Camera),
-    screen: shown(Track.Source.ScreenShare),
+    camera,
+    screen,
+    paused: [camera, screen].filter(
+      (track): track is Track => track?.streamState === Track.StreamState.Paused,
+    ),
     microphone: one.isMicrophoneEnabled,
     speaking: one.isSpeaking,
     own,

@@ -1,9 +1,12 @@
 <!-- One person's picture on the dark stage, or initials until there is one; the plate is below it. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Pause from '@lucide/svelte/icons/pause';
   import Users from '@lucide/svelte/icons/users-round';
   import Volume from '@lucide/svelte/icons/volume-2';
+  import { texts } from '$lib/i18n';
   import { initials } from '$lib/i18n/written';
+  import { later } from '$texts/vi/ui-later';
 
   /** What can show itself in a video element: a media track, or the own camera's preview. */
   export interface Picture {
@@ -21,6 +24,8 @@
     /** The note is what is looked for. */
     marked?: boolean;
     picture?: Picture | null;
+    /** Pictures of which nothing comes for now; a frozen face would pass for a living one. */
+    paused?: readonly Picture[];
     speaker?: boolean;
     /** Holds the floor or speaks now: a ring, and an icon on a light plate. */
     speaking?: boolean;
@@ -46,6 +51,7 @@
     note = '',
     marked = false,
     picture = null,
+    paused = [],
     speaker = false,
     speaking = false,
     own = false,
@@ -61,11 +67,13 @@
 
   /** A track is there some seconds before its first frame. */
   let drawn = $state(false);
+  const stands = $derived(!!picture && paused.includes(picture));
+  const t = texts(later);
 </script>
 
 <figure class={['tile', { speaker, speaking, own, empty, noted: note }]}>
   <div class="frame">
-    {#if !picture || !drawn}
+    {#if !picture || !drawn || stands}
       <span class="disc" aria-hidden="true">
         {#if room}<Users size={speaker ? 56 : 24} />{:else}{initials(name)}{/if}
       </span>
@@ -79,12 +87,15 @@
           shown.attach(element);
           return () => void shown.detach(element);
         }}
-        class={{ whole, mirrored: (own || mirrored) && !whole }}
+        class={{ whole, stands, mirrored: (own || mirrored) && !whole }}
         autoplay
         playsinline
         muted
         onloadeddata={() => (drawn = true)}
       ></video>
+    {/if}
+    {#if stands}
+      <span class="paused"><Pause size={16} /><span>{t('picturePaused')}</span></span>
     {/if}
     {#if corner}<div class="corner">{@render corner()}</div>{/if}
   </div>
@@ -143,6 +154,29 @@
   }
   .whole {
     object-fit: contain;
+  }
+  /* Hidden, not removed: the server sends again only what a tile still asks for. */
+  .stands {
+    visibility: hidden;
+  }
+  .paused {
+    position: absolute;
+    right: 6px;
+    bottom: 6px;
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    font-size: 1rem;
+    line-height: 1.4;
+  }
+  @container (max-width: 16.2rem) {
+    .paused span {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
   }
   .mirrored {
     transform: scaleX(-1);

@@ -80,6 +80,7 @@
           speaker
           speaking={shown.speaking}
           picture={shown.screen ?? shown.camera}
+          paused={shown.paused}
           whole
         />
       {:else if !wrong}<p>{t('nobody')}</p>{/if}

@@ -139,6 +139,7 @@
             plate={shown.speaking ? t('speaking') : nameOf(shown)}
             plateBold={shown.speaking ? nameOf(shown) : ''}
             picture={shown.screen ?? shown.camera}
+            paused={shown.paused}
             whole={!!shown.screen}
           />
         {:else}

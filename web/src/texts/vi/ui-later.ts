@@ -5,6 +5,7 @@ export const later = {
   'line.fair': 'Vừa',
   'line.poor': 'Yếu',
   'line.none': 'Mất',
+  picturePaused: 'Hình tạm dừng để giữ tiếng',
   'when.day': 'Ngày/tháng/năm, như 03/12/2026',
   'when.hour': 'Ngày/tháng/năm và giờ, như 03/12/2026 19:30',
   'when.no_day': 'Mời đồng chí viết ngày như 03/12/2026.',

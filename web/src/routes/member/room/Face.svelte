@@ -52,6 +52,7 @@
     plate={why}
     plateBold={[name, role].filter(Boolean).join(', ')}
     picture={spot.screen ? spot.seat?.screen : spot.seat?.camera}
+    paused={spot.seat?.paused}
     whole={spot.screen}
     own={spot.own && !spot.screen}
     room={spot.room}
@@ -69,6 +70,7 @@
     note={now && t(now)}
     marked={now === 'notVoted'}
     picture={spot.screen ? spot.seat?.screen : spot.seat?.camera}
+    paused={spot.seat?.paused}
     whole={spot.screen}
     own={spot.own}
     room={spot.room}

@@ -30,6 +30,7 @@
       name={talker.person?.name ?? t('roomPlate')}
       plate=""
       picture={talker.screen ? talker.seat?.screen : talker.seat?.camera}
+      paused={talker.seat?.paused}
       room={talker.room}
     />
   </div>
