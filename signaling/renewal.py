@@ -35,11 +35,14 @@ class Certificate:
             times = self._times()
             if times == self._seen:
                 return
-            ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(*self._files)
-            self._context.load_cert_chain(*self._files)
+            renewed = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            renewed.load_cert_chain(*self._files)
         except (OSError, ssl.SSLError) as error:
             log.warning("the new certificate cannot be used: %s", error)
             return
+        # Not loaded into the context at work, which keeps a certificate of another kind of key
+        # beside it and may prefer that. It is called for clients that name no host, too.
+        self._context.sni_callback = lambda line, *_: setattr(line, "context", renewed)
         self._seen = times
         log.info("the certificate was renewed")
 

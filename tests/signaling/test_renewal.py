@@ -4,16 +4,22 @@ import ssl
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.asymmetric import ec, rsa
 from cryptography.x509.oid import NameOID
 
 from signaling.renewal import Certificate
 
+KEYS = {
+    "ec": lambda: ec.generate_private_key(ec.SECP256R1()),
+    "rsa": lambda: rsa.generate_private_key(65537, 2048),
+}
 
-def pair(serial: int) -> tuple[bytes, bytes]:
-    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
+
+def pair(serial: int, kind: str) -> tuple[bytes, bytes]:
+    key, now = KEYS[kind](), datetime.now(UTC)
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "hop.example.vn")])
     made = x509.CertificateBuilder(name, name, key.public_key(), serial)
     made = made.not_valid_before(now).not_valid_after(now + timedelta(days=1))
@@ -24,8 +30,9 @@ def pair(serial: int) -> tuple[bytes, bytes]:
     return made.sign(key, hashes.SHA256()).public_bytes(pem), private
 
 
+@pytest.mark.parametrize(("old", "new"), [("ec", "ec"), ("ec", "rsa"), ("rsa", "ec")])
 async def test_new_connections_get_a_renewed_certificate_once_it_fits_its_key(
-    tmp_path: Path,
+    tmp_path: Path, old: str, new: str
 ) -> None:
     cert, key = tmp_path / "cert.pem", tmp_path / "key.pem"
 
@@ -36,7 +43,7 @@ async def test_new_connections_get_a_renewed_certificate_once_it_fits_its_key(
         later = max(file.stat().st_mtime_ns, before + 1_000_000_000)
         os.utime(file, ns=(later, later))
 
-    for file, data in zip((cert, key), pair(1), strict=True):
+    for file, data in zip((cert, key), pair(1, old), strict=True):
         write(file, data)
     served = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     served.load_cert_chain(cert, key)
@@ -52,7 +59,7 @@ async def test_new_connections_get_a_renewed_certificate_once_it_fits_its_key(
         writer.close()
         return x509.load_der_x509_certificate(der).serial_number
 
-    new_cert, new_key = pair(2)
+    new_cert, new_key = pair(2, new)
     write(cert, new_cert)
     certificate.refresh()
     assert await seen() == 1
