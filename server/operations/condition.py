@@ -150,6 +150,6 @@ def _backups(seen: Backups, now: datetime) -> list[Alarm]:
         return [Alarm("backup_bad", params={"problem": seen.problem})]
     if seen.good_at is None:
         return [Alarm("backup_none")]
-    if now - seen.good_at > BACKUP_LATE:
+    if abs(now - seen.good_at) > BACKUP_LATE:  # or dated by a clock that was ahead
         return [Alarm("backup_late", params={"since": seen.good_at})]
     return []

@@ -112,6 +112,11 @@ def test_what_was_not_heard_is_told_again() -> None:
     assert [(one.what, one.since) for one in found] == [("began", NOW)]
 
 
+def test_a_backup_dated_next_year_is_no_recent_one() -> None:
+    seen = Condition(backups=Backups(after(days=365)))
+    assert [alarm.code for alarm in alarms_of(seen, NOW)] == ["backup_late"]
+
+
 # ---- the real thing
 
 
