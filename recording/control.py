@@ -52,11 +52,13 @@ class Application:
                 raise aiohttp.ClientResponseError(got.request_info, (), status=got.status)
             return await got.read()
 
-    async def jobs(self, problem: str = "") -> Jobs | None:
+    async def jobs(self, problem: str = "", overloaded: int | None = None) -> Jobs | None:
         """The sessions to be recorded now; None if the application cannot say.
 
-        `problem` is why nothing could be written now, empty if all is well."""
+        `problem` is why nothing could be written now, empty if all is well; `overloaded`, how many
+        seconds ago it last had to record smaller."""
         asked = {"recorder": self._name} | ({"problem": problem} if problem else {})
+        asked |= {} if overloaded is None else {"overloaded": str(overloaded)}
         try:
             told = json.loads(await self._ask("GET", "/api/recorder/jobs", params=asked))
             mine = tuple(_spec(job) for job in told["jobs"])

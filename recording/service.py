@@ -13,7 +13,7 @@ from typing import Any
 import uvloop
 
 from recording import manifest
-from recording.appetite import Appetite
+from recording.appetite import LARGEST, Appetite
 from recording.config import RecorderConfig
 from recording.control import Application, Jobs
 from recording.disk import SessionDisk, refusal
@@ -21,6 +21,7 @@ from recording.errors import Busy, RecordingError
 from recording.job import JobSpec, RecordingJob
 from recording.signing import Signer
 from recording.status import State, not_recording
+from signaling.shared.overload import Overload
 
 log = logging.getLogger(__name__)
 
@@ -69,7 +70,7 @@ class Recorder:
         self._application = application
         self._jobs: dict[str, RecordingJob] = {}
         self._told: dict[str, _Told] = {}
-        self._appetite = Appetite()
+        self._appetite, self._overload = Appetite(), Overload()
         self._news = asyncio.Event()
         self._reports: set[asyncio.Task[None]] = set()
         self._untold: dict[str, dict[str, Any]] = {}
@@ -120,11 +121,12 @@ class Recorder:
 
     def _keep_up(self) -> None:
         behind = max((job.behind for job in self._jobs.values()), default=0.0)
-        before = self._appetite.layer
-        if (layer := self._appetite.look(behind, time.monotonic())) < before:
+        before, now = self._appetite.layer, time.monotonic()
+        if (layer := self._appetite.look(behind, now)) < before:
             log.warning("%.1f s behind: cameras are recorded smaller (layer %s)", behind, layer)
         elif layer > before:
             log.info("cameras are recorded larger again (layer %s)", layer)
+        self._overload.look(layer < LARGEST, now)
         for job in self._jobs.values():
             job.take_layer(layer)
 
@@ -133,7 +135,9 @@ class Recorder:
         if time.monotonic() - self._disk_tried > TRY_DISK:
             self._disk_problem = await asyncio.to_thread(refusal, self._config.directory)
             self._disk_tried = time.monotonic()
-        return await self._application.jobs(self._disk_problem)
+        return await self._application.jobs(
+            self._disk_problem, self._overload.ago(time.monotonic())
+        )
 
     async def _pause(self, stopped: asyncio.Task[bool]) -> None:
         """Until the next turn, which comes early when a job has news."""

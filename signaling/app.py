@@ -25,6 +25,7 @@ from signaling.engine import Engine
 from signaling.errors import Denied, MalformedMessage
 from signaling.messages import join_parameters
 from signaling.outbox import Outbox
+from signaling.shared import overload
 from signaling.shared.scraping import may_scrape
 
 SEND_TIMEOUT = 10.0  # seconds a client may take to read before its socket is given up
@@ -158,9 +159,9 @@ async def _deny(websocket: WebSocket, text: str, status: int) -> None:
 
 async def healthz(request: Request) -> Response:
     engine = cast(Engine, request.app.state.engine)
-    return PlainTextResponse(
-        "ok" if engine.udp_port else "starting", 200 if engine.udp_port else 503
-    )
+    if not engine.udp_port:
+        return PlainTextResponse("starting", 503)
+    return PlainTextResponse("ok", headers=overload.headers(engine.overload.ago(engine.clock())))
 
 
 async def metrics(request: Request) -> Response:

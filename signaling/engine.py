@@ -34,8 +34,9 @@ from signaling.runtime import RoomRuntime
 from signaling.sfu import addresses
 from signaling.sfu.mux import Mux
 from signaling.sfu.tcp import TcpServer
+from signaling.shared.overload import Overload
 from signaling.standing import Permissions, Revocations
-from signaling.strain import Strain
+from signaling.strain import Strain, Yield
 from signaling.tokens import Grants
 from signaling.turns import Turns
 from signaling.workers.memory import Restored
@@ -65,6 +66,7 @@ class Engine:
         self._sweep_at: float | None = None
         self.revocations = Revocations()
         self.strain, self.turns = Strain(), Turns(self.clock)
+        self.overload = Overload()
         self._permissions = Permissions()  # of rooms that another worker has lost
 
     def clock(self) -> float:
@@ -110,9 +112,9 @@ class Engine:
             due = now + TICK
             await asyncio.sleep(TICK)
             now = self.clock()
-            before = self.strain.yields
-            self._look_at_strain(max(now - due, self._mux.behind(now)), now)
-            if self.strain.late and 0 < before == self.strain.yields and now - upkeep_at < SPARING:
+            stepped = self._look_at_strain(max(now - due, self._mux.behind(now)), now)
+            sparing = self.strain.late and self.strain.yields and not stepped
+            if sparing and now - upkeep_at < SPARING:
                 continue
             upkeep_at = now
             rooms = list(self.rooms.values())
@@ -138,7 +140,8 @@ class Engine:
                 self._sweep_at = None
                 gc.collect()
 
-    def _look_at_strain(self, behind: float, now: float) -> None:
+    def _look_at_strain(self, behind: float, now: float) -> bool:
+        """Whether it has taken a step."""
         before = self.strain.yields
         if (yields := self.strain.look(behind, now)) > before:
             waits = round(max(behind, self.strain.behind) * 1000)
@@ -146,6 +149,9 @@ class Engine:
         elif yields < before:
             log.info("pictures grow again (%s)", yields)
         self._mux.looks.save(self.strain.behind)
+        in_use = any(runtime.connections for runtime in self.rooms.values())
+        self.overload.look(in_use and yields >= Yield.LARGE, now)
+        return yields != before
 
     def _departed(self) -> None:
         """A connection and its transports refer to each other, with some hundred kilobytes of C

@@ -17,7 +17,7 @@ OURS = ("voting", "signaling", "recording", "server")
 MAY_IMPORT = {
     "voting": (),
     "signaling": (),
-    "recording": ("signaling.client",),
+    "recording": ("signaling.client", "signaling.shared.overload"),
     "server": ("voting", "recording", "signaling"),
     "server.verify": ("voting", "server.verify"),
 }

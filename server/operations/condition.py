@@ -15,6 +15,7 @@ WAITS_LONG = timedelta(hours=1)  # a report that the upper committee has not tak
 UPLOAD_WAITS = timedelta(minutes=5)
 SCRIBE_SILENT = timedelta(minutes=1)  # it starts behind all others
 CLOCK_REMEMBERED = timedelta(hours=6)
+OVERLOAD_REMEMBERED = timedelta(hours=20)  # an evening's until the next afternoon
 EXPIRED = "certificate_expired"
 # What a full disk brings with it, and room alone mends.
 OF_FULL_DISK = (
@@ -61,6 +62,7 @@ class Condition:
     committee_away: datetime | None = None  # since when it countersigns nothing of a session
     unsent: Mapping[str, datetime] = field(default_factory=dict)  # alarms, by who did not get them
     clock_jumped: tuple[datetime, float] | None = None  # when, and by how many seconds
+    overloaded_at: datetime | None = None  # when pictures last had to be recorded smaller
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,6 +137,8 @@ def _soon(seen: Condition, now: datetime) -> list[Alarm]:
         found.append(Alarm("committee_away", params={"since": seen.committee_away}))
     if seen.clock_jumped and now - seen.clock_jumped[0] < CLOCK_REMEMBERED:
         found.append(Alarm("clock_jumped", params={"seconds": round(seen.clock_jumped[1])}))
+    if seen.overloaded_at and now - seen.overloaded_at < OVERLOAD_REMEMBERED:
+        found.append(Alarm("overloaded", params={"at": seen.overloaded_at}))
     if seen.damaged:
         found.append(Alarm("archive_damaged"))
     if seen.unsent:

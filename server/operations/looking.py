@@ -7,8 +7,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from pathlib import Path
-from urllib.parse import urlsplit
 
+import aiohttp
 import structlog
 
 from server.config import Config
@@ -25,6 +25,8 @@ from server.store.database import FULL, Connection
 from server.store.schema import SchemaBehind, require_current
 from server.vault import space
 from server.words import pulse
+from signaling.client.inside import tls
+from signaling.shared import overload
 
 TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
 RECORDER_SILENCE = timedelta(seconds=5)  # it asks every second
@@ -43,6 +45,7 @@ class Senses:
     storage: tuple[datetime, str] | None = None  # when the blob store was tried, and how
     recorder_seen: datetime | None = None  # when a recorder last asked this process
     disks_refuse: dict[str, tuple[datetime, str]] = field(default_factory=dict)  # by recorder
+    overloaded_at: datetime | None = None  # the latest that engine or recorder have told
     listening_since: datetime | None = None
     clocks: tuple[datetime, float] | None = None  # the wall's and the steady one, read together
     jumped: tuple[datetime, float] | None = None
@@ -53,6 +56,12 @@ class Senses:
         said = {**self.disks_refuse, recorder: (now, problem)}
         lately = {name: one for name, one in said.items() if now - one[0] < RECORDER_SILENCE}
         self.disks_refuse = {name: one for name, one in lately.items() if one[1]}
+
+    def hear_of_overload(self, ago: str, now: datetime) -> None:
+        """`ago` as engine and recorder say it: seconds, or nothing."""
+        if ago.isascii() and ago.isdigit() and len(ago) < 9:
+            at = now - timedelta(seconds=int(ago))
+            self.overloaded_at = max(at, self.overloaded_at or at)
 
     def recorder_problem(self) -> str:
         """Of any that lives: the sessions that fall to it cannot be recorded."""
@@ -77,7 +86,7 @@ async def look(services: CoreServices, senses: Senses, now: datetime) -> Conditi
     senses.step(services.clock(), time.monotonic())  # `now` may have waited on a busy machine
     database, media, storage, certificates = await asyncio.gather(
         _database(services),
-        _media(config),
+        _media(config, senses, now),
         _storage(services, senses, now),
         _certificates(config, senses, now),
     )
@@ -108,6 +117,7 @@ async def look(services: CoreServices, senses: Senses, now: datetime) -> Conditi
         committee_away=kept.committee_away,
         unsent={name: kept.unsent[name] for name in told if name in kept.unsent},
         clock_jumped=senses.jumped,
+        overloaded_at=max(filter(None, (senses.overloaded_at, kept.overloaded_at)), default=None),
     )
 
 
@@ -124,6 +134,7 @@ class _Kept:
     committee_away: datetime | None = None
     disk_needed: int = 0
     upload_waits: datetime | None = None
+    overloaded_at: datetime | None = None
     backups: Backups | None = None
     unsent: Mapping[str, datetime] = field(default_factory=dict)
 
@@ -134,7 +145,7 @@ def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
     worker = "ok" if leases.is_held(conn, "worker") else "idle" if alive else "away"
     recorder, committee = upkeep.get(conn, "recorder"), upkeep.get(conn, "committee_away")
     waiting = [t for t in (upkeep.waiting_since(conn), upkeep.unsealed_since(conn)) if t]
-    upload = upkeep.get(conn, "upload_waits")
+    upload, overloaded = upkeep.get(conn, "upload_waits"), upkeep.get(conn, "overloaded")
     return _Kept(
         worker=worker,
         recorder_at=recorder[1] if recorder else None,
@@ -145,6 +156,7 @@ def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
         committee_away=committee[1] if committee else None,
         disk_needed=space.needed(conn, bool(config.recording_url), now),
         upload_waits=upload[1] if upload else None,
+        overloaded_at=overloaded[1] if overloaded else None,
         backups=kept_backups(conn),
         unsent=unsent.kept(conn),
     )
@@ -187,19 +199,26 @@ def _recorder(senses: Senses, kept: _Kept, now: datetime) -> str:
     return "away"
 
 
-async def _media(config: Config) -> str:
-    """A cell's installation needs the media server; whether its port takes connections."""
+async def _media(config: Config, senses: Senses, now: datetime) -> str:
+    """A cell's installation needs the media server; whether it answers. That its port takes
+    connections says nothing: `chibo serve` holds it open for an engine that is dead."""
     if config.installation_kind != "cell":
         return "ok"
-    parts = urlsplit(config.livekit_internal_url)
-    port = parts.port or (443 if parts.scheme == "https" else 80)
+    url = config.livekit_internal_url
     try:
-        async with asyncio.timeout(TIMEOUT):
-            _, writer = await asyncio.open_connection(parts.hostname, port)
-    except (OSError, TimeoutError):
+        async with (
+            asyncio.timeout(TIMEOUT),
+            aiohttp.ClientSession() as http,
+            http.get(
+                f"{url.rstrip('/')}/healthz",
+                ssl=tls(url) if url.startswith("https") else True,
+                allow_redirects=False,
+            ) as answer,
+        ):
+            senses.hear_of_overload(answer.headers.get(overload.HEADER, ""), now)
+            return "ok" if answer.status < 500 else "away"  # LiveKit knows no such page
+    except (aiohttp.ClientError, OSError, TimeoutError):
         return "away"
-    writer.close()
-    return "ok"
 
 
 def _free(config: Config) -> dict[str, int]:

@@ -95,6 +95,10 @@ class Watchman:
         heartbeats.beat(conn, "watch", self.services.config.instance, now)
         if seen := self.senses.recorder_seen:
             upkeep.put(conn, "recorder", {"problem": self.senses.recorder_problem()}, seen)
+        if overloaded := self.senses.overloaded_at:
+            kept = upkeep.get(conn, "overloaded")
+            if kept is None or kept[1] < overloaded:
+                upkeep.put(conn, "overloaded", {}, overloaded)
         config = self.services.config
         return leases.take(conn, "watchman", self._holder, LEASE, config.seat)
 

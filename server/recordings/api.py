@@ -27,7 +27,8 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
 
     A recorder that gives its name (`?recorder=`) shares the sessions with the others; one that
     gives none, as before there were several, records all.
-    It says as it asks (`?problem=`) why it could not write, if so, also between sessions.
+    It says as it asks (`?problem=`) why it could not write, if so, also between sessions,
+    and how many seconds ago it last was too slow for large pictures (`?overloaded=`).
     The nonce changes when a vote opens and closes: the recorder then states at once where it is.
     """
     services, jobs = call.services, []
@@ -40,6 +41,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
             raise BadInput("recorder_name")
         mine = await sharing.share(services.database, running, recorder)
     services.senses.hear(recorder, asked.get("problem", "")[:200], call.now)
+    services.senses.hear_of_overload(asked.get("overloaded", ""), call.now)
     may_caption = mine and services.config.words.captions
     captioned = await services.database.read(transcripts.captioned, call.now) if may_caption else ()
     services.recipients.keep(running)

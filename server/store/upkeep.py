@@ -12,7 +12,8 @@ from server.store.tables import session, upkeep
 # Names: `recorder` (its last word), `alarms` (what each receiver was told), `unsent` (whom alarms
 # did not reach), `backup` (what came of the last scheduled one), `committee_away` (it countersigns
 # nothing), `copy` (restored, and nobody has said that the original is off), `audit_key` (the
-# committee's), `upload_waits` (the store of recordings takes nothing), `scribe` (its last word).
+# committee's), `upload_waits` (the store of recordings takes nothing), `scribe` (its last word),
+# `overloaded` (when pictures last had to be recorded smaller).
 
 
 def put(conn: Connection, name: str, value: Any, now: datetime) -> None:

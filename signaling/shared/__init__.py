@@ -1,1 +1,1 @@
-"""What the application uses as well: the care of connections, and who may read figures."""
+"""What the application uses as well: care of connections, who may read figures, overload."""

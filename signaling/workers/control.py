@@ -18,6 +18,7 @@ from signaling import tokens
 from signaling.config import MediaConfig
 from signaling.errors import Denied, LocalError
 from signaling.renewal import Certificate
+from signaling.shared import overload
 from signaling.shared.scraping import may_scrape, worker_key
 from signaling.workers import metrics
 from signaling.workers.crew import Crew
@@ -123,13 +124,18 @@ class Control:
         if path in VALIDATE:
             return self._validate(request)
         if path == "/healthz":
-            serving = bool(self._crew.serving)
-            return Answer(200, b"ok") if serving else Answer(503, b"no worker serves")
+            return self._health()
         if path == "/metrics":
             if not may_scrape(self._config, request.headers, _address(connection)):
                 return Answer(401, b"not allowed")
             return Answer(200, (await self._metrics()).encode(), PROMETHEUS)
         return Answer(404, b"not found")
+
+    def _health(self) -> Answer:
+        if not self._crew.serving:
+            return Answer(503, b"no worker serves")
+        told = (link.overloaded for link in self._crew.serving if link.overloaded is not None)
+        return Answer(200, b"ok", headers=tuple(overload.headers(min(told, default=None)).items()))
 
     def _hand_over(self, request: Request, connection: socket.socket) -> Answer | None:
         try:

@@ -155,6 +155,6 @@ class Crew:
         if self._links.get(link.index) is not link:
             return
         load = (cpu - link.cpu) / max(asked - link.heard, LOOK_EVERY / 2)
-        link.cpu, link.heard = cpu, asked
+        link.cpu, link.heard, link.overloaded = cpu, asked, said["overload"]
         for room in self.placement.reported(link.index, load, rooms, asked):
             self.memory.forget(room)

@@ -102,6 +102,7 @@ class WorkerServer(Server):
 
 
 async def load(request: Request) -> Response:
-    """What control needs to know to place rooms and to forget those that have ended."""
+    """What control needs to know to place rooms, forget those that have ended, tell of overload."""
     engine = cast(Engine, request.app.state.engine)
-    return JSONResponse({"cpu": time.process_time(), "rooms": list(engine.rooms)})
+    ago = engine.overload.ago(engine.clock())
+    return JSONResponse({"cpu": time.process_time(), "rooms": list(engine.rooms), "overload": ago})

@@ -38,6 +38,8 @@ from recording import synthetic
 from signaling.client.client import HeadlessClient
 from signaling.client.interface import Participant, RemoteTrack
 from signaling.client.member import SyntheticMember
+from signaling.shared import overload
+from tests.starving import starved
 
 BOUND = 60.0  # seconds; for a machine that does other work, never a target
 SILENCE = 2.0  # four times what a room may notice of another's worker, if the machine has time
@@ -282,6 +284,20 @@ async def test_everybody_is_told_to_come_back_when_the_engine_stops(
         assert said[-1].leave.action == LeaveRequest.RECONNECT
     assert await asyncio.to_thread(engine.process.wait, BOUND) == 0
     assert not any(runs(pid) for pid in family)
+
+
+async def test_control_tells_of_a_worker_that_was_overloaded(
+    engine: EngineProcess, assets: tuple[Path, Path]
+) -> None:
+    async with meeting(engine, "north", assets), httpx.AsyncClient() as http:
+
+        async def told() -> str | None:
+            return (await http.get(f"{engine.http}/healthz")).headers.get(overload.HEADER)
+
+        assert await told() is None
+        async with starved(worker_with_a_room(engine), 0.6):
+            await _until_async(told)
+        assert int(await told()) < 5
 
 
 async def test_a_worker_that_hangs_is_replaced(

@@ -165,10 +165,10 @@ async def test_statements_go_on_while_the_application_is_slow_to_give_jobs(
     stop = asyncio.Event()
 
     class Slow(Conversation):
-        async def jobs(self, problem: str = ""):
+        async def jobs(self, *told):
             if app.polls:
                 await stop.wait()
-            return await super().jobs(problem)
+            return await super().jobs(*told)
 
     monkeypatch.setattr(service, "DUE", 0.2)
     config = RecorderConfig(app.url, SERVICE_KEY, tmp_path / "key.pem", tmp_path / "recordings")

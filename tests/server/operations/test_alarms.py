@@ -5,7 +5,6 @@ import datetime as dt
 import json
 import os
 import shutil
-import socket
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -20,6 +19,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
 from server.operations.condition import Alarm, Backups, Condition, alarms_of
+from server.operations.looking import Senses, look
 from server.operations.telling import Told, news, unheard
 from server.operations.watchman import Watchman
 from server.operations.words import shown
@@ -27,7 +27,9 @@ from server.setup.checks import of_machine
 from server.store import peer_tables, tables
 from server.store.database import Connection
 from server.texts import catalogue
+from signaling.shared import overload
 from tests.authority import Authority
+from tests.server.operations.answering import answering
 from tests.server.outgoing.post_office import PostOffice
 from tests.server.setup.names import know
 from tests.server.site import Site
@@ -58,7 +60,7 @@ def test_each_trouble_has_its_alarm_and_its_words() -> None:
         Condition(clock_jumped=(NOW - hour, -61.2), committee_away=NOW - hour, backups=Backups()),
         Condition(backups=Backups(NOW - hour, "Không đọc được.")),
         Condition(disks={"recordings": 20 * GB}, disk_needed=30 * GB),
-        Condition(scribe_silent=hour),
+        Condition(scribe_silent=hour, overloaded_at=NOW - hour),
         Condition(scribe_problem="status 500"),
         Condition(upload_waits=NOW - hour, damaged=1),
         Condition(backups=Backups(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),
@@ -122,10 +124,7 @@ def test_a_backup_dated_next_year_is_no_recent_one() -> None:
 
 @asynccontextmanager
 async def installation(folder: Path, **env: str) -> AsyncIterator[Site]:
-    with socket.socket() as media:
-        media.bind(("127.0.0.1", 0))
-        media.listen()
-        address = f"http://127.0.0.1:{media.getsockname()[1]}"
+    async with answering() as address:
         site = Site(folder, LIVEKIT_INTERNAL_URL=address, **env)
         async with site.running():
             await site.browser().ok("GET", "/api/recorder/jobs", headers=KEY)
@@ -342,3 +341,29 @@ async def test_a_clock_that_is_set_while_running_is_noticed(tmp_path: Path) -> N
         site.clock.forward(minutes=20)
         await asyncio.sleep(0)
         assert "clock_jumped" in (await readiness(site))[1]["warnings"]
+
+
+async def test_a_recorder_that_was_too_slow_is_known_to_every_process_for_a_night(
+    tmp_path: Path,
+) -> None:
+    async with installation(tmp_path) as site:
+        for nonsense in ("-1", "x", "²", "9" * 5000):
+            await site.browser().ok("GET", f"/api/recorder/jobs?overloaded={nonsense}", headers=KEY)
+        assert "overloaded" not in (await readiness(site))[1]["warnings"]
+        await site.browser().ok("GET", "/api/recorder/jobs?overloaded=600", headers=KEY)
+        status, said = await readiness(site)
+        assert (status, "overloaded" in said["warnings"]) == (200, True)
+        now = site.clock()
+        await Watchman(site.services, site.services.senses, speaks=True).turn(now)
+        seen = await look(site.services, Senses(), now)
+        assert abs(now - seen.overloaded_at - dt.timedelta(minutes=10)).total_seconds() < 5
+        for hours, stands in ((12, True), (20, False)):
+            codes = [alarm.code for alarm in alarms_of(seen, now + dt.timedelta(hours=hours))]
+            assert ("overloaded" in codes) == stands
+
+
+async def test_so_is_an_engine(tmp_path: Path) -> None:
+    async with answering(200, overload.headers(30)) as address:
+        site = Site(tmp_path, LIVEKIT_INTERNAL_URL=address)
+        async with site.running():
+            assert "overloaded" in (await readiness(site))[1]["warnings"]

@@ -9,16 +9,14 @@ from server import routes
 from server.http.openapi import document
 from server.store import heartbeats, leases
 from server.store.database import Connection
+from tests.server.operations.answering import answering
 from tests.server.site import Site
 
 
 @pytest.fixture
 async def site(tmp_path: Path) -> AsyncIterator[Site]:
-    with socket.socket() as media:
-        media.bind(("127.0.0.1", 0))
-        media.listen()
-        port = media.getsockname()[1]
-        made = Site(tmp_path, LIVEKIT_INTERNAL_URL=f"http://127.0.0.1:{port}")
+    async with answering() as address:
+        made = Site(tmp_path, LIVEKIT_INTERNAL_URL=address)
         async with made.running():
             yield made
 
@@ -70,6 +68,18 @@ async def test_without_media_or_with_an_old_schema_it_is_alive_but_not_ready(
         answer = await browser("GET", "/readyz")
         assert answer.json()["checks"]["database"] == "old schema"
         assert (await browser("GET", "/healthz")).status_code == 200
+
+
+async def test_a_port_that_is_only_held_open_or_an_engine_without_workers_is_not_ready(
+    tmp_path: Path,
+) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as held:
+        async with answering(503) as idle:
+            for n, address in enumerate((f"http://127.0.0.1:{held.getsockname()[1]}", idle)):
+                site = Site(tmp_path / str(n), LIVEKIT_INTERNAL_URL=address)
+                async with site.running():
+                    answer = await site.browser()("GET", "/readyz")
+                    assert (answer.status_code, answer.json()["why"]) == (503, ["media_away"])
 
 
 async def test_metrics_are_for_this_machine_or_the_token(site: Site, tmp_path: Path) -> None:

@@ -1,0 +1,29 @@
+"""When a process last had pictures recorded smaller for more than a moment. Pure.
+
+Engine and recorder each keep this of themselves and tell the application, which raises the alarm.
+"""
+
+LASTS = 10.0  # seconds; a burst of other work is over sooner
+HEADER = "Chibo-Overloaded"  # of the engine's /healthz
+
+
+class Overload:
+    def __init__(self) -> None:
+        self._since: float | None = None
+        self._at: float | None = None
+
+    def look(self, smaller: bool, now: float) -> None:
+        if not smaller:
+            self._since = None
+        elif self._since is None:
+            self._since = now
+        elif now - self._since >= LASTS:
+            self._at = now
+
+    def ago(self, now: float) -> int | None:
+        """Whole seconds; None if never."""
+        return None if self._at is None else int(now - self._at)
+
+
+def headers(ago: int | None) -> dict[str, str]:
+    return {} if ago is None else {HEADER: str(ago)}

@@ -1,0 +1,18 @@
+"""Something at the media server's address that answers, and holds no rooms."""
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+from aiohttp import web
+from aiohttp.test_utils import RawTestServer
+
+
+@asynccontextmanager
+async def answering(status: int = 404, headers: dict[str, str] | None = None) -> AsyncIterator[str]:
+    """Its address. 404 is what LiveKit says of /healthz."""
+
+    async def answer(request: web.BaseRequest) -> web.Response:
+        return web.Response(status=status, headers=headers)
+
+    async with RawTestServer(answer) as server:
+        yield f"http://127.0.0.1:{server.port}"
