@@ -3,6 +3,7 @@
 Blocking, so that any process can use it; in an event loop, `asyncio.to_thread(send, ...)`.
 """
 
+import re
 import smtplib
 import ssl
 from collections.abc import Iterable
@@ -19,6 +20,8 @@ from server.outgoing.settings import MailServer
 ANSWER = 20.0  # seconds that one answer may take
 EACH = 20  # messages on one connection; servers end longer ones
 POLICY = SMTP.clone(cte_type="7bit")  # not every server on the way takes 8BITMIME
+# Providers answer an allowance that is used up with 5xx, each under a status of its own.
+_USED_UP = re.compile(r"quota|limit|exceed|too many|try again| 5\.4\.5", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,7 +143,7 @@ def _explained(error: Exception, server: MailServer) -> NotSent:
             status, words = next(iter(error.recipients.values()))
             said = _said(status, words)
             # 5.7.x (RFC 3463) is about what this server may send, not about the address.
-            final = status >= 500 and " 5.7." not in said
+            final = status >= 500 and " 5.7." not in said and not _USED_UP.search(said)
             return NotSent("mail_address", personal=status != 421, final=final, said=said)
         case smtplib.SMTPSenderRefused():
             said = _said(error.smtp_code, error.smtp_error)
@@ -151,7 +154,8 @@ def _explained(error: Exception, server: MailServer) -> NotSent:
             return NotSent("mail_offers_not", at=at, said=str(error))
         case smtplib.SMTPDataError():
             said = _said(error.smtp_code, error.smtp_error)
-            return NotSent("mail_refused", personal=True, final=error.smtp_code >= 500, said=said)
+            final = error.smtp_code >= 500 and not _USED_UP.search(said)
+            return NotSent("mail_refused", personal=True, final=final, said=said)
         case ssl.SSLCertVerificationError():
             return NotSent("mail_certificate", at=at, said=error.verify_message)
         case ssl.SSLError():

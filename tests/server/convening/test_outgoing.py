@@ -158,6 +158,27 @@ async def test_a_mail_server_may_be_away_for_a_day(sent: Sent) -> None:
     assert len(last) == 3
 
 
+@pytest.mark.parametrize(
+    ("when", "answer"),
+    [
+        ("message", "550 5.4.5 Daily user sending quota exceeded"),
+        ("message", "554 5.7.0 The limit on outgoing messages was reached"),
+        ("address", "550 Too many messages from this domain in one hour"),
+    ],
+)
+async def test_a_summons_goes_out_when_the_provider_allows_it_again(
+    sent: Sent, when: str, answer: str
+) -> None:
+    if when == "message":
+        sent.office.answer = answer
+    else:
+        sent.office.refused = {f"nguoi{n}@example.vn": answer for n in range(3)}
+    await sent.convened()
+    assert await sent.at(NOW) == []
+    sent.office.answer, sent.office.refused = "", {}
+    assert len(await sent.at(NOW + timedelta(days=1))) == 3
+
+
 async def test_who_was_not_reached_is_shown_and_reached_at_the_right_address(sent: Sent) -> None:
     sent.config = replace(sent.config, sms=None)
     sent.office.refused = {"nguoi1@example.vn": "550 5.1.1 no such user"}
