@@ -6,6 +6,7 @@ Blocking, so that any process can use it; in an event loop, `asyncio.to_thread(s
 import re
 import smtplib
 import ssl
+from base64 import b64encode
 from collections.abc import Iterable
 from dataclasses import dataclass
 from email.headerregistry import Address
@@ -113,8 +114,27 @@ class MailLine:
         if server.security == "starttls":
             self.smtp.starttls(context=context)
         if server.user:
-            self.smtp.login(server.user, server.password)
+            _log_in(self.smtp, server.user, server.password)
         return self.smtp
+
+
+def _log_in(smtp: smtplib.SMTP, user: str, password: str) -> None:
+    """In UTF-8 (RFC 4616) where there are accents: smtplib knows only ASCII."""
+    if (user + password).isascii():
+        smtp.login(user, password)
+        return
+    smtp.ehlo_or_helo_if_needed()
+    offered = smtp.esmtp_features.get("auth", "").upper().split()
+    ways = {"PLAIN": [f"\0{user}\0{password}"], "LOGIN": [user, password]}
+    way = next((one for one in ways if one in offered), None)
+    if way is None:
+        raise smtplib.SMTPNotSupportedError("AUTH PLAIN, AUTH LOGIN")
+    status, words = smtp.docmd("AUTH", way)
+    for answer in ways[way]:
+        if status == 334:  # it asks for more
+            status, words = smtp.docmd(b64encode(answer.encode()).decode())
+    if status != 235:
+        raise smtplib.SMTPAuthenticationError(status, words)
 
 
 def composed(server: MailServer, mail: Mail) -> EmailMessage:

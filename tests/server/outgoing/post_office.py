@@ -24,6 +24,7 @@ class PostOffice:
         self.refused: dict[str, str] = {}  # address: answer
         self.answer = ""  # to the message itself, instead of taking it
         self.logins: list[tuple[str, str]] = []
+        self.password = "dung"
         self.port = free_port()
 
     async def handle_RCPT(
@@ -45,7 +46,7 @@ class PostOffice:
     def __call__(self, _server: Any, _session: Any, _envelope: Any, _how: str, said: Any) -> Any:
         assert isinstance(said, LoginPassword)
         self.logins.append((said.login.decode(), said.password.decode()))
-        return AuthResult(success=said.password == b"dung", handled=False)
+        return AuthResult(success=said.password == self.password.encode(), handled=False)
 
     @contextmanager
     def open(self, **more: Any) -> Iterator["PostOffice"]:

@@ -72,6 +72,17 @@ def test_a_login_travels_encrypted(
     assert "535" in str(wrong)
 
 
+@pytest.mark.parametrize("without", ["PLAIN", "LOGIN"])
+def test_a_password_may_have_accents(without: str) -> None:
+    with PostOffice().open(auth_require_tls=False, auth_exclude_mechanism=[without]) as office:
+        office.password = "mậtkhẩu"
+        right = server(office.port, "smtp://hop:mậtkhẩu@localhost:{}")
+        assert send(right, [MAIL.to], MAIL.subject, MAIL.text) == {}
+        assert refusal(server(office.port, "smtp://hop:nhầm@localhost:{}")).code == "mail_login"
+    assert office.logins[0] == ("hop", "mậtkhẩu")
+    assert len(office.taken) == 1
+
+
 def test_a_server_without_the_encryption_asked_for_gets_nothing() -> None:
     with PostOffice().open() as office:
         where = server(office.port, "smtp://localhost:{}?tls=starttls")
