@@ -24,6 +24,8 @@ def due(now: datetime, at: time, last: Backups | None) -> bool:
     """Once a day at that hour in Vietnam, and as soon as possible when that hour was missed."""
     if last is None or last.tried_at is None:
         return True
+    if last.tried_at > now + AGAIN:  # by a clock that was ahead: that day may be years away
+        return True
     planned = now.astimezone(VIETNAM).replace(
         hour=at.hour, minute=at.minute, second=0, microsecond=0
     )

@@ -89,7 +89,7 @@ class _Series:
         except BaseException:
             target.unlink()
             raise
-        return f"{said} {say('backup.checked', left=self._thin(pool))}"
+        return f"{said} {say('backup.checked', left=self._thin(pool, now))}"
 
     def made(self) -> dict[datetime, Path]:
         found = {}
@@ -104,10 +104,14 @@ class _Series:
         if (free := shutil.disk_usage(self.folder).free) < needed:
             raise BackupFailed(say("backup.no_room", needed=size(needed), free=size(free)))
 
-    def _thin(self, pool: Pool) -> int:
-        """How many are left. Nothing that one of them names is removed."""
+    def _thin(self, pool: Pool, now: datetime) -> int:
+        """How many are left. Nothing that one of them names is removed.
+
+        Those of a clock that was ahead stay, and take the place of no day that has been.
+        """
         made = self.made()
-        stay = staying(made, self.config.upkeep.backup_keep)
+        ahead = {time for time in made if time > now}
+        stay = staying(made.keys() - ahead, self.config.upkeep.backup_keep) | ahead
         used = {digest for time in stay for digest in listed_in(made[time]).values()}
         for time in made.keys() - stay:
             made[time].unlink()

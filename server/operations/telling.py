@@ -37,17 +37,20 @@ class News:
 def news(
     told: Mapping[str, Told], alarms: Iterable[Alarm], now: datetime
 ) -> tuple[list[News], dict[str, Told]]:
-    """What is to be told now, and what counts as told once it has been."""
+    """What is to be told now, and what counts as told once it has been.
+
+    Times count in either direction: one noted by a clock that was ahead silences nothing.
+    """
     found: list[News] = []
     after: dict[str, Told] = {}
     standing = {alarm.code: alarm for alarm in alarms}
     for code, alarm in standing.items():
         one = told.get(code) or Told(now)
         told_at = one.told_at
-        if told_at is None and now - one.since >= STANDS:
+        if told_at is None and abs(now - one.since) >= STANDS:
             found.append(News(code, "began", one.since, alarm))
             told_at = now
-        elif told_at is not None and now - told_at >= AGAIN:
+        elif told_at is not None and abs(now - told_at) >= AGAIN:
             found.append(News(code, "stands", one.since, alarm))
             told_at = now
         after[code] = Told(one.since, told_at)
@@ -55,7 +58,7 @@ def news(
         if code in standing or one.told_at is None:
             continue  # nobody heard that it began
         gone_at = one.gone_at or now
-        if now - gone_at >= STANDS:
+        if abs(now - gone_at) >= STANDS:
             found.append(News(code, "over", one.since))
         else:
             after[code] = Told(one.since, one.told_at, gone_at)

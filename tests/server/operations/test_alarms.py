@@ -98,6 +98,14 @@ def test_one_is_told_when_it_begins_once_a_day_and_when_it_is_over() -> None:
     assert told == {}
 
 
+def test_a_clock_that_was_ahead_silences_no_alarm() -> None:
+    ahead = after(days=365)
+    told = {"disk_low": Told(ahead), "backup_bad": Told(ahead, ahead)}
+    told["media_away"] = Told(ahead, ahead, ahead)
+    found, _ = news(told, [Alarm("disk_low"), Alarm("backup_bad")], NOW)
+    assert [one.what for one in found] == ["began", "stands", "over"]
+
+
 def test_what_passes_at_once_is_no_news() -> None:
     told: dict[str, Told] = {}
     for second in range(0, 3600, 10):

@@ -218,3 +218,16 @@ def test_a_database_that_is_damaged_makes_no_good_backup(config: Config) -> None
     conn.close()
     with pytest.raises(BackupFailed, match=f"{HELD}, line 7"):
         back_up(config, NIGHT)
+
+
+def test_a_clock_that_was_ahead_neither_stops_backups_nor_thins_them(
+    config: Config, tmp_path: Path
+) -> None:
+    config = replace(config, upkeep=replace(config.upkeep, backup_keep=2))
+    for days in (365, 366):
+        back_up(config, NIGHT + days * DAY)
+    for night in (NIGHT, NIGHT + DAY):
+        assert due(night, dt.time(2, 30), outcome(config))
+        back_up(config, night)
+        assert not due(night - dt.timedelta(seconds=20), dt.time(2, 29), outcome(config))
+    assert len(list((tmp_path / "one/backups").glob("*-2027*.tar"))) == 2
