@@ -72,7 +72,9 @@ class Webhook:
             "url": self._config.public_url,
             "alarms": [_told(one) for one in found],
         }
-        async with httpx.AsyncClient(timeout=TIMEOUT, trust_env=False) as client:
+        trusted = httpx.create_ssl_context(trust_env=False)  # the public authorities
+        trusted.load_default_certs()  # and those of this machine, SSL_CERT_FILE among them
+        async with httpx.AsyncClient(timeout=TIMEOUT, trust_env=False, verify=trusted) as client:
             answer = await client.post(self._config.upkeep.webhook, json=body)
             if not answer.is_success:  # a redirection too: it was set to go there and no further
                 raise WebhookRefused(f"status {answer.status_code}")

@@ -5,13 +5,15 @@ import datetime as dt
 import json
 import os
 import shutil
+import ssl
 from collections.abc import AsyncIterator, Iterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, contextmanager
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from threading import Thread
 from typing import Any
 
+import httpx
 import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
@@ -20,7 +22,8 @@ from cryptography.x509.oid import NameOID
 
 from server.operations.condition import Alarm, Backups, Condition, alarms_of
 from server.operations.looking import Senses, look
-from server.operations.telling import Told, news, unheard
+from server.operations.receivers import Webhook
+from server.operations.telling import News, Told, news, unheard
 from server.operations.watchman import Watchman
 from server.operations.words import shown
 from server.setup.checks import of_machine
@@ -30,6 +33,7 @@ from server.texts import catalogue
 from signaling.shared import overload
 from tests.authority import Authority
 from tests.server.operations.answering import answering
+from tests.server.outgoing import post_office
 from tests.server.outgoing.post_office import PostOffice
 from tests.server.setup.names import know
 from tests.server.site import Site
@@ -151,6 +155,12 @@ async def gauge(site: Site, name: str) -> float:
 
 @pytest.fixture
 def hook() -> Iterator[tuple[str, list[Any]]]:
+    with listening() as found:
+        yield found
+
+
+@contextmanager
+def listening(tls: ssl.SSLContext | None = None) -> Iterator[tuple[str, list[Any]]]:
     """An address that takes alarms, and what it was told."""
     heard: list[Any] = []
 
@@ -164,10 +174,24 @@ def hook() -> Iterator[tuple[str, list[Any]]]:
             pass
 
     server = HTTPServer(("127.0.0.1", 0), Hook)
+    if tls:
+        server.socket = tls.wrap_socket(server.socket, server_side=True)
     Thread(target=server.serve_forever, daemon=True).start()
-    yield f"http://127.0.0.1:{server.server_port}/alarms", heard
+    yield f"{'https' if tls else 'http'}://127.0.0.1:{server.server_port}/alarms", heard
     server.shutdown()
     server.server_close()
+
+
+async def test_a_webhook_may_have_the_certificate_of_the_bodys_own_authority(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with listening(post_office.certificate(tmp_path)) as (url, heard):
+        webhook = Webhook(Site(tmp_path / "data", CHIBO_ALARM_WEBHOOK=url).config)
+        with pytest.raises(httpx.ConnectError, match="CERTIFICATE_VERIFY_FAILED"):
+            await webhook.send([News("disk_low", "over", NOW)])
+        monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "authority.pem"))
+        await webhook.send([News("disk_low", "over", NOW)])
+    assert len(heard) == 1
 
 
 async def test_a_full_disk(small_disk: Path, hook: tuple[str, list[Any]]) -> None:
