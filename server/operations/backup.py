@@ -19,8 +19,6 @@ from datetime import UTC, datetime
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
-import pyrage
-
 from server.config import Config
 from server.operations.archive import (
     FORMAT,
@@ -35,6 +33,7 @@ from server.operations.archive import (
 from server.operations.copies import mark_copy
 from server.operations.dumps import copy_database, restore_database, try_database
 from server.operations.hashing import Hashing, digest_of
+from server.operations.passphrase import sealed_under, unsealed
 from server.operations.pool import Pool
 from server.setup.machine import start_command
 from server.signatures.trust_files import ENDINGS
@@ -70,7 +69,7 @@ def make_backup(
                         with suppress(FileNotFoundError):  # as in _add
                             listed[name] = pool.keep(name, path)
                 if passphrase_file:
-                    _add_keys(archive, config, _passphrase(passphrase_file), listed)
+                    _add_keys(archive, config, passphrase_file, listed)
                 _add_list(archive, listed, pool)
         _sync(part)
         part.replace(target)
@@ -111,7 +110,7 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
                     _mark(config, archive.made_at)
             if KEYS in listed and passphrase_file:
                 sealed = (config.data_dir / ".restoring" / KEYS).read_bytes()
-                _restore_keys(config, sealed, _passphrase(passphrase_file))
+                _restore_keys(config, unsealed(sealed, passphrase_file))
         shutil.rmtree(config.data_dir / ".restoring")
     except (OSError, tarfile.TarError, BackupFailed) as error:
         shutil.rmtree(config.data_dir, ignore_errors=True)
@@ -144,7 +143,7 @@ def check_backup(source: Path, passphrase_file: Path | None, scratch: Path) -> N
             if name.startswith("database/"):
                 try_database(path)
             elif name == KEYS and passphrase_file:
-                _open_keys(path.read_bytes(), _passphrase(passphrase_file))
+                unsealed(path.read_bytes(), passphrase_file)
 
 
 def _folders(config: Config) -> Iterator[tuple[str, Path]]:
@@ -202,36 +201,21 @@ def _add_list(archive: tarfile.TarFile, listed: dict[str, str], pool: Pool | Non
 
 
 def _add_keys(
-    archive: tarfile.TarFile, config: Config, passphrase: str, listed: dict[str, str]
+    archive: tarfile.TarFile, config: Config, passphrase_file: Path, listed: dict[str, str]
 ) -> None:
     inner = io.BytesIO()
     with tarfile.open(fileobj=inner, mode="w") as keys:
         for name, path in _files(config.keys_dir):
             _add_bytes(keys, name, path.read_bytes())
-    sealed = pyrage.passphrase.encrypt(inner.getvalue(), passphrase)
+    sealed = sealed_under(passphrase_file, inner.getvalue())
     _add_bytes(archive, KEYS, sealed)
     listed[KEYS] = hashlib.sha256(sealed).hexdigest()
 
 
-def _open_keys(sealed: bytes, passphrase: str) -> bytes:
-    try:
-        keys: bytes = pyrage.passphrase.decrypt(sealed, passphrase)
-    except pyrage.DecryptError:
-        raise BackupFailed("mật khẩu của khóa không đúng.") from None
-    return keys
-
-
-def _restore_keys(config: Config, sealed: bytes, passphrase: str) -> None:
-    with tarfile.open(fileobj=io.BytesIO(_open_keys(sealed, passphrase))) as keys:
+def _restore_keys(config: Config, packed: bytes) -> None:
+    with tarfile.open(fileobj=io.BytesIO(packed)) as keys:
         for entry in keys.getmembers():
             place(config.keys_dir / Path(entry.name).name, member(keys, entry.name))
-
-
-def _passphrase(file: Path) -> str:
-    text = file.read_text("utf-8").strip()
-    if len(text) < 12:
-        raise BackupFailed("mật khẩu của khóa cần ít nhất 12 ký tự.")
-    return text
 
 
 def _sync(path: Path) -> None:

@@ -1,0 +1,44 @@
+"""The passphrase of the keys in a backup.
+
+It is kept on paper and typed again years later, in another editor on another keyboard: what counts
+is its letters, not how a file holds them.
+"""
+
+from contextlib import suppress
+from pathlib import Path
+from unicodedata import normalize
+
+import pyrage
+
+from server.operations.archive import BackupFailed
+from server.setup.file import BadSettings, decoded
+
+LEAST = 12  # characters
+MARK = "\ufeff"
+
+
+def sealed_under(file: Path, keys: bytes) -> bytes:
+    sealed: bytes = pyrage.passphrase.encrypt(keys, _spellings(file)[0])
+    return sealed
+
+
+def unsealed(sealed: bytes, file: Path) -> bytes:
+    for spelling in _spellings(file):
+        with suppress(pyrage.DecryptError):
+            keys: bytes = pyrage.passphrase.decrypt(sealed, spelling)
+            return keys
+    raise BackupFailed("mật khẩu của khóa không đúng.")
+
+
+def _spellings(file: Path) -> list[str]:
+    """Ours first; then those of earlier versions, which took the file as it was."""
+    try:
+        text = decoded(file.read_bytes(), file)
+    except BadSettings as error:
+        raise BackupFailed(str(error)) from None
+    typed = text.strip()
+    if len(typed) < LEAST:
+        raise BackupFailed(f"mật khẩu của khóa cần ít nhất {LEAST} ký tự.")
+    plain = [normalize("NFC", typed), typed, normalize("NFD", typed)]
+    marked = [MARK + one for one in (text.rstrip(), *plain)]
+    return list(dict.fromkeys(plain + marked))
