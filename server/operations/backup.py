@@ -35,6 +35,7 @@ from server.operations.dumps import copy_database, restore_database, try_databas
 from server.operations.hashing import Hashing, digest_of
 from server.operations.passphrase import sealed_under, unsealed
 from server.operations.pool import Pool
+from server.operations.unpacking import Unpacking, is_empty
 from server.setup.machine import start_command
 from server.signatures.trust_files import ENDINGS
 from server.store import receipts
@@ -90,30 +91,30 @@ def make_backup(
 
 def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -> str:
     """Unpacks into an empty installation, checking every file; nothing is left when one fails."""
-    if config.data_dir.exists() and any(config.data_dir.iterdir()):
+    if not is_empty(config.data_dir):
         raise BackupFailed(f"{config.data_dir} không trống; khôi phục vào một thư mục mới.")
-    config.data_dir.mkdir(parents=True, exist_ok=True, mode=0o700)
     # Never into a folder that the operator keeps: a root taken out there must not come back.
     trust = (config.data_dir / TRUST).resolve()
     try:
-        with opened(source) as archive:
+        with Unpacking(config.data_dir) as unpacking, opened(source) as archive:
             listed = archive.listed
+            work = config.data_dir / ".restoring"
             folders = dict(_folders(config)) | {TRUST: trust}
-            for name, digest in listed.items():
+            # Keys first, for a mistyped passphrase not to cost hours of copying.
+            for name in sorted(listed, key=lambda name: name != KEYS):
                 kind, _, rest = name.partition("/")
-                folder = folders.get(kind, config.data_dir / ".restoring")
-                path = folder / (rest or name)
+                path = folders.get(kind, work) / (rest or name)
                 with archive.file(name) as file:
-                    require_same(name, place(path, file), digest)
-                if kind == "database":
-                    restore_database(config, path)
+                    require_same(name, unpacking.place(path, file), listed[name])
+                if name == KEYS and passphrase_file:
+                    _restore_keys(config, unsealed(path.read_bytes(), passphrase_file), unpacking)
+            # The database last: we do not empty one of PostgreSQL again.
+            for name in listed:
+                if name.startswith("database/"):
+                    restore_database(config, work / name.removeprefix("database/"))
                     _mark(config, archive.made_at)
-            if KEYS in listed and passphrase_file:
-                sealed = (config.data_dir / ".restoring" / KEYS).read_bytes()
-                _restore_keys(config, unsealed(sealed, passphrase_file))
-        shutil.rmtree(config.data_dir / ".restoring")
+        shutil.rmtree(work)
     except (OSError, tarfile.TarError, BackupFailed) as error:
-        shutil.rmtree(config.data_dir, ignore_errors=True)
         why = explained(error) or str(error)
         raise BackupFailed(f"Chưa khôi phục được: {why}") from error
     told = "" if passphrase_file and KEYS in listed else f" Chép khóa vào {config.keys_dir}."
@@ -212,10 +213,10 @@ def _add_keys(
     listed[KEYS] = hashlib.sha256(sealed).hexdigest()
 
 
-def _restore_keys(config: Config, packed: bytes) -> None:
+def _restore_keys(config: Config, packed: bytes, unpacking: Unpacking) -> None:
     with tarfile.open(fileobj=io.BytesIO(packed)) as keys:
         for entry in keys.getmembers():
-            place(config.keys_dir / Path(entry.name).name, member(keys, entry.name))
+            unpacking.place(config.keys_dir / Path(entry.name).name, member(keys, entry.name))
 
 
 def _sync(path: Path) -> None:

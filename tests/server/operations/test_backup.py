@@ -159,6 +159,45 @@ async def test_a_changed_archive_is_refused_and_leaves_nothing(tmp_path: Path, h
     assert not new.data_dir.exists()
 
 
+async def test_a_restore_goes_onto_new_disks(tmp_path: Path) -> None:
+    site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
+    async with site.running():
+        await fill(site)
+        await asyncio.to_thread(make_backup, site.config, archive, None)
+    new = fresh_config(tmp_path / "new")
+    for disk in (new.data_dir, new.recording_dir):
+        (disk / "lost+found").mkdir(parents=True)
+    (tmp_path / "cut.tar").write_bytes(archive.read_bytes()[:5000])
+    with pytest.raises(BackupFailed, match="Chưa khôi phục được"):
+        restore_backup(new, tmp_path / "cut.tar", None)
+    restore_backup(new, archive, None)
+    assert names(new.database_url) == ["Lò Văn Chung"]
+    assert (new.recording_dir / "lost+found").is_dir()
+
+
+@pytest.mark.parametrize("fault", ["passphrase", "a file is there"])
+async def test_a_restore_that_failed_can_be_run_again(
+    tmp_path: Path, passphrase: Path, addresses: Pair, fault: str
+) -> None:
+    site, archive = Site(tmp_path / "old", addresses[0]), tmp_path / "backup.tar"
+    async with site.running():
+        await fill(site)
+        await site.services.blobs.put("documents/two", b"%PDF-1.7 ...")
+        await asyncio.to_thread(make_backup, site.config, archive, passphrase)
+    new, disk = fresh_config(tmp_path / "new"), tmp_path / "disk"
+    new = replace(new, database_url=addresses[1] or new.database_url, keys_dir=disk / "keys")
+    new = replace(new, blob_url=(disk / "blobs").as_uri(), recording_dir=disk / "recordings")
+    theirs = disk / ("wrong" if fault == "passphrase" else "recordings/s1/0001.mka")
+    theirs.parent.mkdir(parents=True)
+    theirs.write_text("not the passphrase")
+    with pytest.raises(BackupFailed):
+        restore_backup(new, archive, theirs if fault == "passphrase" else passphrase)
+    assert [path for path in disk.rglob("*") if path.is_file()] == [theirs]
+    theirs.unlink()
+    restore_backup(new, archive, passphrase)
+    assert names(new.database_url) == ["Lò Văn Chung"]
+
+
 async def test_a_restore_never_overwrites(tmp_path: Path) -> None:
     site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
     async with site.running():
