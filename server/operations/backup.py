@@ -20,6 +20,7 @@ from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 from server.config import Config
+from server.keys import FILES
 from server.operations.archive import (
     FORMAT,
     KEYS,
@@ -35,7 +36,7 @@ from server.operations.dumps import copy_database, restore_database, try_databas
 from server.operations.hashing import Hashing, digest_of
 from server.operations.passphrase import sealed_under, unsealed
 from server.operations.pool import Pool
-from server.operations.unpacking import Unpacking, is_empty
+from server.operations.unpacking import OF_THE_DISK, Unpacking, is_empty
 from server.setup.machine import start_command
 from server.signatures.trust_files import ENDINGS
 from server.store import receipts
@@ -158,17 +159,34 @@ def _folders(config: Config) -> Iterator[tuple[str, Path]]:
 def files(config: Config) -> Iterator[tuple[str, Path]]:
     """All of them, by their names in a backup."""
     for kind, folder in _folders(config):
-        for name, path in _files(folder):
-            yield f"{kind}/{name}", path
+        for path in _files(folder, config.keys_dir):
+            yield f"{kind}/{path.relative_to(folder).as_posix()}", path
     for path in sorted(config.signing.trust_dir.glob("[!.]*")):  # links too, as it is read
         if path.suffix.lower() in ENDINGS and path.is_file():
             yield f"{TRUST}/{path.name}", path
 
 
-def _files(folder: Path) -> Iterator[tuple[str, Path]]:
-    for path in sorted(folder.rglob("*")) if folder.exists() else []:
-        if path.is_file() and not path.is_symlink():
-            yield path.relative_to(folder).as_posix(), path
+def _files(folder: Path, keys: Path | None = None, above: tuple[Path, ...] = ()) -> Iterator[Path]:
+    """Through links, as the server reads them, but never to the `keys`.
+
+    A folder that cannot be read, or a link to nothing, raises OSError: it is not left out silently.
+    """
+    if (real := folder.resolve()) in above:
+        return
+    try:
+        found = sorted(folder.iterdir())
+    except FileNotFoundError:
+        return  # nothing was written there yet, or it has just been destroyed
+    for path in found:
+        if path.is_symlink():
+            path.stat()
+            to = path.resolve()
+            if keys and (to.is_relative_to(keys) or keys.is_relative_to(to)):
+                continue
+        if path.is_file():
+            yield path
+        elif path.is_dir() and path.name != OF_THE_DISK:
+            yield from _files(path, keys, (*above, real))
 
 
 def _add(archive: tarfile.TarFile, name: str, path: Path, listed: dict[str, str]) -> None:
@@ -204,9 +222,15 @@ def _add_list(archive: tarfile.TarFile, listed: dict[str, str], pool: Pool | Non
 def _add_keys(
     archive: tarfile.TarFile, config: Config, passphrase_file: Path, listed: dict[str, str]
 ) -> None:
+    # They come back into one folder: of two with one name, the one that the server reads.
+    deepest_first = sorted(_files(config.keys_dir), key=lambda path: -len(path.parts))
+    found = {path.name: path for path in deepest_first}
+    if missing := sorted(set(FILES) - found.keys()):
+        told = {"folder": config.keys_dir, "missing": ", ".join(missing)}
+        raise BackupFailed(say("backup.no_keys", **told))
     inner = io.BytesIO()
     with tarfile.open(fileobj=inner, mode="w") as keys:
-        for name, path in _files(config.keys_dir):
+        for name, path in found.items():
             _add_bytes(keys, name, path.read_bytes())
     sealed = sealed_under(passphrase_file, inner.getvalue())
     _add_bytes(archive, KEYS, sealed)

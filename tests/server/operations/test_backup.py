@@ -159,6 +159,34 @@ async def test_a_changed_archive_is_refused_and_leaves_nothing(tmp_path: Path, h
     assert not new.data_dir.exists()
 
 
+async def test_what_lies_behind_links_is_backed_up(tmp_path: Path, passphrase: Path) -> None:
+    site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
+    async with site.running():
+        await fill(site)
+    old, disk = site.config, tmp_path / "disk"
+    disk.mkdir()
+    for path in (old.recording_dir / "s1", old.keys_dir / "master.key"):
+        path.symlink_to(path.rename(disk / path.name))
+    (disk / "s1/round").symlink_to(old.recording_dir)
+    (disk / "s1/keys").symlink_to(old.keys_dir)
+    make_backup(old, archive, passphrase)
+    new = fresh_config(tmp_path / "new")
+    restore_backup(new, archive, passphrase)
+    assert [path.name for path in (new.recording_dir / "s1").iterdir()] == ["0001.mka"]
+    assert (new.keys_dir / "master.key").read_bytes() == (disk / "master.key").read_bytes()
+    disk.rename(tmp_path / "unplugged")
+    with pytest.raises(FileNotFoundError, match="s1"):
+        make_backup(old, tmp_path / "without.tar", None)
+
+
+async def test_a_backup_does_not_claim_keys_that_it_lacks(tmp_path: Path, passphrase: Path) -> None:
+    site = Site(tmp_path / "old")
+    async with site.running():
+        elsewhere = replace(site.config, keys_dir=tmp_path / "no keys")
+    with pytest.raises(BackupFailed, match=r"master\.key"):
+        make_backup(elsewhere, tmp_path / "backup.tar", passphrase)
+
+
 async def test_a_restore_goes_onto_new_disks(tmp_path: Path) -> None:
     site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
     async with site.running():
