@@ -25,6 +25,10 @@ class BackupFailed(Exception):
     """A sentence for the operator. The target was left as it was."""
 
 
+class Unreadable(BackupFailed):
+    """The file was read, and is cut short or no backup at all."""
+
+
 class Archive:
     def __init__(self, tar: tarfile.TarFile, source: Path) -> None:
         self.tar = tar
@@ -62,9 +66,13 @@ def opened(source: Path) -> Iterator[Archive]:
 
 
 def listed_in(source: Path) -> dict[str, str]:
-    """Names and digests of what a backup holds. Raises BackupFailed, OSError, TarError."""
-    with opened(source) as archive:
-        return archive.listed
+    """Names and digests of what a backup holds, also one of a later version than this program:
+    those are there after the way back from an upgrade. Raises Unreadable, OSError."""
+    try:
+        with tarfile.open(source) as tar:
+            return dict(json.load(member(tar, LIST))["files"])
+    except (tarfile.TarError, BackupFailed, EOFError, ValueError, KeyError, TypeError) as error:
+        raise Unreadable(f"{source}: {error}") from error
 
 
 def require_same(name: str, found: str, digest: str) -> None:

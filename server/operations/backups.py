@@ -4,12 +4,12 @@ import fcntl
 import shutil
 import tarfile
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
 
 from server.config import Config
-from server.operations.archive import BackupFailed, listed_in
+from server.operations.archive import BackupFailed, Unreadable, listed_in
 from server.operations.backup import check_backup, files, make_backup
 from server.operations.backup_times import keep_outcome, staying
 from server.operations.pool import Pool
@@ -76,10 +76,8 @@ class _Series:
         self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
         for left in self.folder.glob(f".{self.name}-*.part"):
             left.unlink()
-        made = self.made()
-        pool = Pool(
-            self.folder / f"{self.name}-files", listed_in(made[max(made)]) if made else None
-        )
+        earlier, unreadable = self._earlier()
+        pool = Pool(self.folder / f"{self.name}-files", listed_in(earlier[-1]) if earlier else None)
         pool.folder.mkdir(exist_ok=True, mode=0o700)
         self._require_room(pool)
         target = self.folder / f"{self.name}-{now.astimezone(VIETNAM):{STAMP}}.tar"
@@ -89,14 +87,34 @@ class _Series:
         except BaseException:
             target.unlink()
             raise
+        if unreadable:  # told once, and only now: the old ones must not cost us a new one
+            aside = [path.replace(path.with_suffix(".damaged")).name for path in unreadable]
+            raise BackupFailed(say("backup.old_damaged", files=", ".join(aside)))
         return f"{said} {say('backup.checked', left=self._thin(pool, now))}"
 
     def made(self) -> dict[datetime, Path]:
+        """Under any other name than we gave it, a file is the operator's."""
         found = {}
         for path in self.folder.glob(f"{self.name}-*-*.tar"):
             stamp = path.stem.removeprefix(f"{self.name}-")
-            found[datetime.strptime(stamp, STAMP).replace(tzinfo=VIETNAM)] = path
+            with suppress(ValueError):
+                found[datetime.strptime(stamp, STAMP).replace(tzinfo=VIETNAM)] = path
         return found
+
+    def _earlier(self) -> tuple[list[Path], list[Path]]:
+        """The whole ones, oldest first, and the damaged ones. One that we may not read, or not
+        now, stops the thinning, and not the backup."""
+        whole, unreadable = [], []
+        for _, path in sorted(self.made().items()):
+            try:
+                listed_in(path)
+            except Unreadable:
+                unreadable.append(path)
+            except OSError:
+                continue
+            else:
+                whole.append(path)
+        return whole, unreadable
 
     def _require_room(self, pool: Pool) -> None:
         new = (path for name, path in files(self.config) if not pool.held(name, path))
@@ -113,6 +131,9 @@ class _Series:
         ahead = {time for time in made if time > now}
         stay = staying(made.keys() - ahead, self.config.upkeep.backup_keep) | ahead
         used = {digest for time in stay for digest in listed_in(made[time]).values()}
+        for path in set(self.folder.glob("*.tar")) - set(made.values()):
+            with suppress(Unreadable, PermissionError):  # else one that the operator keeps
+                used.update(listed_in(path).values())
         for time in made.keys() - stay:
             made[time].unlink()
         pool.thin(used)

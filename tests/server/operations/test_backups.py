@@ -231,3 +231,42 @@ def test_a_clock_that_was_ahead_neither_stops_backups_nor_thins_them(
         back_up(config, night)
         assert not due(night - dt.timedelta(seconds=20), dt.time(2, 29), outcome(config))
     assert len(list((tmp_path / "one/backups").glob("*-2027*.tar"))) == 2
+
+
+def test_a_backup_that_the_operator_renamed_stays_and_restores(
+    config: Config, tmp_path: Path
+) -> None:
+    config = replace(config, upkeep=replace(config.upkeep, backup_keep=1))
+    back_up(config, NIGHT)
+    (made,) = (tmp_path / "one/backups").glob("*.tar")
+    kept = made.rename(made.with_stem(f"{made.stem}-truoc-nang-cap"))
+    next(config.recording_dir.rglob("*.webm")).unlink()
+    back_up(config, NIGHT + DAY)
+    new = installation(tmp_path / "two")
+    restore_backup(new, kept, None)
+    assert list(new.recording_dir.rglob("*.webm"))
+
+
+@pytest.mark.parametrize("which", [0, 1], ids=["an older one", "the last"])
+def test_a_backup_that_is_cut_short_is_told_of_once_and_stops_no_other(
+    config: Config, tmp_path: Path, which: int
+) -> None:
+    folder = tmp_path / "one/backups"
+    for days in (0, 1):
+        back_up(config, NIGHT + days * DAY)
+    cut = sorted(folder.glob("*.tar"))[which]
+    os.truncate(cut, 100_000)
+    with pytest.raises(BackupFailed, match=cut.stem):
+        back_up(config, NIGHT + 2 * DAY)
+    assert "đang giữ 3 bản" in back_up(config, NIGHT + 3 * DAY)
+    assert cut.with_suffix(".damaged").exists()
+
+
+def test_backups_go_on_after_the_way_back_from_an_upgrade(
+    config: Config, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with monkeypatch.context() as later:
+        for module in ("backup", "archive"):
+            later.setattr(f"server.operations.{module}.head", lambda: "9999")
+        back_up(config, NIGHT)
+    assert "đang giữ 2 bản" in back_up(config, NIGHT + DAY)
