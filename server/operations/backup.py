@@ -100,7 +100,7 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
         with Unpacking(config.data_dir) as unpacking, opened(source) as archive:
             listed = archive.listed
             work = config.data_dir / ".restoring"
-            folders = dict(_folders(config)) | {TRUST: trust}
+            folders = dict(copied_folders(config)) | {TRUST: trust}
             # Keys first, for a mistyped passphrase not to cost hours of copying.
             for name in sorted(listed, key=lambda name: name != KEYS):
                 kind, _, rest = name.partition("/")
@@ -148,7 +148,7 @@ def check_backup(source: Path, passphrase_file: Path | None, scratch: Path) -> N
                 unsealed(path.read_bytes(), passphrase_file)
 
 
-def _folders(config: Config) -> Iterator[tuple[str, Path]]:
+def copied_folders(config: Config) -> Iterator[tuple[str, Path]]:
     """What is copied file by file. Blobs in S3 are backed up where they are."""
     blobs = urlsplit(config.blob_url)
     if blobs.scheme == "file":
@@ -158,7 +158,7 @@ def _folders(config: Config) -> Iterator[tuple[str, Path]]:
 
 def files(config: Config) -> Iterator[tuple[str, Path]]:
     """All of them, by their names in a backup."""
-    for kind, folder in _folders(config):
+    for kind, folder in copied_folders(config):
         for path in _files(folder, config.keys_dir):
             yield f"{kind}/{path.relative_to(folder).as_posix()}", path
     for path in sorted(config.signing.trust_dir.glob("[!.]*")):  # links too, as it is read

@@ -1,6 +1,7 @@
 """Scheduled backups: made, restored into a scratch place, and the old ones thinned."""
 
 import fcntl
+import fnmatch
 import shutil
 import tarfile
 from collections.abc import Iterator
@@ -10,12 +11,12 @@ from pathlib import Path
 
 from server.config import Config
 from server.operations.archive import BackupFailed, Unreadable, listed_in
-from server.operations.backup import check_backup, files, make_backup
+from server.operations.backup import check_backup, copied_folders, files, make_backup
 from server.operations.backup_times import keep_outcome, staying
 from server.operations.pool import Pool
 from server.operations.words import size
 from server.session.log.times import VIETNAM
-from server.store import accounts
+from server.store import accounts, stored_files
 from server.store.database import Connection, Database
 from server.store.schema import current, head
 from server.texts import say
@@ -34,7 +35,7 @@ def back_up(config: Config, now: datetime) -> str:
         if row is None:
             raise BackupFailed(say("backup.empty"))
         try:
-            said = _Series(config, config.upkeep.backup_dir, str(row["id"])).add(now)
+            said = _Series(config, database, config.upkeep.backup_dir, str(row["id"])).add(now)
         except (BackupFailed, OSError, tarfile.TarError) as error:
             why = explained(error) or str(error)
             database.write_now(keep_outcome, why, now)
@@ -67,8 +68,8 @@ def _alone(config: Config) -> Iterator[None]:
 class _Series:
     """The backups of one installation; another may keep its own in the same folder."""
 
-    def __init__(self, config: Config, folder: Path, installation: str) -> None:
-        self.config, self.folder = config, folder
+    def __init__(self, config: Config, database: Database, folder: Path, installation: str) -> None:
+        self.config, self.database, self.folder = config, database, folder
         self.name = f"chibo-{installation[:6]}"
 
     def add(self, now: datetime) -> str:
@@ -90,6 +91,7 @@ class _Series:
         if unreadable:  # told once, and only now: the old ones must not cost us a new one
             aside = [path.replace(path.with_suffix(".damaged")).name for path in unreadable]
             raise BackupFailed(say("backup.old_damaged", files=", ".join(aside)))
+        self._require_folders(target, earlier)
         return f"{said} {say('backup.checked', left=self._thin(pool, now))}"
 
     def made(self) -> dict[datetime, Path]:
@@ -115,6 +117,28 @@ class _Series:
             else:
                 whole.append(path)
         return whole, unreadable
+
+    def _require_folders(self, new: Path, earlier: list[Path]) -> None:
+        """A folder that has lost all that should last of an earlier backup is a disk that is not
+        mounted. Thinned night by night, the backups would lose its files as well."""
+        stored = {f"blobs/{name}" for name in self.database.write_now(stored_files.names)}
+        there = listed_in(new)
+        for names in map(listed_in, earlier):  # one at a time: years of segments make long lists
+            lasting = {
+                "blobs": stored.intersection(names),
+                # Manifests outlast the moving and the destruction of a recording.
+                "recordings": set(fnmatch.filter(names, "recordings/*/manifest.jsonl")),
+            }
+            for kind, folder in copied_folders(self.config):
+                if lasting[kind] and not any(name in there for name in lasting[kind]):
+                    self._drop_repeat(new, earlier[-1])
+                    raise BackupFailed(say("backup.folder_away", folder=folder))
+
+    def _drop_repeat(self, new: Path, last: Path) -> None:
+        """It is tried again every hour: of one day, what the next holds too need not stay."""
+        days = {time.date() for time, path in self.made().items() if path in (new, last)}
+        if len(days) == 1 and listed_in(last).keys() <= listed_in(new).keys():
+            last.unlink()
 
     def _require_room(self, pool: Pool) -> None:
         new = (path for name, path in files(self.config) if not pool.held(name, path))

@@ -16,6 +16,10 @@ def known(conn: Connection, names: Collection[str]) -> set[str]:
     return set(conn.execute(select(_f.name).where(_f.name.in_(names))).scalars())
 
 
+def names(conn: Connection) -> set[str]:
+    return set(conn.execute(select(_f.name)).scalars())
+
+
 def add(conn: Connection, name: str, sha256: str) -> None:
     """Unless it is listed."""
     with suppress(IntegrityError), conn.begin_nested():

@@ -24,7 +24,7 @@ from server.operations.copies import StillACopy, take_over
 from server.portal.documents import findings
 from server.reports.bundle import LOG, unpacked
 from server.session.log.times import VIETNAM
-from server.store import papers, schema, submission
+from server.store import papers, schema, stored_files, submission
 from server.store.database import Database
 from server.store.whole import damage
 from server.submission.papers import may_leave
@@ -270,3 +270,31 @@ def test_backups_go_on_after_the_way_back_from_an_upgrade(
             later.setattr(f"server.operations.{module}.head", lambda: "9999")
         back_up(config, NIGHT)
     assert "đang giữ 2 bản" in back_up(config, NIGHT + DAY)
+
+
+@pytest.mark.parametrize("kind", ["recordings", "blobs"])
+def test_a_disk_that_is_not_mounted_makes_no_good_backup_and_costs_no_old_one(
+    config: Config, tmp_path: Path, kind: str
+) -> None:
+    config = replace(config, upkeep=replace(config.upkeep, backup_keep=1))
+    database = Database(config.database_url)
+    database.write_now(stored_files.put, f"report/{HELD}.zip", "0" * 64)
+    database.close()
+    back_up(config, NIGHT)
+    folder = config.data_dir / kind
+    disk = folder.rename(tmp_path / "disk")
+    (folder / "meanwhile").mkdir(parents=True)
+    (folder / "meanwhile/manifest.jsonl").write_text("{}")
+    for hours in (1, 2, 3, 24):  # the good one stays, and one of each day beside it
+        with pytest.raises(BackupFailed, match=str(folder)):
+            back_up(config, NIGHT + dt.timedelta(hours=hours))
+    assert len(list((tmp_path / "one/backups").glob("*.tar"))) == 3
+    shutil.copytree(disk, folder, dirs_exist_ok=True)
+    assert "đang giữ 1 bản" in back_up(config, NIGHT + 3 * DAY)
+
+
+def test_what_was_removed_on_purpose_is_not_missed(config: Config) -> None:
+    back_up(config, NIGHT)
+    shutil.rmtree(config.recording_dir / HELD / "segments")
+    shutil.rmtree(config.data_dir / "blobs")  # none of which the database lists
+    assert "khôi phục thử" in back_up(config, NIGHT + DAY)
