@@ -13,6 +13,7 @@ from contextlib import closing, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from getpass import getuser
+from http.client import HTTPException
 from pathlib import Path
 from typing import Any, BinaryIO, TypeVar
 from urllib.parse import urlsplit
@@ -111,18 +112,22 @@ def programs(plan: Plan) -> list[Program]:
         "CHIBO_MEDIA_TLS_CERT": plan.env.get("CHIBO_MEDIA_TLS_CERT") or config.tls_cert,
         "CHIBO_MEDIA_TLS_KEY": plan.env.get("CHIBO_MEDIA_TLS_KEY") or config.tls_key,
     }
-    found = [Program(f"{kind}/app", ("app",), env, app_ready(local, ("database",)))]
+    ready = app_ready(local, ("database",))
+    found = [Program(f"{kind}/app", ("app",), env, ready, hangs=silent(local))]
     if plan.media:
         ready = app_ready(local, ("media",))
         port = int(env.get("CHIBO_MEDIA_PORT") or 7880)
-        held = (env.get("CHIBO_MEDIA_HOST") or "127.0.0.1", port) if port else None
-        found.append(Program(f"{kind}/media", ("media",), env, ready, held))
+        host = env.get("CHIBO_MEDIA_HOST") or "127.0.0.1"
+        url = f"{'https' if env['CHIBO_MEDIA_TLS_CERT'] else 'http'}://{reachable(host)}:{port}"
+        held, hangs = ((host, port), silent(url)) if port else (None, None)
+        found.append(Program(f"{kind}/media", ("media",), env, ready, held, hangs))
     if kind == "cell":
         # The recorder's links to the engine are inside this machine or network.
         internal = env | {"LIVEKIT_INTERNAL_URL": _socket_url(config.livekit_internal_url)}
-        ready = app_ready(local, ("recorder",))
-        found.append(Program(f"{kind}/recorder", ("recorder",), internal, ready))
-    found.append(Program(f"{kind}/worker", ("worker",), env, app_ready(local, ("worker",))))
+        ready, hangs = app_ready(local, ("recorder",)), missed(local, "recorder")
+        found.append(Program(f"{kind}/recorder", ("recorder",), internal, ready, hangs=hangs))
+    ready, hangs = app_ready(local, ("worker",)), missed(local, "worker")
+    found.append(Program(f"{kind}/worker", ("worker",), env, ready, hangs=hangs))
     if config.words.recognises:
         found.append(Program(f"{kind}/scribe", ("scribe",), env, _not_waited_for))
     return found
@@ -132,18 +137,27 @@ async def _not_waited_for() -> bool:
     return True
 
 
-def readiness(url: str, timeout: float) -> dict[str, Any] | None:
-    """What the application there says of itself; None if nothing of ours answers."""
+def _body(url: str, timeout: float) -> bytes | None:
+    """Of the answer, whatever its status; None if there is none."""
     context = ssl.create_default_context() if url.startswith("https") else None
     if context:  # this machine asks itself
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    direct = urllib.request.ProxyHandler({})
+    opener = urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=context))
     try:
-        with urllib.request.urlopen(f"{url}/readyz", timeout=timeout, context=context) as answer:
-            body = answer.read()
-    except urllib.error.HTTPError as error:
-        body = error.read()
-    except (OSError, ValueError):
+        try:
+            answer = opener.open(url, timeout=timeout)
+        except urllib.error.HTTPError as error:
+            answer = error
+        with answer:
+            return bytes(answer.read())
+    except (OSError, ValueError, HTTPException):
         return None
+
+
+def readiness(url: str, timeout: float) -> dict[str, Any] | None:
+    """What the application there says of itself; None if nothing of ours answers."""
+    body = _body(f"{url}/readyz", timeout) or b""
     try:
         said = json.loads(body)
     except ValueError:
@@ -162,6 +176,26 @@ def app_ready(url: str, checks: tuple[str, ...]) -> Probe:
         return await asyncio.to_thread(ask)
 
     return ready
+
+
+def silent(url: str) -> Probe:
+    """Whether the process there gives no answer at all."""
+
+    async def hangs() -> bool:
+        return await asyncio.to_thread(_body, f"{url}/healthz", 3) is None
+
+    return hangs
+
+
+def missed(url: str, check: str) -> Probe:
+    """Whether the application hears nothing of a process, though it would."""
+
+    async def hangs() -> bool:
+        said = await asyncio.to_thread(readiness, url, 3)
+        checks = said["checks"] if said else {}
+        return checks.get("database") == "ok" and checks.get(check) == "away"
+
+    return hangs
 
 
 def prepare(config: Config) -> str | None:
@@ -246,8 +280,7 @@ async def run_until_told(
 
     async def starting() -> None:
         await supervisor.healthy(START_SECONDS)
-        if after:
-            await after()
+        await asyncio.gather(supervisor.watch(), *([after()] if after else []))
 
     begun, told = asyncio.create_task(starting()), asyncio.create_task(stop.wait())
     try:

@@ -1,8 +1,9 @@
 """Keeps the processes of one or more installations running, under one log.
 
-A child that dies is started again at once, then ever more slowly while it keeps dying. Children
-live in sessions of their own, so that Ctrl-C reaches only the supervisor, which stops them in
-order; should the supervisor itself be killed, the kernel tells them.
+A child that dies is started again at once, then ever more slowly while it keeps dying; one that
+hangs is killed for that. Children live in sessions of their own, so that Ctrl-C reaches only the
+supervisor, which stops them in order; should the supervisor itself be killed, the kernel tells
+them.
 """
 
 import asyncio
@@ -30,6 +31,7 @@ STOP_SECONDS = 4.0  # from SIGTERM to SIGKILL; all are told at once
 FIRST_PAUSE, LONGEST_PAUSE = 0.1, 10.0  # seconds before a restart; doubled while it keeps dying
 STEADY_SECONDS = 10.0  # a child that lived this long is started again without any pause
 PROBE_EVERY = 0.1
+WATCH_EVERY, HUNG = 10.0, 4  # seconds between looks at a child; so many in a row find it hung
 IN_VAIN = 3  # starts of a child during which nothing became of it
 
 # Ourselves; -P: not what happens to be called `server` in the folder where we were started.
@@ -48,7 +50,8 @@ class NotHealthy(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Program:
-    """One process: `chibo <command>` with these settings; `ready` says when it can be used.
+    """One process: `chibo <command>` with these settings; `ready` says when it can be used,
+    `hangs` that it does nothing now.
 
     `port` is a host and a port that we hold open for it: who connects while it is down waits until
     it is back and is not refused. It finds the sockets by the numbers in CHIBO_MEDIA_FDS.
@@ -59,6 +62,7 @@ class Program:
     env: Mapping[str, str]
     ready: Probe
     port: tuple[str, int] | None = None
+    hangs: Probe | None = None
 
 
 @dataclass(slots=True)
@@ -72,7 +76,7 @@ class Child:
 
 
 class Supervisor:
-    """Owns the children. Use: `start`, `healthy`, then `run` until a signal, or `stop`."""
+    """Owns the children. Use: `start`, `healthy`, `watch`, `stop`."""
 
     def __init__(self, programs: list[Program], output: BinaryIO | None = None) -> None:
         self.children = [Child(program) for program in programs]
@@ -102,6 +106,10 @@ class Supervisor:
                 raise NotHealthy([child.program.name for child in waiting], ended=False)
             await asyncio.sleep(PROBE_EVERY if waiting else 0)
 
+    async def watch(self) -> None:
+        """Kills children that hang, until it is cancelled."""
+        await asyncio.gather(*map(_watch, self.children))
+
     async def stop(self) -> None:
         """Ends all children: kindly, then by force. Returns within five seconds."""
         self._stopping = True
@@ -129,8 +137,7 @@ class Supervisor:
         pause = 0.0
         while not self._stopping:
             child.started_at = time.monotonic()
-            child.process = await self._spawn(child.program, [s.fileno() for s in child.held])
-            code = await child.process.wait()
+            code = await self._live(child)
             if self._told_to_stop():
                 return
             lived = time.monotonic() - child.started_at
@@ -139,6 +146,15 @@ class Supervisor:
             log.error("ended", child=child.program.name, status=code, again_in=round(pause, 1))
             child.process = None
             await asyncio.sleep(pause)
+
+    async def _live(self, child: Child) -> int | None:
+        """Its exit status; None if it could not be begun, for want of memory or of rights."""
+        try:
+            child.process = await self._spawn(child.program, [s.fileno() for s in child.held])
+        except OSError as error:
+            log.error("not_begun", child=child.program.name, reason=str(error))
+            return None
+        return await child.process.wait()
 
     def _told_to_stop(self) -> bool:
         return self._stopping  # it may have changed during an await, which mypy cannot know
@@ -175,6 +191,19 @@ class Supervisor:
             start_new_session=True,
             preexec_fn=die_with_parent(os.getpid()),
         )
+
+
+async def _watch(child: Child) -> None:
+    """Looks are counted, not seconds: after the whole machine stood still nobody has hung."""
+    looks = 0
+    while child.program.hangs is not None:
+        process = child.process
+        await asyncio.sleep(WATCH_EVERY)
+        looks = looks + 1 if await child.program.hangs() and child.process is process else 0
+        if looks >= HUNG:
+            log.error("hangs", child=child.program.name)
+            _tell(child, signal.SIGKILL)
+            looks = 0
 
 
 def pause_after(lived: float, pause: float) -> float:

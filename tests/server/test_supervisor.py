@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 
+from server import launch
 from server.supervisor import (
     STOP_SECONDS,
     NotHealthy,
@@ -65,6 +66,54 @@ async def test_a_killed_child_comes_back_by_itself(supervisor: Supervisor) -> No
     assert child.process is not None
     assert child.process.pid != first
     assert child.restarts == 1
+
+
+async def test_so_does_one_that_hangs(
+    supervisor: Supervisor, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("server.supervisor.WATCH_EVERY", 0.05)
+    monkeypatch.setattr("server.supervisor.HUNG", 2)
+    child = supervisor.children[0]
+    url = f"http://127.0.0.1:{child.program.env['CHIBO_MEDIA_PORT']}"
+    child.program = replace(child.program, hangs=launch.silent(url))
+    while await child.program.hangs():  # its port opens before it answers
+        pass
+    first, watching = child.process, asyncio.create_task(supervisor.watch())
+    await asyncio.sleep(1)
+    assert first.returncode is None
+    first.send_signal(signal.SIGSTOP)
+    assert await asyncio.wait_for(first.wait(), 30) == -signal.SIGKILL
+    watching.cancel()
+    await supervisor.healthy(60)
+    assert child.restarts == 1
+
+
+@pytest.mark.parametrize(
+    ("said", "hangs"),
+    [
+        ({"checks": {"database": "ok", "worker": "away"}}, True),
+        ({"checks": {"database": "ok", "worker": "idle"}}, False),
+        ({"checks": {"database": "full", "worker": "away"}}, False),
+        (None, False),
+    ],
+)
+async def test_nobody_is_blamed_for_a_silence_that_has_another_cause(
+    said: dict | None, hangs: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(launch, "readiness", lambda url, timeout: said)
+    assert await launch.missed("", "worker")() == hangs
+
+
+async def test_a_program_that_cannot_be_begun_is_given_up_at_once(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    monkeypatch.setattr("server.supervisor.CHIBO", (str(tmp_path / "gone"),))
+    supervisor = Supervisor([media(free_port())])
+    await supervisor.start()
+    with pytest.raises(NotHealthy) as why:
+        await supervisor.healthy(20)
+    await supervisor.stop()
+    assert why.value.ended
 
 
 def test_a_steady_child_is_restarted_at_once_and_a_dying_one_ever_more_slowly() -> None:
