@@ -376,8 +376,7 @@ async def a_member_replies_and_reads(stack: Stack, browser: Browser, chung: Scre
     await thinh.look("54-document")
     await thinh.press("Quay lại")
     await thinh.sees("Đã đọc hết")
-    await chung.page.reload()
-    await chung.sees("Xin vắng: Đi biển")
+    await chung.sees("Xin vắng: Đi biển")  # by itself
     await chung.sees(re.compile("1 đồng chí đã đọc"))
     await chung.look("55-convened")
     await put_off_and_called_off(chung, thinh)

@@ -22,6 +22,7 @@
   import DraftForm from './DraftForm.svelte';
   import SummonsList from './SummonsList.svelte';
   import Earlier from '../course/Earlier.svelte';
+  import { watch } from '../issuing/issued';
   import { door } from '../member/sessions';
 
   let { id }: { id: string } = $props();
@@ -43,6 +44,16 @@
     );
   }
   $effect(load);
+
+  // Messages go out and answers come in while the secretary looks at whom to phone.
+  const summoned = $derived(session?.stage === 'convened' || session?.stage === 'waiting');
+  $effect(() => (summoned ? watch(() => void follow(), 10_000) : undefined));
+
+  async function follow() {
+    const asked = session;
+    const answer = await get<SessionDetail>(`/api/sessions/${id}`).catch(() => null);
+    if (answer && session === asked) session = answer; // else it was changed here meanwhile
+  }
 
   const draft = $derived<Draft | null>(
     session && {
