@@ -1,6 +1,7 @@
 """From the link that an empty installation prints to a cell whose secretary can summon it."""
 
 import asyncio
+import re
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from datetime import UTC, datetime
@@ -122,10 +123,17 @@ async def test_an_empty_installation_leads_to_a_first_session(tmp_path: Path) ->
         own = "#" + invitation.partition("#")[2]
         leader = await enter(browser, cell, own, "Lò Văn Chung", "0900000202")
         await press(leader, "Chi bộ: Chi bộ bản Pú Nhung")
-        await expect(steps(leader).get_by_role("listitem")).to_have_count(3)
+        await expect(steps(leader).get_by_role("listitem")).to_have_count(4)
         await well_made(leader, "first-steps-secretary")
         await press(leader, "Ghi văn bản")
         await expect(leader.get_by_role("tab", selected=True)).to_have_text("Điều kiện họp")
+        await press(leader, "Thêm văn bản")
+        await leader.get_by_label("Số văn bản").fill("12-CV/ĐU")
+        await leader.get_by_label("Ngày ban hành").fill("01/01/2026")
+        await leader.get_by_label("Có hiệu lực đến hết ngày").fill("31/12/2099")
+        await leader.get_by_label("Có hiệu lực đến hết ngày").press("Enter")
+        await expect(steps(leader).get_by_role("listitem").first).to_have_class(re.compile("done"))
+        await expect(steps(leader)).to_contain_text("Đã ghi 0, cần 1 đồng chí")
         await press_tab(leader, "Đảng viên")
         await press(leader, "Sửa Lò Văn Chung", "Cấp thẻ mã")
         card = leader.get_by_role("dialog", name="Thẻ mã của đồng chí Lò Văn Chung")

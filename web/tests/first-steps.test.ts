@@ -37,9 +37,10 @@ test('at a committee somebody must follow the cells', () => {
   expect(done(now({ kind: 'committee', members }))).toBe('xxx--');
 });
 
-test('a leader needs a permit that still runs, and everybody a way to enter', () => {
+test('a leader needs a permit that still runs, enough who are away, and everybody a way to enter', () => {
   const permit = (valid_until: string) => ({ valid_until }) as Authorisation;
+  const away = (cannot_meet: number) => ({ cannot_meet, needed: 2 });
   const entered = { ...chung, has_factor: true };
-  expect(done(leadersSteps('c1', [permit('2020-01-01')], [chung], []))).toBe('---');
-  expect(done(leadersSteps('c1', [permit('2999-01-01')], [entered], []))).toBe('xx-');
+  expect(done(leadersSteps('c1', [permit('2020-01-01')], [chung], away(1), []))).toBe('----');
+  expect(done(leadersSteps('c1', [permit('2999-01-01')], [entered], away(2), []))).toBe('xxx-');
 });

@@ -1,5 +1,12 @@
 /** What an installation, and then its cell, still lacks before a first session, in this order. */
-import type { Authorisation, Cell, Member, Peer, SessionListed } from '$lib/api/types';
+import type {
+  Authorisation,
+  Cell,
+  EligibilityView,
+  Member,
+  Peer,
+  SessionListed,
+} from '$lib/api/types';
 import { texts } from '$lib/i18n';
 import type { Step } from '$lib/ui/steps';
 import { firstSteps } from '$texts/vi/first-steps';
@@ -68,6 +75,7 @@ export function leadersSteps(
   cell: string,
   permits: readonly Authorisation[],
   members: readonly Member[],
+  { cannot_meet: away, needed }: Pick<EligibilityView, 'cannot_meet' | 'needed'>,
   [draft]: readonly SessionListed[],
 ): Step[] {
   const without = members.filter((member) => !member.left_at && !member.has_factor).length;
@@ -76,6 +84,12 @@ export function leadersSteps(
       label: t('permit'),
       done: permits.some(holds),
       act: { label: t('permit.do'), href: `/chi-bo/${cell}?phan=permit` },
+    },
+    {
+      label: t('reasons'),
+      help: t('reasons.help', { away, needed }),
+      done: away >= needed,
+      act: { label: t('cards.do'), href: `/chi-bo/${cell}?phan=members` },
     },
     {
       label: t('cards'),

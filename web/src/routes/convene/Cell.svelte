@@ -26,6 +26,8 @@
   let about = $state.raw<Cell | null>(null);
   let sessions = $state.raw<SessionListed[] | null>(null);
   let trouble = $state('');
+  /** Permits entered since the page was opened: what they decide is asked for anew. */
+  let permits = $state(0);
 
   $effect(() => {
     Promise.all([get<Cells>('/api/cells'), get<Sessions>('/api/sessions')]).then(
@@ -110,7 +112,7 @@
   />
   <div class="panel" role="tabpanel" id="cell-{tab}" aria-labelledby="cell-tab-{tab}">
     {#if beginning}
-      <FirstSteps {cell} part={tab} sessions={sessions ?? []} />
+      {#key permits}<FirstSteps {cell} part={tab} sessions={sessions ?? []} />{/key}
     {/if}
     {#if tab === 'sessions'}
       <div class="head">
@@ -153,8 +155,8 @@
     {:else if tab === 'above'}
       <FromAbove {cell} />
     {:else}
-      <Eligibility {cell} />
-      <Permits {cell} issuer={about?.committee ?? ''} />
+      {#key permits}<Eligibility {cell} />{/key}
+      <Permits {cell} issuer={about?.committee ?? ''} added={() => permits++} />
     {/if}
   </div>
 </main>

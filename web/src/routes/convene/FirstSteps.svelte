@@ -4,6 +4,7 @@
   import type {
     Authorisation,
     Authorisations,
+    EligibilityView,
     Member,
     Members,
     SessionListed,
@@ -14,7 +15,7 @@
   /** `part` is the part of the page that is open: what was done there counts once it is left. */
   let { cell, part, sessions }: { cell: string; part: string; sessions: SessionListed[] } =
     $props();
-  let found = $state.raw<{ permits: Authorisation[]; members: Member[] } | null>(null);
+  let found = $state.raw<[Authorisation[], Member[], EligibilityView] | null>(null);
 
   // Without them the page works as ever, so a failure needs no words here.
   $effect(() => {
@@ -22,11 +23,12 @@
     Promise.all([
       get<Authorisations>(`/api/cells/${cell}/authorisations`),
       get<Members>(`/api/cells/${cell}/members`),
+      get<EligibilityView>(`/api/cells/${cell}/eligibility`),
     ]).then(
-      ([{ authorisations: permits }, { members }]) => (found = { permits, members }),
+      ([{ authorisations }, { members }, sum]) => (found = [authorisations, members, sum]),
       () => {},
     );
   });
 </script>
 
-{#if found}<NextSteps steps={leadersSteps(cell, found.permits, found.members, sessions)} />{/if}
+{#if found}<NextSteps steps={leadersSteps(cell, ...found, sessions)} />{/if}

@@ -15,7 +15,12 @@
   import { convene } from '$texts/vi/convene';
   import { dayInWords, holds } from './agenda';
 
-  let { cell, issuer: usual }: { cell: string; issuer: string } = $props();
+  interface Props {
+    cell: string;
+    issuer: string;
+    added: () => void;
+  }
+  let { cell, issuer: usual, added }: Props = $props();
   const t = texts(convene);
   let permits = $state.raw<Authorisation[] | null>(null);
   let adding = $state(false);
@@ -47,6 +52,7 @@
       adding = false;
       number = date = valid = '';
       load();
+      added();
     } catch (error) {
       trouble = sentence(error);
     } finally {

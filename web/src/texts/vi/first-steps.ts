@@ -42,6 +42,9 @@ export const firstSteps = {
   // The secretary, whose cell has not met here yet.
   permit: 'Ghi văn bản cấp trên cho phép họp trực tuyến',
   'permit.do': 'Ghi văn bản',
+  reasons: 'Ghi lý do của các đồng chí không họp tập trung được',
+  'reasons.help':
+    'Đã ghi {away}, cần {needed} đồng chí mới được họp trực tuyến. Bấm “Sửa” bên tên, rồi chọn “Lý do không họp tập trung được”.',
   cards: 'Mời đảng viên đăng nhập, cấp thẻ mã',
   'cards.help':
     'Còn {n} đồng chí. Bấm “Sửa” bên tên, rồi “Mời đăng nhập lần đầu”; ai không quen mở khóa bằng điện thoại thì “Cấp thẻ mã”.',
