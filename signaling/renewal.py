@@ -14,7 +14,7 @@ from pathlib import Path
 import uvicorn
 
 log = logging.getLogger(__name__)
-EVERY = 60.0  # seconds
+EVERY = 5.0  # seconds; readiness reads the files, and must not be well long before we are
 
 
 class Certificate:
@@ -22,7 +22,7 @@ class Certificate:
 
     def __init__(self, context: ssl.SSLContext, cert: str, key: str) -> None:
         self._context, self._files = context, (cert, key)
-        self._seen = self._times()
+        self._seen = self._refused = self._times()
 
     async def keep(self) -> None:
         while True:
@@ -31,14 +31,16 @@ class Certificate:
 
     def refresh(self) -> None:
         """The files are written one after the other: until they fit, the former stays."""
+        times = self._times()
+        if times == self._seen:
+            return
         try:
-            times = self._times()
-            if times == self._seen:
-                return
             renewed = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
             renewed.load_cert_chain(*self._files)
         except (OSError, ssl.SSLError) as error:
-            log.warning("the new certificate cannot be used: %s", error)
+            if times != self._refused:
+                log.warning("the new certificate cannot be used: %s", error)
+            self._refused = times
             return
         # Not loaded into the context at work, which keeps a certificate of another kind of key
         # beside it and may prefer that. It is called for clients that name no host, too.
@@ -47,7 +49,10 @@ class Certificate:
         log.info("the certificate was renewed")
 
     def _times(self) -> list[int]:
-        return [Path(file).stat().st_mtime_ns for file in self._files]
+        try:
+            return [Path(file).stat().st_mtime_ns for file in self._files]
+        except OSError:
+            return []
 
 
 class RenewingServer(uvicorn.Server):
