@@ -32,16 +32,15 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     The nonce changes when a vote opens and closes: the recorder then states at once where it is.
     """
     services, jobs = call.services, []
-    running = frozenset(await services.database.read(sessions.to_record))
-    mine = running
     asked = call.request.query_params
     recorder = asked.get("recorder", "")
-    if recorder:
-        if not sharing.NAME.fullmatch(recorder):
-            raise BadInput("recorder_name")
-        mine = await sharing.share(services.database, running, recorder)
+    if recorder and not sharing.NAME.fullmatch(recorder):
+        raise BadInput("recorder_name")
+    # Before the database is asked, which a full disk stops too.
     services.senses.hear(recorder, asked.get("problem", "")[:200], call.now)
     services.senses.hear_of_overload(asked.get("overloaded", ""), call.now)
+    running = frozenset(await services.database.read(sessions.to_record))
+    mine = await sharing.share(services.database, running, recorder) if recorder else running
     may_caption = mine and services.config.words.captions
     captioned = await services.database.read(transcripts.captioned, call.now) if may_caption else ()
     services.recipients.keep(running)

@@ -20,9 +20,10 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
+from server.http.errors import Unavailable
 from server.operations.condition import Alarm, Backups, Condition, alarms_of
 from server.operations.looking import Senses, look
-from server.operations.receivers import Webhook
+from server.operations.receivers import Webhook, message
 from server.operations.telling import News, Told, news, unheard
 from server.operations.watchman import Watchman
 from server.operations.words import shown
@@ -394,7 +395,20 @@ async def test_a_recorder_that_was_too_slow_is_known_to_every_process_for_a_nigh
             assert ("overloaded" in codes) == stands
 
 
-async def test_so_is_an_engine(tmp_path: Path) -> None:
+async def test_a_recorder_that_cannot_write_is_heard_though_the_database_cannot_either(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def full(*_: Any) -> None:
+        raise Unavailable("disk_full")
+
+    async with installation(tmp_path) as site:
+        monkeypatch.setattr("server.recordings.sharing.share", full)
+        asked = "/api/recorder/jobs?recorder=one/0123abcd&problem=full"
+        assert (await site.browser()("GET", asked, headers=KEY)).status_code == 503
+        assert (await readiness(site))[1]["checks"]["recorder"] == "refused"
+
+
+async def test_an_engine_tells_of_its_overload_too(tmp_path: Path) -> None:
     async with answering(200, overload.headers(30)) as address:
         site = Site(tmp_path, LIVEKIT_INTERNAL_URL=address)
         async with site.running():
