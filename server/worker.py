@@ -99,7 +99,7 @@ class Worker:
         self.escort = Escort(services, self.client)
         self.mover, self.destroyer = Mover(services), Destroyer(services, self.escort)
         self.watchman = Watchman(services, Senses(), speaks=False, others=self._with_app)
-        self._committee_away: bool | None = None  # None: a worker before us may have noted it
+        self._noted: dict[str, bool] = {}  # what is missing, a worker before us may have noted
         self._leading = asyncio.Event()
         self._something_queued, self._something_taken = asyncio.Event(), asyncio.Event()
         self._tasks: list[asyncio.Task[None]] = []
@@ -256,19 +256,16 @@ class Worker:
         due = [s for s in (*running, *ended) if self._is_due(s)]
         unlinked = bool(due) and await database.read(submission.committee) is None
         if unlinked or not (running or ended):
-            await self._note_committee(away=False)  # nobody is missed
-            return
-        await asyncio.gather(*(self._witness_one(session_id) for session_id in due))
+            await self._note("committee_away", False)  # nobody is missed
+        else:
+            await asyncio.gather(*(self._witness_one(session_id) for session_id in due))
+        await self._note("history_differs", any(one.differs for one in followers.values()))
 
-    async def _note_committee(self, away: bool) -> None:
+    async def _note(self, name: str, stands: bool) -> None:
         """For the watchmen, of whom another process may be the one that speaks."""
-        if away != self._committee_away:
-            write, now = self.services.database.write, self.services.clock()
-            if away:
-                await write(upkeep.put, "committee_away", {}, now)
-            else:
-                await write(upkeep.forget, "committee_away")
-            self._committee_away = away
+        if stands != self._noted.get(name):
+            await self.services.database.write(upkeep.note, name, stands, self.services.clock())
+            self._noted[name] = stands
 
     def _is_due(self, session_id: str) -> bool:
         follower = self.witness.followers.get(session_id)
@@ -285,7 +282,9 @@ class Worker:
         except (PeerAway, PeerRefused, BadCountersignature, AppAway) as error:
             log.warning("not_witnessed", session=session_id, reason=str(error))
             problem = error
+        differs = isinstance(problem, PeerRefused) and problem.code == "history_differs"
         if follower := self.witness.followers.get(session_id):
             follower.again(self.services.clock(), problem is not None)
+            follower.differs = differs or (follower.differs and problem is not None)
         if not isinstance(problem, AppAway):
-            await self._note_committee(away=problem is not None)
+            await self._note("committee_away", problem is not None and not differs)

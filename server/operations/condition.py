@@ -60,6 +60,7 @@ class Condition:
     damaged: int = 0  # sessions of which something that is kept was found damaged
     waiting_since: datetime | None = None  # the oldest delivery that was not taken
     committee_away: datetime | None = None  # since when it countersigns nothing of a session
+    history_differs: bool = False  # it holds other lines of a session than we send
     unsent: Mapping[str, datetime] = field(default_factory=dict)  # alarms, by who did not get them
     clock_jumped: tuple[datetime, float] | None = None  # when, and by how many seconds
     overloaded_at: datetime | None = None  # when pictures last had to be recorded smaller
@@ -135,6 +136,8 @@ def _soon(seen: Condition, now: datetime) -> list[Alarm]:
         found.append(Alarm("report_waiting", params={"since": seen.waiting_since}))
     if seen.committee_away and now - seen.committee_away > UNWITNESSED:
         found.append(Alarm("committee_away", params={"since": seen.committee_away}))
+    if seen.history_differs:
+        found.append(Alarm("history_differs"))
     if seen.clock_jumped and now - seen.clock_jumped[0] < CLOCK_REMEMBERED:
         found.append(Alarm("clock_jumped", params={"seconds": round(seen.clock_jumped[1])}))
     if seen.overloaded_at and now - seen.overloaded_at < OVERLOAD_REMEMBERED:

@@ -10,7 +10,7 @@ from server.config import Config
 from server.own_keys import require_keys
 from server.session.log.times import hour_vi
 from server.setup.machine import start_command
-from server.store import people, upkeep
+from server.store import people, sessions, upkeep
 from server.store.database import Connection, Database
 from server.store.schema import require_current
 from server.texts import say
@@ -44,4 +44,7 @@ def _take_over(conn: Connection, config: Config, now: datetime) -> str:
     require_keys(conn, config)
     upkeep.forget(conn, "copy")
     people.write_audit(conn, now, None, "copy.take_over", "")
-    return say("copy.taken_over", command=start_command())
+    said = say("copy.taken_over", command=start_command())
+    if titles := sessions.due(conn, now):
+        return f"{say('copy.held_meanwhile', titles='; '.join(titles))}\n{said}"
+    return said

@@ -115,6 +115,7 @@ async def look(services: CoreServices, senses: Senses, now: datetime) -> Conditi
         damaged=kept.damaged,
         waiting_since=kept.waiting_since,
         committee_away=kept.committee_away,
+        history_differs=kept.history_differs,
         unsent={name: kept.unsent[name] for name in told if name in kept.unsent},
         clock_jumped=senses.jumped,
         overloaded_at=max(filter(None, (senses.overloaded_at, kept.overloaded_at)), default=None),
@@ -132,6 +133,7 @@ class _Kept:
     damaged: int = 0
     waiting_since: datetime | None = None
     committee_away: datetime | None = None
+    history_differs: bool = False
     disk_needed: int = 0
     upload_waits: datetime | None = None
     overloaded_at: datetime | None = None
@@ -154,6 +156,7 @@ def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
         damaged=archive.count_damaged(conn),
         waiting_since=min(waiting, default=None),
         committee_away=committee[1] if committee else None,
+        history_differs=upkeep.get(conn, "history_differs") is not None,
         disk_needed=space.needed(conn, bool(config.recording_url), now),
         upload_waits=upload[1] if upload else None,
         overloaded_at=overloaded[1] if overloaded else None,

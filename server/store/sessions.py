@@ -68,6 +68,13 @@ def titles(conn: Connection, stages: Sequence[str]) -> list[str]:
     return list(conn.execute(query.order_by(session.c.starts_at)).scalars())
 
 
+def due(conn: Connection, now: datetime) -> list[str]:
+    """Titles of those that go on, or whose hour has come, in the order of their hours."""
+    summoned = and_(session.c.stage == Stage.CONVENED, session.c.starts_at <= now)
+    query = select(session.c.title).where(session.c.stage.in_(GOING_ON) | summoned)
+    return list(conn.execute(query.order_by(session.c.starts_at)).scalars())
+
+
 def excuses(conn: Connection, session_id: str) -> dict[str, str]:
     """By person: the reasons of those who answered the summons that they do not come."""
     return {row.person: row.reason for row in conn.execute(_EXCUSES, {"session": session_id})}

@@ -13,7 +13,8 @@ from server.store.tables import session, upkeep
 # did not reach), `backup` (what came of the last scheduled one), `committee_away` (it countersigns
 # nothing), `copy` (restored, and nobody has said that the original is off), `audit_key` (the
 # committee's), `upload_waits` (the store of recordings takes nothing), `scribe` (its last word),
-# `overloaded` (when pictures last had to be recorded smaller).
+# `overloaded` (when pictures last had to be recorded smaller), `history_differs` (the committee
+# holds other lines of a session).
 
 
 def put(conn: Connection, name: str, value: Any, now: datetime) -> None:
@@ -26,6 +27,14 @@ def get(conn: Connection, name: str) -> tuple[Any, datetime] | None:
     """The value, and since when it stands."""
     row = conn.execute(select(upkeep).where(upkeep.c.name == name)).first()
     return (row.value, row.at) if row else None
+
+
+def note(conn: Connection, name: str, stands: bool, now: datetime) -> None:
+    """Something that stands or not; it keeps the time at which it began."""
+    if not stands:
+        forget(conn, name)
+    elif get(conn, name) is None:
+        put(conn, name, {}, now)
 
 
 def forget(conn: Connection, name: str) -> None:

@@ -42,6 +42,7 @@ class Follower:
     told: int = 0  # last line that the committee answered for, now or before
     due_at: datetime | None = None  # when to tell the committee again; None: now
     failures: int = 0  # in a row
+    differs: bool = False  # the committee holds other lines of it
     finished: bool = False  # ended, and countersigned at or after both; nothing is kept then
 
     def again(self, now: datetime, failed: bool) -> None:

@@ -67,7 +67,7 @@ def test_each_trouble_has_its_alarm_and_its_words() -> None:
         Condition(disks={"recordings": 20 * GB}, disk_needed=30 * GB),
         Condition(scribe_silent=hour, overloaded_at=NOW - hour),
         Condition(scribe_problem="status 500"),
-        Condition(upload_waits=NOW - hour, damaged=1),
+        Condition(upload_waits=NOW - hour, damaged=1, history_differs=True),
         Condition(backups=Backups(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),
     ]
     found = [alarm for seen in worst for alarm in alarms_of(seen, NOW)]

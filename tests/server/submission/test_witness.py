@@ -5,6 +5,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from server.keys import Keyring
+from server.operations.condition import alarms_of
+from server.operations.looking import Senses, look
 from server.session.log import events as e
 from server.session.log.fold import fold
 from server.store import submission as store
@@ -73,6 +75,23 @@ async def test_an_outage_is_made_up_for_without_a_hole(pair: Pair):
         await until(back)
     async with await committee.officer() as officer:
         assert ok(await officer.get("/api/officer/board"))["tiles"][0]["stage"] == "items"
+
+
+async def test_a_committee_that_holds_another_history_is_not_called_away(pair: Pair):
+    """As after a restore from a backup that was made during the session."""
+    cell_side, committee = pair
+    ok(await say(cell_side, committee, told(meeting_of(cell_side).gather().open().roll_call(), 0)))
+    await cell_side.hold(meeting_of(cell_side).gather().wait(5).open())
+    services = cell_side.services
+
+    async def alarms() -> list[str]:
+        now = services.clock()
+        codes = [one.code for one in alarms_of(await look(services, Senses(), now), now)]
+        return codes if "history_differs" in codes else []
+
+    async with cell_side.worker():
+        await until(alarms)
+        assert await services.database.read(upkeep.get, "committee_away") is None
 
 
 async def test_a_late_message_leaves_the_number_of_the_report(pair: Pair):
