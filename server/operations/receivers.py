@@ -2,11 +2,13 @@
 
 import asyncio
 from collections.abc import Sequence
+from datetime import datetime
 from typing import Any, Protocol
 
 import httpx
 
 from server.config import Config
+from server.operations.condition import Alarm
 from server.operations.telling import News
 from server.operations.words import shown
 from server.outgoing.settings import MailServer
@@ -22,7 +24,7 @@ class Receiver(Protocol):
     name: str
     kind: str
 
-    async def send(self, found: Sequence[News]) -> None:
+    async def send(self, found: Sequence[News], standing: Sequence[Alarm] = ()) -> None:
         """Returns once the other side has taken it; raises whatever kept it from that."""
         ...
 
@@ -36,9 +38,9 @@ def receivers(config: Config) -> list[Receiver]:
     return found
 
 
-def message(config: Config, found: Sequence[News]) -> tuple[str, str]:
-    """Subject and text of one message."""
-    kinds = [one.what for one in found]
+def message(config: Config, found: Sequence[News], standing: Sequence[Alarm]) -> tuple[str, str]:
+    """Subject and text of one message; `standing` is all that is wrong now, news or not."""
+    kinds = {one.what for one in found} | ({"stands"} if standing else set())
     kind = next(kind for kind in ("began", "stands", "over") if kind in kinds)
     parts = []
     for one in found:
@@ -46,8 +48,12 @@ def message(config: Config, found: Sequence[News]) -> tuple[str, str]:
             parts.append(say("alarm_mail.over_line", title=title_of(one)))
             continue
         words = shown(one.alarm)
+        dated = any(isinstance(value, datetime) for value in one.alarm.params.values())
         line = say("alarm_mail.line", title=words.title, since=hour_vi(one.since))
-        parts.append(f"{line}\n{words.todo}")
+        parts.append(f"{f'{words.title}.' if dated else line}\n{words.todo}")
+    told = {one.code for one in found}
+    if others := [shown(alarm).title for alarm in standing if alarm.code not in told]:
+        parts.append("\n".join(say("alarm_mail.still_line", title=title) for title in others))
     parts.append(say("alarm_mail.page", url=f"{config.public_url}/quan-tri?phan=health"))
     return say(f"alarm_mail.{kind}", name=config.name), "\n\n".join(parts)
 
@@ -64,8 +70,8 @@ class Webhook:
     def __init__(self, config: Config) -> None:
         self._config = config
 
-    async def send(self, found: Sequence[News]) -> None:
-        subject, text = message(self._config, found)
+    async def send(self, found: Sequence[News], standing: Sequence[Alarm] = ()) -> None:
+        subject, text = message(self._config, found, standing)
         body: dict[str, Any] = {
             "text": f"{subject}\n\n{text}",
             "installation": self._config.name,
@@ -89,10 +95,10 @@ class Letter:
         self.name = address
         self._config, self._server = config, server
 
-    async def send(self, found: Sequence[News]) -> None:
+    async def send(self, found: Sequence[News], standing: Sequence[Alarm] = ()) -> None:
         from server.outgoing.mail import send  # most processes never need it
 
-        subject, text = message(self._config, found)
+        subject, text = message(self._config, found, standing)
         missed = await asyncio.to_thread(send, self._server, [self.name], subject, text)
         for error in missed.values():
             raise error

@@ -9,10 +9,24 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Literal
 
-from server.operations.condition import Alarm
+from server.operations.condition import OF_FULL_DISK, Alarm
 
 STANDS = timedelta(seconds=60)  # what passes sooner, a process that is started again, is no news
 AGAIN = timedelta(days=1)
+_BACKUPS = ("backup_none", "backup_late", "backup_bad")
+_KEPT = (  # what only the database can tell
+    *_BACKUPS,
+    *("worker_away", "scribe_away", "scribe_fails", "upload_waits", "disk_short", "alarm_unsent"),
+    *("report_waiting", "committee_away", "history_differs", "archive_damaged", "overloaded"),
+)
+# While the first stands the others are not raised, and are not over for that.
+HIDES = {
+    "disk_full": (*OF_FULL_DISK, "disk_low", "disk_short"),
+    "disk_low": ("disk_short",),
+    "certificate_expired": ("certificate_soon",),
+    "backup_bad": _BACKUPS,
+    "database_away": _KEPT,
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,11 +68,12 @@ def news(
             found.append(News(code, "stands", one.since, alarm))
             told_at = now
         after[code] = Told(one.since, told_at)
+    hidden = {other for code in standing for other in HIDES.get(code, ())}
     for code, one in told.items():
         if code in standing or one.told_at is None:
             continue  # nobody heard that it began
-        gone_at = one.gone_at or now
-        if abs(now - gone_at) >= STANDS:
+        gone_at = None if code in hidden else one.gone_at or now
+        if gone_at and abs(now - gone_at) >= STANDS:
             found.append(News(code, "over", one.since))
         else:
             after[code] = Told(one.since, one.told_at, gone_at)

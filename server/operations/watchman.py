@@ -109,7 +109,7 @@ class Watchman:
             before = told.get(receiver.name, {})
             found, after = news(before, alarms, now)
             missed = self._unsent.get(receiver.name)
-            if found and await self._sent(receiver, found):
+            if found and await self._sent(receiver, found, alarms):
                 self._unsent.pop(receiver.name, None)
             elif found:
                 self._unsent.setdefault(receiver.name, now)
@@ -127,9 +127,9 @@ class Watchman:
         upkeep.put(conn, "alarms", _as_json(told), now)
         unsent.keep(conn, self._unsent, now)
 
-    async def _sent(self, receiver: Receiver, found: list[News]) -> bool:
+    async def _sent(self, receiver: Receiver, found: list[News], alarms: list[Alarm]) -> bool:
         try:
-            await receiver.send(found)
+            await receiver.send(found, alarms)
         except Exception as error:
             log.warning("alarm_not_sent", receiver=receiver.kind, reason=str(error))
             return False

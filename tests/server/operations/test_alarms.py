@@ -127,6 +127,41 @@ def test_what_was_not_heard_is_told_again() -> None:
     assert [(one.what, one.since) for one in found] == [("began", NOW)]
 
 
+@pytest.mark.parametrize(
+    ("before", "worse"),
+    [
+        (Condition(disks={"data": 2 * GB}), Condition(disks={"data": 0})),
+        (Condition(worker="away"), Condition(worker="away", database="full")),
+        (Condition(backups=Backups()), Condition(backups=Backups(problem="hỏng"))),
+        (Condition(backups=Backups()), Condition(database="away")),
+        (
+            Condition(certificate_ends=after(days=1)),
+            Condition(certificate_faults={"certificate_expired": ""}),
+        ),
+    ],
+)
+def test_what_has_become_worse_is_not_over_until_all_is(before, worse) -> None:
+    told, said = {}, []
+    for minute, seen in enumerate([before] * 2 + [worse] * 5 + [Condition()] * 2):
+        found, told = news(told, alarms_of(seen, NOW), after(minutes=minute))
+        said += [(minute, one.what) for one in found]
+    assert said == [(1, "began"), (3, "began"), (8, "over"), (8, "over")]
+
+
+def test_no_message_calls_normal_what_is_not(tmp_path: Path) -> None:
+    config, over = Site(tmp_path).config, [News("committee_away", "over", NOW)]
+    assert "bình thường" in message(config, over, [])[0]
+    subject, text = message(config, over, [Alarm("disk_full", urgent=True)])
+    assert "vẫn chưa xong" in subject
+    assert "Vẫn còn: Ổ đĩa đầy" in text
+
+
+def test_an_alarm_that_knows_its_hour_is_given_no_second_one(tmp_path: Path) -> None:
+    alarm = Alarm("committee_away", params={"since": NOW})
+    _, text = message(Site(tmp_path).config, [News(alarm.code, "began", NOW, alarm)], [alarm])
+    assert text.count("ngày") == 1
+
+
 def test_a_backup_dated_next_year_is_no_recent_one() -> None:
     seen = Condition(backups=Backups(after(days=365)))
     assert [alarm.code for alarm in alarms_of(seen, NOW)] == ["backup_late"]
