@@ -61,8 +61,12 @@ class Archive:
 
 @contextmanager
 def opened(source: Path) -> Iterator[Archive]:
-    with tarfile.open(source) as tar:
-        yield Archive(tar, source)
+    """Raises Unreadable, also from what is read of it later."""
+    try:
+        with tarfile.open(source) as tar:
+            yield Archive(tar, source)
+    except (tarfile.ReadError, EOFError) as error:
+        raise Unreadable(say("backup.cut_short", file=source)) from error
 
 
 def listed_in(source: Path) -> dict[str, str]:

@@ -31,6 +31,7 @@ from server.operations.archive import (
     place,
     require_same,
 )
+from server.operations.backup_times import keep_outcome
 from server.operations.copies import mark_copy
 from server.operations.dumps import copy_database, restore_database, try_database
 from server.operations.hashing import Hashing, digest_of
@@ -128,6 +129,7 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
 def _mark(config: Config, made_at: datetime) -> None:
     with closing(Database(config.database_url)) as database:
         database.write_now(mark_copy, made_at)
+        database.write_now(keep_outcome, "", made_at)  # it knows only of the backup before itself
         database.write_now(receipts.begin_series, made_at, datetime.now(UTC))
 
 

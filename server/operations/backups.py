@@ -22,7 +22,7 @@ from server.store.schema import current, head
 from server.texts import say
 from server.trouble import explained
 
-STAMP = "%Y%m%d-%H%M"
+STAMPS = ("%Y%m%d-%H%M", "%Y%m%d-%H%M%S")  # the second for another one in the same minute
 SPARE = 1024**3  # bytes that a backup leaves on its disk
 
 
@@ -81,7 +81,8 @@ class _Series:
         pool = Pool(self.folder / f"{self.name}-files", listed_in(earlier[-1]) if earlier else None)
         pool.folder.mkdir(exist_ok=True, mode=0o700)
         self._require_room(pool)
-        target = self.folder / f"{self.name}-{now.astimezone(VIETNAM):{STAMP}}.tar"
+        first, second = (f"{self.name}-{now.astimezone(VIETNAM):{one}}.tar" for one in STAMPS)
+        target = self.folder / (second if (self.folder / first).exists() else first)
         said = make_backup(config, target, passphrase, pool)
         try:
             check_backup(target, passphrase, pool.folder)
@@ -99,8 +100,9 @@ class _Series:
         found = {}
         for path in self.folder.glob(f"{self.name}-*-*.tar"):
             stamp = path.stem.removeprefix(f"{self.name}-")
+            form = STAMPS[len(stamp) > len("20261203-0230")]
             with suppress(ValueError):
-                found[datetime.strptime(stamp, STAMP).replace(tzinfo=VIETNAM)] = path
+                found[datetime.strptime(stamp, form).replace(tzinfo=VIETNAM)] = path
         return found
 
     def _earlier(self) -> tuple[list[Path], list[Path]]:

@@ -4,6 +4,7 @@ import datetime as dt
 import os
 import shutil
 import sqlite3
+from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 
@@ -17,7 +18,13 @@ from server.keys import KeysUnusable, make, new_id
 from server.launch import with_secrets
 from server.operations.archive import BackupFailed
 from server.operations.backup import restore_backup
-from server.operations.backup_times import back_up_when_due, due, kept_backups, staying
+from server.operations.backup_times import (
+    back_up_when_due,
+    due,
+    keep_outcome,
+    kept_backups,
+    staying,
+)
 from server.operations.backups import back_up
 from server.operations.condition import Backups
 from server.operations.copies import StillACopy, take_over
@@ -184,6 +191,42 @@ async def test_the_worker_backs_up_when_it_is_due_and_then_rests(
     services.database.close()
     assert len(list((tmp_path / "one/backups").glob("*.tar"))) == 1
     assert outcome(config).problem == ""
+
+
+def test_two_in_one_minute_are_no_fault_and_the_later_one_stays(
+    config: Config, tmp_path: Path
+) -> None:
+    for seconds in (0, 20):
+        back_up(config, NIGHT + dt.timedelta(seconds=seconds))
+    (left,) = (tmp_path / "one/backups").glob("*.tar")
+    assert left.stem.endswith("023020")
+
+
+def test_a_restored_machine_knows_the_backup_it_came_from_and_no_older_trouble(
+    config: Config, tmp_path: Path
+) -> None:
+    with closing(Database(config.database_url)) as database:
+        database.write_now(keep_outcome, "Ổ đầy", NIGHT - DAY)
+    back_up(config, NIGHT)
+    (made,), new = (tmp_path / "one/backups").glob("*.tar"), installation(tmp_path / "two")
+    restore_backup(new, made, None)
+    assert outcome(new).good_at
+    assert outcome(new).problem == ""
+
+
+def test_a_backup_that_was_copied_by_half_is_called_so(tmp_path: Path) -> None:
+    whole = RELEASED.read_bytes()
+    (tmp_path / "half.tar").write_bytes(whole[: len(whole) // 2])
+    with pytest.raises(BackupFailed, match=r"half\.tar bị cụt"):
+        restore_backup(installation(tmp_path), tmp_path / "half.tar", None)
+
+
+def test_who_takes_over_is_told_which_sessions_may_have_been_held_since(config: Config) -> None:
+    with closing(Database(config.database_url)) as database:
+        summoned = "UPDATE session SET stage = 'convened' WHERE id = :id"
+        database.write_now(lambda conn: conn.execute(text(summoned), {"id": HELD}))
+    said = take_over(config, NIGHT + 400 * DAY)
+    assert "mà máy này không biết: Sinh hoạt thường kỳ" in said
 
 
 def test_a_backup_by_hand_counts(
