@@ -14,6 +14,7 @@ from server.convening.preparation import (
     convened,
     obstacles,
     prepare,
+    take_hour,
     vietnamese_day,
     with_open_work,
 )
@@ -26,6 +27,7 @@ from server.http.model import Done
 from server.outgoing.queue import tell
 from server.session.log.events import CONVENER
 from server.session.log.stages import GATHERING, RUNNING, Stage
+from server.session.log.state import State
 from server.store import access
 from server.store import convening as store
 from server.store.database import Connection
@@ -146,7 +148,16 @@ async def convene(call: Call) -> m.SessionDetail:
             web_bundle=services.web_bundle,
         )
         actor = prepared.pseudonyms.get(call.principal.member_id or "", CONVENER)
-        await services.session.convene(session_id, first, actor, call.now)
+
+        def beside(conn: Connection, _state: State) -> None:
+            take_hour(conn, prepared, call.now, services.config.sessions_at_once, "cannot_convene")
+
+        try:
+            await services.session.convene(session_id, first, actor, call.now, beside)
+        except Conflict as refusal:
+            if refusal.code == "cannot_convene":
+                await services.database.write(store.take_back_summonses, session_id)
+            raise
     await services.database.write(_finish_convening, call)
     return await _detail(call, session_id)
 

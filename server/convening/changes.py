@@ -14,6 +14,7 @@ from server.convening.preparation import (
     changed_since,
     eligibility_sum,
     prepare,
+    take_hour,
     too_many,
 )
 from server.convening.telling import Told, tell_committees, tell_ending, tell_summoned
@@ -46,7 +47,8 @@ async def reschedule(call: Call) -> SessionDetail:
     roster = await call.services.database.read(_prepared, session_id, body.starts_at)
     prepared = as_noted(roster, before)
     ahead = before.stage is Stage.CONVENED  # otherwise the law says what is wrong
-    at_once = call.services.config.sessions_at_once
+    keeps_hour = body.starts_at == before.starts_at  # it has its room, whatever the limit is now
+    at_once = 0 if keeps_hour else call.services.config.sessions_at_once
     crowded = await call.services.database.read(too_many, prepared, call.now, at_once)
     if ahead and (found := [*crowded, *obstacles_to_move(prepared, before)]):
         raise Conflict("cannot_reschedule", why=" ".join(found))
@@ -79,6 +81,7 @@ async def reschedule(call: Call) -> SessionDetail:
         )
 
     def beside(conn: Connection, state: State) -> None:
+        take_hour(conn, prepared, call.now, at_once, "cannot_reschedule")
         store.renew_summonses(conn, session_id, call.now)
         tell_summoned(conn, call.actor, session_id, told(state))
         tell(conn, call.actor, session_id, state.starts_at, "moved")

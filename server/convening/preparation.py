@@ -8,6 +8,7 @@ from server.convening.agenda import item_bars
 from server.convening.crowding import REACH, Span, has_room, other_hours
 from server.convening.kinds import against_groups, group_months, taking_part
 from server.followup.open_work import answers_for, tasks_for
+from server.http.errors import Conflict
 from server.people.roster import (
     cell_eligibility,
     eligibility_sentence,
@@ -180,6 +181,15 @@ def too_many(conn: Connection, prepared: Preparation, now: datetime, at_once: in
         return []
     told = "; ".join(map(hour_vi, other_hours(others, starts_at, minutes, at_once, now)))
     return [say("convening.full" if told else "convening.full_all_day", n=at_once, hours=told)]
+
+
+def take_hour(
+    conn: Connection, prepared: Preparation, now: datetime, at_once: int, refusal: str
+) -> None:
+    """In the transaction that writes the hour. Raises Conflict if others have filled it since."""
+    store.lock_hours(conn)
+    if found := too_many(conn, prepared, now, at_once):
+        raise Conflict(refusal, why=" ".join(found))
 
 
 def against_the_rules(prepared: Preparation) -> list[str]:

@@ -22,6 +22,12 @@ def session_by_id(conn: Connection, session_id: str) -> Line | None:
     return conn.execute(_sessions().where(session.c.id == session_id)).mappings().first()
 
 
+def lock_hours(conn: Connection) -> None:
+    """Others who take an hour wait for this transaction, and then see it. SQLite has one writer."""
+    if conn.dialect.name == "postgresql":
+        conn.execute(select(func.pg_advisory_xact_lock(func.hashtext("hours"))))
+
+
 def held_around(
     conn: Connection, at: datetime, reach: timedelta, but: str
 ) -> list[tuple[datetime, int]]:
@@ -220,6 +226,12 @@ def put_summonses(conn: Connection, session_id: str, rows: Sequence[Mapping[str,
     """Replaces what an interrupted convening may have left."""
     conn.execute(delete(summons).where(summons.c.session_id == session_id))
     conn.execute(insert(summons), [{**row, "session_id": session_id} for row in rows])
+
+
+def take_back_summonses(conn: Connection, session_id: str) -> None:
+    """Of a convening that was refused half-way; not if another has begun the log meanwhile."""
+    if lock_session(conn, session_id) == "draft":
+        conn.execute(delete(summons).where(summons.c.session_id == session_id))
 
 
 def renew_summonses(conn: Connection, session_id: str, now: datetime) -> None:

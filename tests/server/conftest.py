@@ -63,8 +63,15 @@ class Desk:
 
 
 @pytest.fixture
-def desk(tmp_path: Path) -> Iterator[Desk]:
+def desk_url() -> str:
+    """The desk's database; empty: SQLite in its data folder."""
+    return ""
+
+
+@pytest.fixture
+def desk(tmp_path: Path, desk_url: str) -> Iterator[Desk]:
     env = {
+        "CHIBO_DATABASE_URL": desk_url,
         "CHIBO_DATA": str(tmp_path),
         "LIVEKIT_API_KEY": "key",
         "LIVEKIT_API_SECRET": "s" * 40,

@@ -293,11 +293,19 @@ class SessionService:
         await self.hub.gather_now(session_id)
 
     async def convene(
-        self, session_id: str, convened: e.Convened, actor: str, now: datetime
+        self,
+        session_id: str,
+        convened: e.Convened,
+        actor: str,
+        now: datetime,
+        beside: Callable[[Connection, State], None] | None = None,
     ) -> State:
-        """Begins the log. Raises Conflict when it has begun, Unlawful when it may not begin."""
+        """Begins the log, in one transaction with what `beside` does.
+
+        Raises Conflict when it has begun, Unlawful when it may not begin.
+        """
         require_convenable(convened, now)
-        return (await self.log.begin(session_id, convened, actor, now)).state
+        return (await self.log.begin(session_id, convened, actor, now, beside)).state
 
     async def change_convened(
         self,

@@ -160,7 +160,14 @@ class SessionLog:
             return
         raise Unavailable("log_busy")
 
-    async def begin(self, session_id: str, first: Convened, actor: str, now: datetime) -> Appended:
+    async def begin(
+        self,
+        session_id: str,
+        first: Convened,
+        actor: str,
+        now: datetime,
+        beside: Beside | None = None,
+    ) -> Appended:
         """Writes the first event. Raises Conflict when the log has begun, NotFound for no draft."""
         hot = self._find(session_id)
         async with hot.lock:
@@ -172,7 +179,7 @@ class SessionLog:
             line = _line(session_id, 1, GENESIS, first, actor, None, to_millisecond(now))
             state = begin(session_id, line.logged())
             try:
-                await self._database.write(_append, state, [line])
+                await self._database.write(_append, state, [line], beside)
             except store.HeadMoved:
                 raise Conflict("already_convened") from None
             self._grown(hot, [line], state)

@@ -1,6 +1,9 @@
 """A machine that is full at an hour says so while another hour can still be chosen."""
 
+import asyncio
+from collections.abc import Awaitable, Iterable
 from datetime import timedelta
+from typing import Any
 
 import pytest
 
@@ -57,3 +60,51 @@ async def test_a_full_hour_is_refused_and_others_are_named(cell: Cell, one_at_on
     body = {"starts_at": STARTS.isoformat(), "place": "Trực tuyến", "reason": "Bão số 12"}
     with pytest.raises(Conflict, match="cannot_reschedule"):
         await cell.desk("POST", f"{SESSION}/reschedule", body, session_id=second.id)
+
+
+async def test_a_session_keeps_its_hour_when_only_the_place_changes(cell: Cell) -> None:
+    await cell.authorise()
+    for _ in range(2):
+        draft = await cell.draft()
+        await cell.desk("POST", f"{SESSION}/convene", session_id=draft.id)
+    object.__setattr__(cell.desk.services.config, "sessions_at_once", 1)  # lowered since
+    body = {"starts_at": STARTS.isoformat(), "place": "Trường tiểu học", "reason": "Mất điện"}
+    moved = await cell.desk("POST", f"{SESSION}/reschedule", body, session_id=draft.id)
+    assert moved.place == "Trường tiểu học"
+
+
+async def granted(wishes: Iterable[Awaitable[Any]]) -> list[Any]:
+    """The answers to those of them, made in one moment, that were not refused for a full hour."""
+    answers = await asyncio.gather(*wishes, return_exceptions=True)
+    refused = [one for one in answers if isinstance(one, BaseException)]
+    assert all(isinstance(one, Conflict) and "1 buổi họp" in one.message for one in refused)
+    return [one for one in answers if one not in refused]
+
+
+class TestOnEitherDatabase:
+    @pytest.fixture
+    def desk_url(self, database_url: str) -> str:
+        return database_url
+
+    async def test_the_last_room_goes_to_one_of_those_who_convene_at_once(
+        self, cell: Cell, one_at_once: None
+    ) -> None:
+        await cell.authorise()
+        ids = [(await cell.draft()).id for _ in range(4)]
+        (first,) = await granted(cell.desk("POST", f"{SESSION}/convene", session_id=s) for s in ids)
+        for other in set(ids) - {first.id}:
+            shown = await cell.desk("GET", SESSION, session_id=other)
+            assert (shown.stage, shown.summons) == ("draft", [])
+
+    async def test_the_last_room_goes_to_one_of_those_who_move_at_once(
+        self, cell: Cell, one_at_once: None
+    ) -> None:
+        await cell.authorise()
+        ids = [
+            (await cell.draft(starts_at=(STARTS + n * HOUR).isoformat())).id for n in (2, 4, 6, 8)
+        ]
+        for one in ids:
+            await cell.desk("POST", f"{SESSION}/convene", session_id=one)
+        body = {"starts_at": STARTS.isoformat(), "place": "Trực tuyến", "reason": "Bão số 12"}
+        moves = (cell.desk("POST", f"{SESSION}/reschedule", body, session_id=s) for s in ids)
+        assert len(await granted(moves)) == 1
