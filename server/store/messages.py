@@ -12,7 +12,7 @@ from server.store.tables import agenda_item, member, message, session, summons
 
 AHEAD = tuple(map(str, GATHERING))  # stages in which somebody can still be called
 NEWS = ("summons", "moved", "cancelled")  # the others are reminders
-_UNSENT = message.c.state.in_(("waiting", "failed"))
+_UNSENT = message.c.state != "sent"  # one in a worker's hands may come back to be tried again
 
 
 def summoned(conn: Connection, session_id: str) -> Sequence[str]:

@@ -128,6 +128,19 @@ async def test_reminders_follow_the_hour_and_spare_who_does_not_come(sent: Sent)
     assert f"/phien/{session_id}/vao" in soon[0].get_content()
 
 
+async def test_the_old_hour_is_not_told_after_the_new_one(sent: Sent) -> None:
+    session_id = await sent.convened()
+    database = sent.cell.desk.services.database
+    taken, *_ = await database.read(store.due, "sms", NOW, 1)
+    await database.write(claim, taken, NOW)  # by a worker that never tells how it went
+    sent.cell.desk.now = now = NOW + timedelta(seconds=10)
+    await sent.move(session_id, STARTS + timedelta(days=2))
+    await sent.at(now)
+    await sent.at(NOW + IN_HAND)
+    assert sent.gateway.taken
+    assert all("07/11/2026" in one["text"] for one in sent.gateway.taken)
+
+
 async def test_nobody_is_woken_unless_it_cannot_wait(sent: Sent) -> None:
     night = datetime(2026, 11, 2, 16, tzinfo=UTC)  # 23:00 in Vietnam
     sent.cell.desk.now = night
