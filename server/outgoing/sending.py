@@ -115,11 +115,18 @@ def _not_now(conn: Connection, message: Line, now: datetime) -> dict[str, object
         return {"state": "failed", "error": message["error"] or say("outgoing.error.late")}
     if not to:
         return {"state": "failed", "error": say(f"outgoing.error.no_{message['way']}")}
-    if (later := not_at_night(now, starts_at)) > now:
+    if (later := not_at_night(now, _needed_by(conn, message, now))) > now:
         return {"next_try_at": later, "error": say("outgoing.error.night")}
     if message["way"] == "email" and store.went_to(conn, message, to):
         return {"state": "sent", "sent_at": now, "error": ""}
     return None
+
+
+def _needed_by(conn: Connection, message: Line, now: datetime) -> datetime:
+    """The session's hour, or the earlier one for which the person would still set out."""
+    starts_at: datetime = message["starts_at"]
+    told = store.hour_told(conn, message) if message["kind"] in store.NEWS else None
+    return told if told is not None and now < told < starts_at else starts_at
 
 
 def _is_idle(conn: Connection, message: Line) -> bool:

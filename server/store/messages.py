@@ -101,6 +101,15 @@ def went_to(conn: Connection, like: Line, email: str) -> bool:
     return conn.execute(query.limit(1)).first() is not None
 
 
+def hour_told(conn: Connection, like: Line) -> datetime | None:
+    """The session's hour as this person was last told it by this way."""
+    query = select(message.c.starts_at).where(
+        *(message.c[name] == like[name] for name in ("session_id", "member_id", "way")),
+        message.c.state == "sent",
+    )
+    return conn.execute(query.order_by(message.c.due_at.desc()).limit(1)).scalar()
+
+
 def try_again(conn: Connection, member_id: str, now: datetime) -> None:
     """News of sessions still ahead that did not reach this person, who can be reached now."""
     ahead = select(session.c.id).where(session.c.stage.in_(AHEAD), session.c.starts_at > now)

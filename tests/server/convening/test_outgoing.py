@@ -154,6 +154,20 @@ async def test_nobody_is_woken_unless_it_cannot_wait(sent: Sent) -> None:
     assert len(await sent.at(night)) == 3
 
 
+async def test_who_would_set_out_at_dawn_hears_at_night_that_it_is_put_off(sent: Sent) -> None:
+    dawn = STARTS - timedelta(hours=2)  # 06:30
+    session_id = await sent.convened(starts_at=dawn.isoformat())
+    await sent.at(NOW)
+    texts = len(sent.gateway.taken)
+    sent.cell.desk.now = night = dawn - timedelta(hours=8)
+    await sent.move(session_id, STARTS + timedelta(days=7))
+    assert len(await sent.at(night)) == 3
+    assert len(sent.gateway.taken) == 2 * texts
+    sent.cell.desk.now = night = night + timedelta(minutes=5)
+    await sent.move(session_id, STARTS + timedelta(days=8))
+    assert await sent.at(night) == []  # now nobody sets out
+
+
 async def test_a_mail_server_may_be_away_for_a_day(sent: Sent) -> None:
     session_id = await sent.convened()
     there = replace(sent.config, sms=None)
