@@ -133,8 +133,10 @@ REMOTE = {"connect_timeout": 5, "tcp_user_timeout": 10_000}
 
 def postgres_engine(url: str) -> Engine:
     parts = make_url(url).set(drivername="postgresql+psycopg")
+    # Nothing is prepared: a pooler gives the next transaction to a server that knows nothing of it.
+    options = {**REMOTE, "prepare_threshold": None}
     return create_engine(
-        parts, pool_size=16, pool_pre_ping=True, hide_parameters=True, connect_args=REMOTE
+        parts, pool_size=16, pool_pre_ping=True, hide_parameters=True, connect_args=options
     )
 
 
