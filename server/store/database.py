@@ -12,13 +12,14 @@ import structlog
 from sqlalchemy import Connection as Connection  # for the signatures of transactions
 from sqlalchemy import Engine, create_engine, event
 from sqlalchemy import RowMapping as RowMapping
-from sqlalchemy.engine import make_url
-from sqlalchemy.exc import DataError, InterfaceError, OperationalError
+from sqlalchemy.engine import ExceptionContext, make_url
+from sqlalchemy.exc import DataError, InterfaceError, InternalError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
 from server.http.errors import BadInput, Unavailable
 
 AWAY, FULL = "database_away", "disk_full"  # codes of refusals
+READ_ONLY = "25006"  # PostgreSQL's state for a write where none is taken
 IN_TURN = 32  # readings of a crowd that wait for a thread at once
 log = structlog.get_logger()
 P = ParamSpec("P")
@@ -90,7 +91,7 @@ class Database:
         """
         try:
             yield
-        except (OperationalError, InterfaceError, PoolTimeout) as error:
+        except (OperationalError, InterfaceError, InternalError, PoolTimeout) as error:
             if (found := trouble_of(error)) is None:
                 raise
             if self.trouble != found:
@@ -123,7 +124,7 @@ def trouble_of(error: Exception) -> str | None:
     if state == "53100":  # disk_full
         return FULL
     # No state: it could not be asked. Classes 08, 53, 57: connection, resources, operator.
-    return AWAY if state is None or state[:2] in ("08", "53", "57") else None
+    return AWAY if state in (None, READ_ONLY) or str(state)[:2] in ("08", "53", "57") else None
 
 
 CONNECT = {"timeout": 30, "check_same_thread": False}
@@ -133,11 +134,20 @@ REMOTE = {"connect_timeout": 5, "tcp_user_timeout": 10_000}
 
 def postgres_engine(url: str) -> Engine:
     parts = make_url(url).set(drivername="postgresql+psycopg")
+    # A standby answers and takes nothing: it counts as away, so that no connection stays with it.
+    parts = parts.set(query={"target_session_attrs": "read-write", **parts.query})
     # Nothing is prepared: a pooler gives the next transaction to a server that knows nothing of it.
     options = {**REMOTE, "prepare_threshold": None}
-    return create_engine(
+    engine = create_engine(
         parts, pool_size=16, pool_pre_ping=True, hide_parameters=True, connect_args=options
     )
+
+    @event.listens_for(engine, "handle_error")
+    def leave_standby(context: ExceptionContext) -> None:
+        if getattr(context.original_exception, "sqlstate", None) == READ_ONLY:
+            context.is_disconnect = True  # all of the pool, whose pings would go on succeeding
+
+    return engine
 
 
 def sqlite_engine(url: str) -> Engine:

@@ -3,8 +3,10 @@
 import pytest
 from sqlalchemy import text
 
+from server.http.errors import Unavailable
 from server.store import leases
 from server.store.database import Connection, Database
+from server.store.schema import require_current
 
 pytestmark = pytest.mark.postgres
 
@@ -20,3 +22,22 @@ def test_no_transaction_counts_on_what_an_earlier_one_prepared(postgres_url: str
         database.write_now(leases.take, "worker", "one", 6)
     assert database.write_now(prepared) == 0
     database.close()
+
+
+async def test_a_database_that_only_reads_is_away_until_it_writes_again(postgres_url: str) -> None:
+    def run(conn: Connection, line: str) -> None:
+        conn.execute(text(line))
+
+    database, operator = Database(postgres_url), Database(postgres_url)
+    only_reads = f"ALTER DATABASE {database.url.database} SET default_transaction_read_only ="
+    await operator.write(run, f"{only_reads} off")  # its connection is from before
+    await database.write(run, "SET default_transaction_read_only = on")  # as is this, in the pool
+    await operator.write(run, f"{only_reads} on")
+    with pytest.raises(Unavailable, match="database_away"):
+        await database.write(leases.take, "worker", "one", 6)
+    with pytest.raises(Unavailable, match="database_away"):
+        await database.read(require_current)  # what /readyz asks
+    await operator.write(run, f"{only_reads} off")
+    assert await database.write(leases.take, "worker", "one", 6)
+    database.close()
+    operator.close()
