@@ -5,14 +5,15 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 
 from sqlalchemy import Connection, func, select
 
-from server.store.database import Database
+from server.store.database import REMOTE, Database
 
 CHANNEL = "chibo_log"
 HEARD_WITHIN = 3.0  # seconds
+QUIET = 5.0  # seconds without a word, after which the line is tried: it may have died in silence
 
 
 class NotHeard(Exception):
-    """The database took the wish to listen and tells nothing: a pooler stands in between."""
+    """The database took the wish to listen and tells nothing: a pooler, or a dead line."""
 
 
 def tell(conn: Connection, session_id: str, seq: int) -> None:
@@ -26,22 +27,29 @@ async def grown(
 ) -> AsyncIterator[tuple[str, int]]:
     """Session and last seq after each growth, by whichever instance; never ends by itself.
 
-    `listening` is awaited once nothing can be missed any more: what grew before is to be read
-    then. Raises psycopg.Error when the connection is lost, NotHeard behind a pooler that gives
-    each transaction another connection (PgBouncer's transaction mode takes LISTEN and forgets it).
+    `listening` is awaited whenever the line has proved good: what grew before is to be read then.
+    Raises psycopg.Error when the connection is lost; NotHeard when a firewall has dropped it
+    without a word, or behind a pooler that gives each transaction another connection (PgBouncer's
+    transaction mode takes LISTEN and forgets it).
     On SQLite it waits for ever.
     """
     if database.sqlite:
         await asyncio.Event().wait()
     import psycopg  # a sixth of what a process on SQLite would import at its start
 
-    url = database.url.set(drivername="postgresql").render_as_string(hide_password=False)
-    async with await psycopg.AsyncConnection.connect(url, autocommit=True) as line:
+    _, options = database.engine.dialect.create_connect_args(database.engine.url)
+    options = {**options, **REMOTE, "autocommit": True, "prepare_threshold": None}
+    async with await psycopg.AsyncConnection.connect(**options) as line:
         await line.execute(f"LISTEN {CHANNEL}")
-        await database.write(tell, "", 0)
-        if not [notice async for notice in line.notifies(timeout=HEARD_WITHIN, stop_after=1)]:
-            raise NotHeard
-        await listening()
-        async for notice in line.notifies():
-            seq, _, session_id = notice.payload.partition(" ")
-            yield session_id, int(seq)
+        while True:
+            await database.write(tell, "", 0)
+            if not [notice async for notice in line.notifies(timeout=HEARD_WITHIN, stop_after=1)]:
+                raise NotHeard
+            await listening()
+            heard = True
+            while heard:
+                heard = False
+                async for notice in line.notifies(timeout=QUIET):
+                    heard = True
+                    seq, _, session_id = notice.payload.partition(" ")
+                    yield session_id, int(seq)

@@ -122,3 +122,25 @@ async def test_a_pooler_that_forgets_the_wish_to_listen_is_noticed(
     with pytest.raises(notices.NotHeard):
         await anext(notices.grown(database, asyncio.Event().wait))
     database.close()
+
+
+async def test_a_line_that_falls_silent_later_is_noticed(
+    postgres_url: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def falls_silent() -> None:
+        monkeypatch.setattr(notices, "HEARD_WITHIN", 0.2)
+        monkeypatch.setattr(notices, "tell", lambda conn, session_id, seq: None)
+
+    monkeypatch.setattr(notices, "QUIET", 0.1)
+    database = Database(postgres_url)
+    with pytest.raises(notices.NotHeard):
+        await asyncio.wait_for(anext(notices.grown(database, falls_silent)), 10)
+    database.close()
+
+
+async def test_whatever_password_opens_the_database_opens_the_line(postgres_url: str) -> None:
+    database = Database(postgres_url.replace("chibo@", "chibo:mat%20khau@"))
+    news = notices.grown(database, lambda: database.write(notices.tell, "one", 7))
+    assert await anext(news) == ("one", 7)
+    await news.aclose()
+    database.close()
