@@ -10,7 +10,7 @@ from server.operations.dumps import POSTGRES, SQLITE, copy_database, put_back, v
 from server.session.log.times import date_vi
 from server.store import heartbeats, sessions
 from server.store.database import Database
-from server.store.schema import current, head, upgrade
+from server.store.schema import alone, current, head, upgrade
 from server.texts import say
 
 
@@ -30,13 +30,14 @@ def bring_up_to_date(config: Config, database: Database, *, at_once: bool = Fals
 
     Not while a session is held, unless `at_once`: should it go wrong, thirty people wait.
     """
-    found = database.write_now(current)
-    if found is None or found == head() or config.demo:
+    with alone(database):  # from the first look on, lest the copy be of what another has upgraded
+        found = database.write_now(current)
+        if found is None or found == head() or config.demo:
+            upgrade(database)
+            return ""
+        _require(database, found, "" if at_once else "session")
+        kept = _keep(config, _former(config))
         upgrade(database)
-        return ""
-    _require(database, found, "" if at_once else "session")
-    kept = _keep(config, _former(config))
-    upgrade(database)
     return say("upgrade.done", found=found, ours=head(), file=kept)
 
 

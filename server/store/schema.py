@@ -1,8 +1,10 @@
 """The schema's version: bring a database up to date, or refuse to work on an old one."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
-from sqlalchemy import Connection, column, inspect, select, table
+from sqlalchemy import Connection, column, func, inspect, select, table
 
 from server.store.database import Database
 
@@ -35,6 +37,17 @@ def require_current(conn: Connection) -> None:
             f"The database has schema {found or 'none'}, this program needs {head()}. "
             "Make a backup, then run: chibo migrate"
         )
+
+
+@contextmanager
+def alone(database: Database) -> Iterator[None]:
+    """Other machines that would change the schema wait meanwhile. SQLite serves only one."""
+    if database.sqlite:
+        yield
+        return
+    with database.telling(writing=False), database.engine.connect() as conn:
+        conn.execute(select(func.pg_advisory_xact_lock(func.hashtext("schema"))))
+        yield
 
 
 def upgrade(database: Database, to: str = "head") -> bool:

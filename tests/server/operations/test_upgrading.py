@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -12,6 +13,7 @@ from sqlalchemy import text
 from server.cli import main
 from server.config import Config
 from server.operations.archive import BackupFailed
+from server.operations.dumps import version_of
 from server.operations.upgrading import UpgradeRefused, bring_up_to_date, go_back, require_quiet
 from server.store import schema
 from server.store.database import Database
@@ -131,3 +133,21 @@ def test_with_postgres_it_says_what_to_do_by_hand(
         go_back(config)
     database.close()
     postgres_cluster.drop("upgraded")
+
+
+@pytest.mark.postgres
+def test_of_several_that_start_together_one_upgrades(
+    tmp_path: Path, postgres_cluster: Cluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("PATH", str(Path(postgres_program("pg_dump")).parent), prepend=":")
+    config = replace(installation(tmp_path), database_url=postgres_cluster.create("together"))
+    config.data_dir.mkdir(parents=True)
+    database = Database(config.database_url)
+    schema.upgrade(database, "0008")
+    with ThreadPoolExecutor(3) as several:
+        said = list(several.map(partial(bring_up_to_date, config), [database] * 3))
+    assert sum(map(bool, said)) == 1
+    assert version(database) == schema.head()
+    assert version_of(config.data_dir / "before-upgrade/chibo.dump") == "0008"
+    database.close()
+    postgres_cluster.drop("together")
