@@ -2,6 +2,7 @@
 
 import os
 import re
+import shlex
 import sqlite3
 import subprocess
 from contextlib import closing
@@ -67,7 +68,8 @@ def version_of(copy: Path) -> str:
 def put_back(database: Database, copy: Path) -> None:
     """Makes a database in use what it was when it was copied."""
     if not database.sqlite:
-        raise BackupFailed(say("upgrade.by_hand", file=copy))
+        command = shlex.join(["pg_restore", *_where(database), str(copy)])
+        raise BackupFailed(say("upgrade.by_hand", command=command))
     with sqlite3.connect(copy) as source, sqlite3.connect(str(database.url.database)) as target:
         source.backup(target)
     source.close()
@@ -86,13 +88,17 @@ def restore_database(config: Config, copy: Path) -> None:
         upgrade(database)  # it may have been made by an earlier version
 
 
+def _where(database: Database) -> list[str]:
+    """The whole address, with what it says of certificates and sockets, but for the password:
+    other users can read command lines."""
+    url = database.url.set(drivername="postgresql")._replace(password=None)
+    return ["--no-owner", f"--dbname={url.render_as_string()}"]
+
+
 def _run(program: str, arguments: list[str], database: Database) -> None:
-    # The whole address, with what it says of certificates and sockets; the password goes in by the
-    # environment, because other users can read command lines.
-    url = database.url.set(drivername="postgresql")
-    env = {"PGPASSWORD": str(url.password)} if url.password else {}
-    where = url._replace(password=None).render_as_string()
-    _call(program, ["--no-owner", f"--dbname={where}", *arguments], env)
+    password = database.url.password
+    env = {"PGPASSWORD": str(password)} if password else {}
+    _call(program, [*_where(database), *arguments], env)
 
 
 def _call(program: str, arguments: list[str], env: dict[str, str]) -> str:

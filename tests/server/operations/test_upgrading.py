@@ -1,6 +1,7 @@
 """That an upgrade can be undone, and that neither way loses what people wrote."""
 
 import os
+import subprocess
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
@@ -126,8 +127,13 @@ def test_with_postgres_it_says_what_to_do_by_hand(
     schema.upgrade(database, "0008")
     bring_up_to_date(config, database)
     kept = config.data_dir / "before-upgrade/chibo.dump"
-    with pytest.raises(BackupFailed, match=f"pg_restore --no-owner {kept}"):
+    with pytest.raises(BackupFailed, match="pg_restore") as told:
         go_back(config)
+    database.close()
+    postgres_cluster.drop("upgraded")
+    postgres_cluster.create("upgraded")
+    subprocess.run(str(told.value).partition("rồi chạy ")[2], shell=True, check=True)
+    assert database.write_now(schema.current) == "0008"
     kept.write_bytes(kept.read_bytes()[:2000])
     with pytest.raises(BackupFailed, match="chibo restore"):
         go_back(config)
