@@ -44,7 +44,7 @@ async def readyz(call: Call) -> Response:
     body = {
         "status": "not ready" if why else "ok",
         "checks": checks,
-        "sign_in": await _sign_in(call),  # everything works, and yet some people have to wait
+        "sign_in": "unknown" if seen.database == "away" else await _sign_in(call),
         "why": why,
         "warnings": [alarm.code for alarm in alarms if not alarm.urgent],
     }
@@ -54,9 +54,10 @@ async def readyz(call: Call) -> Response:
 async def metrics(call: Call) -> Response:
     services = call.services
     seen = await look(services, services.senses, call.now)
-    with suppress(Unavailable):  # the gauges below say so
-        for name, count in (await services.database.read(counts.all_counts, call.now)).items():
-            services.measures.gauge(name, COUNTED[name], count)
+    if seen.database != "away":  # the gauges below say so, and whoever asks does not wait long
+        with suppress(Unavailable):
+            for name, count in (await services.database.read(counts.all_counts, call.now)).items():
+                services.measures.gauge(name, COUNTED[name], count)
     for name, (text, value) in gauges(seen, call.now).items():
         services.measures.gauge(name, text, value)
     return Response(services.measures.page(), media_type="text/plain; version=0.0.4")
@@ -70,7 +71,8 @@ async def list_alarms(call: Call) -> Alarms:
 
 
 async def _sign_in(call: Call) -> str:
-    """`slowed`: so much was mistyped behind one address that people there have to wait."""
+    """`slowed`: so much was mistyped behind one address that people there have to wait, though
+    everything works."""
     try:
         slowed = await call.services.database.read(slows_a_network, call.now)
     except Exception:

@@ -91,9 +91,10 @@ async def look(services: CoreServices, senses: Senses, now: datetime) -> Conditi
         _certificates(config, senses, now),
     )
     kept = _Kept()
-    with suppress(Exception):  # away: the word above says so
-        async with asyncio.timeout(TIMEOUT):
-            kept = await services.database.read(_kept, config, now)
+    if database != "away":
+        with suppress(Exception):  # gone meanwhile, or of another schema
+            async with asyncio.timeout(TIMEOUT):
+                kept = await services.database.read(_kept, config, now)
     told = [receiver.name for receiver in receivers(config)]
     seen = max((t for t in (senses.recorder_seen, kept.recorder_at) if t), default=None)
     scribe = kept.scribe or pulse.Pulse(now)

@@ -1,3 +1,4 @@
+import asyncio
 import socket
 from collections.abc import AsyncIterator
 from pathlib import Path
@@ -7,7 +8,9 @@ import pytest
 
 from server import routes
 from server.http.openapi import document
-from server.store import heartbeats, leases
+from server.identity.throttling import slows_a_network
+from server.operations import looking
+from server.store import counts, heartbeats, leases
 from server.store.database import Connection
 from tests.server.operations.answering import answering
 from tests.server.site import Site
@@ -80,6 +83,23 @@ async def test_a_port_that_is_only_held_open_or_an_engine_without_workers_is_not
                 async with site.running():
                     answer = await site.browser()("GET", "/readyz")
                     assert (answer.status_code, answer.json()["why"]) == (503, ["media_away"])
+
+
+async def test_a_frozen_database_is_waited_for_once(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Monitors give up after five seconds, and then learn no cause."""
+    asked = []
+
+    async def frozen(work: Any, *_: Any) -> None:
+        asked.append(work)
+        await asyncio.sleep(5)
+
+    monkeypatch.setattr("server.operations.looking.TIMEOUT", 0.2)
+    monkeypatch.setattr(site.services.database, "read", frozen)
+    assert "database_away" in (await site.browser()("GET", "/readyz")).json()["why"]
+    assert "chibo_database_writable 0" in (await site.browser()("GET", "/metrics")).text
+    assert not {slows_a_network, counts.all_counts, looking._kept} & set(asked)
 
 
 async def test_metrics_are_for_this_machine_or_the_token(site: Site, tmp_path: Path) -> None:
