@@ -11,7 +11,7 @@ from pathlib import Path
 from server.config import Config
 from server.launch import Plan, planned, readiness
 from server.setup import checks, machine
-from server.setup.file import DEFAULT, changed, decoded, entries
+from server.setup.file import DEFAULT, arguments, changed, decoded, entries
 from server.setup.questions import QUESTIONS, answers
 from server.texts import say
 from signaling.config import default_workers
@@ -31,7 +31,7 @@ def set_up(options: argparse.Namespace) -> int:
     file = Path(named or DEFAULT).resolve()
     text = decoded(file.read_bytes(), file) if file.exists() else f"# {say('setup.head')}\n"
     before = {entry.name: entry.value for entry in entries(text, file)}
-    more = {each.name: each.value for each in entries("\n".join(options.more), Path("chibo setup"))}
+    more = arguments(options.more)
     given = {each.flag: getattr(options, each.flag.replace("-", "_")) for each in QUESTIONS}
     ask = _typed if sys.stdin.isatty() else None
     if ask:

@@ -7,7 +7,7 @@ be meant in two ways is refused with its line.
 import codecs
 import os
 import re
-from collections.abc import Iterator, Mapping, MutableMapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, MutableMapping
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -27,6 +27,7 @@ INVISIBLE = " \t\u00a0\u200b\u200c\u200d\u2060\ufeff"  # what people paste with 
 _NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 _EXPORT = re.compile(r"export[ \t\u00a0]+")
 _TYPOGRAPHIC = "“”„‟‘’‚‛«»"
+_WRAPPED = re.compile(r"""'[^']*'|"(?:[^"\\]|\\.)*\"""")
 _PLAIN = re.compile(r"[A-Za-z0-9_./:@%+,=?&~\-]*")
 
 
@@ -90,11 +91,36 @@ def entries(text: str, file: Path) -> Iterator[Entry]:
         if not line or line[0] in "#;":
             continue
         try:
-            name, value = _setting(line)
+            name, value = _setting(line, _value)
         except _Refused as refusal:
             said = say(f"settings.{refusal.code}", file=file, line=number + 1, **refusal.more)
             raise BadSettings(said) from None
         yield Entry(name, value, number)
+
+
+def arguments(words: Iterable[str]) -> dict[str, str]:
+    """`NAME=value` of the command line, which a shell has unquoted. Raises BadSettings."""
+    found: dict[str, str] = {}
+    for number, word in enumerate(words, 1):
+        word = word.strip(INVISIBLE + "\r\n")
+        try:
+            if "\n" in word or "\r" in word:
+                found |= _lines(word)
+            elif word:
+                name, value = _setting(word, _as_typed)
+                found[name] = value
+        except _Refused as refusal:
+            said = say(f"argument.{refusal.code}", number=number, **refusal.more)
+            raise BadSettings(said) from None
+    return found
+
+
+def _lines(text: str) -> dict[str, str]:
+    """A whole file in one argument will do; one value over several lines could not be written."""
+    try:
+        return {one.name: one.value for one in entries(decoded(text.encode(), DEFAULT), DEFAULT)}
+    except BadSettings:
+        raise _Refused("lines") from None
 
 
 class _Refused(Exception):
@@ -102,18 +128,23 @@ class _Refused(Exception):
         self.code, self.more = code, more
 
 
-def _setting(line: str) -> tuple[str, str]:
-    name, equals, rest = _EXPORT.sub("", line, count=1).partition("=")
-    name = name.strip(INVISIBLE)
+def _setting(line: str, value_of: Callable[[str], str]) -> tuple[str, str]:
+    name, equals, rest = line.partition("=")
+    name = _EXPORT.sub("", name, count=1).strip(INVISIBLE)
     if not equals or not _NAME.fullmatch(name) or "\0" in line:
         raise _Refused("no_setting")
     if name.upper().startswith("CHIBO_") and not known(name):
         meant = nearest(name.upper())
         raise _Refused("unknown_like" if meant else "unknown", name=name, meant=meant)
-    value = _value(rest.strip(INVISIBLE))
+    value = value_of(rest.strip(INVISIBLE))
     if value[:1] in _TYPOGRAPHIC and value[-1:] in _TYPOGRAPHIC and value:
         raise _Refused("typographic", name=name)
     return name, value
+
+
+def _as_typed(text: str) -> str:
+    """Only one pair of quotes around the whole is no part of the value."""
+    return _value(text) if _WRAPPED.fullmatch(text) else text
 
 
 def _value(text: str) -> str:

@@ -86,6 +86,25 @@ def test_behind_a_proxy_nothing_of_https_is_asked(
     assert "TCP 443" in capsys.readouterr().out
 
 
+@pytest.mark.parametrize(
+    ("typed", "kept"),
+    [
+        ('"code":100', None),
+        ('"status":"ok"', None),
+        (r'{"text": "a\n\"b\" #1"}', None),
+        ("'s # \\", None),
+        ('"Chi bộ"', "Chi bộ"),
+        (r'"a \"b\""', 'a "b"'),
+        ("""'"code":100'""", '"code":100'),
+        ("ok\nCHIBO_PLACE=Nà Lúa\n", "ok"),
+    ],
+)
+def test_an_argument_is_kept_as_it_was_typed(tmp_path: Path, typed: str, kept: str | None) -> None:
+    given = ("--address", HOST, "--proxy", "127.0.0.1", f"CHIBO_SMS_ACCEPTED={typed}")
+    assert main(arguments(tmp_path, *given)) == 0
+    assert read(tmp_path / "chibo.env")["CHIBO_SMS_ACCEPTED"] == (kept or typed)
+
+
 def test_a_person_is_asked_again_until_the_answer_will_do(
     tmp_path: Path,
     authority: Authority,
@@ -143,6 +162,8 @@ def test_what_cannot_be_is_refused_and_nothing_is_written(
         (["--address", HOST, "--cert", "/nowhere.pem"], "/nowhere.pem"),
         (["--address", HOST, "--proxy", "nginx"], "địa chỉ IP"),
         (["--address", HOST, "--proxy", "127.0.0.1", "CHIBO_PROT=1"], "CHIBO_PORT?"),
+        (['CHIBO_SMS_BODY={\n"to": 1}'], "trong một dòng"),
+        (["CHIBO_NAME=Chi", "bộ"], "thứ 2 của lệnh"),
         (["--kind", "đảng ủy"], "committee"),
     ):
         assert main(arguments(tmp_path, *given)) == 1
