@@ -22,7 +22,8 @@ def main(argv: Sequence[str] | None = None) -> int:
     try:
         if options.run is not setup:  # which writes the file
             named = getattr(options, "settings", None)
-            apply(os.environ, named, by_default=options.run not in (demo, verify, recount, openapi))
+            by_default = options.run not in (demo, verify, recount, openapi)
+            options.settings_read = apply(os.environ, named, by_default=by_default)
         return int(options.run(options))
     except ConfigError as error:
         for problem in error.problems:
@@ -209,10 +210,10 @@ def setup(options: argparse.Namespace) -> int:
     return set_up(options)
 
 
-def check(_options: argparse.Namespace) -> int:
+def check(options: argparse.Namespace) -> int:
     from server.setup.command import check as look
 
-    return look(os.environ)
+    return look(os.environ, options.settings_read)
 
 
 def demo(options: argparse.Namespace) -> int:

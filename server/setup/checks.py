@@ -2,7 +2,7 @@
 
 import asyncio
 import ssl
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -19,7 +19,9 @@ from server.operations.receivers import receivers
 from server.operations.words import in_short
 from server.session.law.recording import DISK_FLOOR
 from server.setup import certificate, machine
+from server.setup.file import decoded, entries
 from server.setup.hearing import how, ready, try_installation
+from server.setup.names import SECRETS
 from server.setup.reach import Unreachable
 from server.texts import say
 from signaling.client.inside import own_address
@@ -68,6 +70,18 @@ def of_machine(config: Config) -> Iterator[Finding]:
     for folder in dict.fromkeys((config.data_dir, config.recording_dir)):
         if folder == config.data_dir or not folder.is_relative_to(config.data_dir):
             yield _disk(folder)
+
+
+def of_file(file: Path, environ: Mapping[str, str]) -> Iterator[Finding]:
+    """Values in use that are not what their lines show. Never the value: it may be a password.
+
+    Systemd reads such a line as we do, so it is neither refused nor read otherwise.
+    """
+    last = {one.name: one for one in entries(decoded(file.read_bytes(), file), file)}
+    for one in last.values():
+        if one.altered and environ.get(one.name) == one.value:
+            found = fault if one.name in SECRETS else note  # those must be right to the letter
+            yield found("altered", file=file, line=one.line + 1, name=one.name)
 
 
 def _name(config: Config) -> Finding:

@@ -49,7 +49,7 @@ def set_up(options: argparse.Namespace) -> int:
     make_folder(config.data_dir, user)
     print(say("setup.written", file=file))
     plan = planned(after, at_work=False)
-    findings = list(checks.of_machine(config))
+    findings = [*checks.of_file(file, after), *checks.of_machine(config)]
     runs = readiness(config.app_url, ANSWERS) is not None
     if not runs:
         findings += checks.of_ports(plan)
@@ -137,10 +137,11 @@ def start_command(file: Path, runs: bool) -> str:
     return "chibo serve" if file == DEFAULT else f"chibo serve --settings {file}"
 
 
-def check(environ: Mapping[str, str]) -> int:
+def check(environ: Mapping[str, str], file: Path | None) -> int:
     """The machine, and the installation if it runs. 1 if something is to be mended."""
     config = Config.load(environ, at_work=False)
-    well = told(checks.of_machine(config))
+    well = told(checks.of_file(file, environ) if file and file.is_file() else ())
+    well = told(checks.of_machine(config)) and well
     said = readiness(config.app_url, ANSWERS)
     if said is None:
         told(

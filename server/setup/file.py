@@ -37,11 +37,15 @@ class BadSettings(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """One setting, and the number of its line, counted from 0."""
+    """One setting, and the number of its line, counted from 0.
+
+    `altered`: quotes or backslashes were taken out of it that were probably meant to stay.
+    """
 
     name: str
     value: str
     line: int
+    altered: bool
 
 
 def apply(env: MutableMapping[str, str], named: str | None, *, by_default: bool) -> Path | None:
@@ -95,7 +99,8 @@ def entries(text: str, file: Path) -> Iterator[Entry]:
         except _Refused as refusal:
             said = say(f"settings.{refusal.code}", file=file, line=number + 1, **refusal.more)
             raise BadSettings(said) from None
-        yield Entry(name, value, number)
+        typed = line.partition("=")[2].strip(INVISIBLE)
+        yield Entry(name, value, number, value != _as_typed(typed))
 
 
 def arguments(words: Iterable[str]) -> dict[str, str]:

@@ -13,6 +13,7 @@ from server.setup.questions import QUESTIONS
 from server.texts import say
 from tests.authority import Authority
 from tests.ports import free_port
+from tests.server.setup.administrator import Administrator
 from tests.server.setup.names import know
 
 HOST = "hop.example.vn"
@@ -24,13 +25,7 @@ def authority(tmp_path_factory: pytest.TempPathFactory) -> Authority:
 
 
 @pytest.fixture(autouse=True)
-def quiet_machine(monkeypatch: pytest.MonkeyPatch) -> None:
-    """One whose clock is kept, whose name leads here, and that nobody has set anything on."""
-    for name in [each for each in os.environ if each.startswith(("CHIBO_", "LIVEKIT_"))]:
-        monkeypatch.delenv(name)
-    monkeypatch.setenv("CHIBO_SETTINGS", "")
-    monkeypatch.setattr(machine, "clock_is_kept", lambda: True)
-    monkeypatch.setattr(machine, "media_buffer", lambda: 4 << 20)
+def named_machine(monkeypatch: pytest.MonkeyPatch, quiet_machine: None) -> None:
     know(monkeypatch, hop="127.0.0.1")
 
 
@@ -103,6 +98,17 @@ def test_an_argument_is_kept_as_it_was_typed(tmp_path: Path, typed: str, kept: s
     given = ("--address", HOST, "--proxy", "127.0.0.1", f"CHIBO_SMS_ACCEPTED={typed}")
     assert main(arguments(tmp_path, *given)) == 0
     assert read(tmp_path / "chibo.env")["CHIBO_SMS_ACCEPTED"] == (kept or typed)
+
+
+def test_a_line_that_loses_quotes_or_backslashes_is_named(admin: Administrator) -> None:
+    admin.writes('CHIBO_SMS_ACCEPTED="code":100', r"CHIBO_PLACE=a\b", 'CHIBO_NAME="Chi bộ"')
+    said = admin.types("check")[1]
+    assert f"✗ {admin.file}, dòng 7: giá trị của CHIBO_SMS_ACCEPTED bị mất dấu nháy" in said
+    assert f"! {admin.file}, dòng 8" in said
+    assert "CHIBO_NAME" not in said
+    assert "code" not in said
+    assert admin.sets_up()[0] == 1
+    assert admin.sets_up('CHIBO_SMS_ACCEPTED="code":100')[0] == 0
 
 
 def test_a_person_is_asked_again_until_the_answer_will_do(

@@ -1,0 +1,33 @@
+"""Somebody with a settings file, who types commands."""
+
+import os
+from pathlib import Path
+from unittest.mock import patch
+
+import pytest
+
+from server.cli import main
+from tests.ports import free_port
+
+
+class Administrator:
+    def __init__(self, folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
+        self.file, self.data, self._capsys = folder / "chibo.env", folder / "data", capsys
+        kinds = ("", "MEDIA_", "MEDIA_TCP_", "MEDIA_UDP_")
+        self.ports = {f"CHIBO_{kind}PORT": free_port() for kind in kinds}
+        self.file.write_text(f"CHIBO_DATA={self.data}\nCHIBO_MEDIA_WORKERS=1\n")
+        self.writes(*(f"{name}={port}" for name, port in self.ports.items()))
+
+    def writes(self, *lines: str) -> None:
+        self.file.write_text(self.file.read_text() + "".join(f"{line}\n" for line in lines))
+
+    def types(self, *words: str) -> tuple[int, str]:
+        """The exit status, and what was printed."""
+        with patch.dict(os.environ):  # a command leaves its settings there
+            status = main([*words, "--settings", str(self.file)])
+        return status, "".join(self._capsys.readouterr())
+
+    def sets_up(self, *words: str) -> tuple[int, str]:
+        port = str(self.ports["CHIBO_PORT"])
+        where = ("--address", "localhost", "--proxy", "127.0.0.1", "--port", port)
+        return self.types("setup", *where, *words)
