@@ -12,6 +12,7 @@ from server.config import Config
 from server.launch import Plan, planned, readiness
 from server.setup import checks, machine
 from server.setup.file import DEFAULT, arguments, changed, decoded, entries
+from server.setup.names import is_path
 from server.setup.questions import QUESTIONS, answers
 from server.texts import say
 from signaling.config import default_workers
@@ -32,6 +33,8 @@ def set_up(options: argparse.Namespace) -> int:
     text = decoded(file.read_bytes(), file) if file.exists() else f"# {say('setup.head')}\n"
     before = {entry.name: entry.value for entry in entries(text, file)}
     more = arguments(options.more)
+    # The server starts in another folder than this command.
+    more |= {name: os.path.abspath(v) for name, v in more.items() if v and is_path(name)}
     given = {each.flag: getattr(options, each.flag.replace("-", "_")) for each in QUESTIONS}
     ask = _typed if sys.stdin.isatty() else None
     if ask:

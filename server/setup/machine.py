@@ -45,7 +45,7 @@ def may(user: str, right: str, path: Path) -> bool:
     if who.pw_uid == os.geteuid():
         return os.access(path, os.R_OK if right == "r" else os.W_OK)
     return not subprocess.run(
-        ["test", f"-{right}", path],
+        ["test", f"-{right}", path.absolute()],
         cwd="/",
         user=who.pw_uid,
         group=who.pw_gid,

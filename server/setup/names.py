@@ -93,6 +93,13 @@ def known(name: str) -> bool:
     return name in NAMES or name.removesuffix("_FILE") in SECRETS
 
 
+def is_path(name: str) -> bool:
+    """Whether its value names a file or a folder."""
+    if name in ("CHIBO_DATA", "CHIBO_KEYS", "CHIBO_WEB_DIST", "SSL_CERT_FILE"):
+        return True
+    return known(name) and name.endswith(("_DIR", "_FILE", "_CERT", "_TLS_KEY"))
+
+
 def nearest(name: str) -> str:
     """The setting that was probably meant; empty when none is like it."""
     found = get_close_matches(name, sorted(NAMES), n=1, cutoff=0.75)

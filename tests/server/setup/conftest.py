@@ -1,6 +1,8 @@
 """A machine for `chibo setup` and `chibo check`."""
 
 import os
+import shutil
+import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 from unittest.mock import patch
@@ -24,3 +26,17 @@ def quiet_machine(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 @pytest.fixture
 def admin(tmp_path: Path, capsys: pytest.CaptureFixture[str], quiet_machine: None) -> Administrator:
     return Administrator(tmp_path, capsys)
+
+
+@pytest.fixture
+def served(admin: Administrator) -> Iterator[Path]:
+    """Root types, and `nobody` runs the server. A folder of root's that this user can enter."""
+    if os.geteuid() != 0:
+        pytest.skip("only root can ask for another user")
+    with tempfile.TemporaryDirectory(dir="/tmp") as name:
+        folder = Path(name)
+        folder.chmod(0o755)
+        (folder / "data").mkdir()
+        shutil.chown(folder / "data", "nobody")
+        admin.writes(f"CHIBO_DATA={folder}/data")
+        yield folder

@@ -201,6 +201,20 @@ def test_data_that_root_left_is_named_with_the_command_that_hands_it_over(
     assert f"sudo chown -hR nobody: {tmp_path}/data" in capsys.readouterr().out
 
 
+def test_paths_count_from_where_the_command_is_typed(
+    admin: Administrator, served: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(served)
+    for file in Authority(served).issue("localhost", file="a"):
+        file.chmod(0o644)
+    given = ("--address", "localhost", "--cert", "a.pem", "--key", "a.key")
+    status, said = admin.types("setup", *given, "CHIBO_BACKUP_DIR=data/backups")
+    assert status == 0, said
+    found = read(admin.file)
+    assert found["CHIBO_TLS_KEY"] == f"{served}/a.key"
+    assert found["CHIBO_BACKUP_DIR"] == f"{served}/data/backups"
+
+
 def test_check_names_what_is_to_be_mended(
     tmp_path: Path,
     authority: Authority,
