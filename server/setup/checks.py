@@ -3,7 +3,6 @@
 import asyncio
 import ssl
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -20,6 +19,7 @@ from server.operations.words import in_short
 from server.session.law.recording import DISK_FLOOR
 from server.setup import certificate, machine
 from server.setup.file import decoded, entries
+from server.setup.finding import FAULT, GOOD, NOTE, Finding, fault, good, note
 from server.setup.hearing import how, ready, try_installation
 from server.setup.names import SECRETS
 from server.setup.reach import Unreachable
@@ -28,30 +28,8 @@ from signaling.client.inside import own_address
 from signaling.config import BUFFER
 
 GB = 1 << 30
-GOOD, NOTE, FAULT = "✓", "!", "✗"
 # Alarms of the running server about what `of_machine` has looked at itself.
 OF_MACHINE = ("disk_", "certificate_")
-
-
-@dataclass(frozen=True, slots=True)
-class Finding:
-    mark: str
-    text: str
-
-    def __str__(self) -> str:
-        return f"{self.mark} {self.text}"
-
-
-def good(code: str, **params: object) -> Finding:
-    return Finding(GOOD, say(f"check.{code}", **params))
-
-
-def note(code: str, **params: object) -> Finding:
-    return Finding(NOTE, say(f"check.{code}", **params))
-
-
-def fault(code: str, **params: object) -> Finding:
-    return Finding(FAULT, say(f"check.{code}", **params))
 
 
 def of_machine(config: Config) -> Iterator[Finding]:

@@ -5,13 +5,14 @@ import os
 import pwd
 import shutil
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
 from server.config import Config
 from server.launch import Plan, planned, readiness
-from server.setup import checks, machine
+from server.setup import backups, checks, machine, messages
 from server.setup.file import DEFAULT, arguments, changed, decoded, entries
+from server.setup.finding import FAULT, Finding, fault
 from server.setup.names import is_path
 from server.setup.questions import QUESTIONS, answers
 from server.texts import say
@@ -52,7 +53,7 @@ def set_up(options: argparse.Namespace) -> int:
     make_folder(config.data_dir, user)
     print(say("setup.written", file=file))
     plan = planned(after, at_work=False)
-    findings = [*checks.of_file(file, after), *checks.of_machine(config)]
+    findings = [*checks.of_file(file, after), *looked_at(config)]
     runs = readiness(config.app_url, ANSWERS) is not None
     if not runs:
         findings += checks.of_ports(plan)
@@ -60,6 +61,13 @@ def set_up(options: argparse.Namespace) -> int:
     print(say("setup.open_ports", ports=ports(plan)))
     print(say("setup.start" if well else "setup.mend", command=start_command(file, runs)))
     return 0 if well else 1
+
+
+def looked_at(config: Config) -> Iterator[Finding]:
+    """What needs no running server."""
+    yield from checks.of_machine(config)
+    yield from backups.of_backups(config)
+    yield from messages.of_mail_server(config)
 
 
 def _typed(question: str, usual: str) -> str:
@@ -104,12 +112,12 @@ def make_folder(folder: Path, user: str, *, readable: bool = False) -> None:
             shutil.chown(each, user)
 
 
-def told(findings: Iterable[checks.Finding]) -> bool:
+def told(findings: Iterable[Finding]) -> bool:
     """Prints them as they come; whether none is a fault."""
     well = True
     for finding in findings:
         print(finding, flush=True)
-        well = well and finding.mark != checks.FAULT
+        well = well and finding.mark != FAULT
     return well
 
 
@@ -144,13 +152,13 @@ def check(environ: Mapping[str, str], file: Path | None) -> int:
     """The machine, and the installation if it runs. 1 if something is to be mended."""
     config = Config.load(environ, at_work=False)
     well = told(checks.of_file(file, environ) if file and file.is_file() else ())
-    well = told(checks.of_machine(config)) and well
+    well = told(looked_at(config)) and well
     said = readiness(config.app_url, ANSWERS)
     if said is None:
         told(
             [
                 *checks.of_ports(planned(environ, at_work=False)),
-                checks.fault("not_running", url=config.app_url, command=machine.start_command()),
+                fault("not_running", url=config.app_url, command=machine.start_command()),
             ]
         )
         return 1

@@ -40,10 +40,13 @@ def start_command() -> str:
 
 
 def may(user: str, right: str, path: Path) -> bool:
-    """Whether `user` may read ("r") or write ("w") there. Only root can ask for somebody else."""
+    """Whether `user` may read ("r"), write ("w") or enter ("x") there.
+
+    Only root can ask for somebody else.
+    """
     who = pwd.getpwnam(user)
     if who.pw_uid == os.geteuid():
-        return os.access(path, os.R_OK if right == "r" else os.W_OK)
+        return os.access(path, {"r": os.R_OK, "w": os.W_OK, "x": os.X_OK}[right])
     return not subprocess.run(
         ["test", f"-{right}", path.absolute()],
         cwd="/",

@@ -1,0 +1,28 @@
+"""One thing that `chibo setup` or `chibo check` has found, as it is printed."""
+
+from dataclasses import dataclass
+
+from server.texts import say
+
+GOOD, NOTE, FAULT = "✓", "!", "✗"
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    mark: str
+    text: str
+
+    def __str__(self) -> str:
+        return f"{self.mark} {self.text}"
+
+
+def good(code: str, **params: object) -> Finding:
+    return Finding(GOOD, say(f"check.{code}", **params))
+
+
+def note(code: str, **params: object) -> Finding:
+    return Finding(NOTE, say(f"check.{code}", **params))
+
+
+def fault(code: str, **params: object) -> Finding:
+    return Finding(FAULT, say(f"check.{code}", **params))

@@ -1,0 +1,42 @@
+"""Waits that end, also where a name server, a mail server or a disk never lets go."""
+
+import asyncio
+import threading
+from collections.abc import Awaitable, Callable
+from concurrent.futures import Future, ThreadPoolExecutor
+from typing import ParamSpec, TypeVar
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+
+class _LeftBehind(ThreadPoolExecutor):
+    """Threads that nobody waits for; a pool's would keep the command from ending."""
+
+    def submit(self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
+        future: Future[T] = Future()
+        future.set_running_or_notify_cancel()
+
+        def run() -> None:
+            try:
+                future.set_result(fn(*args, **kwargs))
+            except Exception as error:
+                future.set_exception(error)
+
+        threading.Thread(target=run, daemon=True).start()
+        return future
+
+
+def within(seconds: float, work: Callable[[], T]) -> T:
+    """What `work` returns or raises, or TimeoutError."""
+    return _LeftBehind().submit(work).result(seconds)
+
+
+def awaited(seconds: float, work: Awaitable[T]) -> T:
+    """Likewise, also where it waits for a thread."""
+
+    async def run() -> T:
+        asyncio.get_running_loop().set_default_executor(_LeftBehind())
+        return await asyncio.wait_for(work, seconds)
+
+    return asyncio.run(run())
