@@ -65,7 +65,14 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
         from server.setup.command import add_flags
 
         add_flags(setup_command)
-    add("check", check, "xem máy chủ có chạy tốt không, và cần sửa gì")
+    check_command = add("check", check, "xem máy chủ có chạy tốt không, và cần sửa gì")
+    check_command.add_argument(
+        "--send",
+        action="append",
+        metavar="NƠI_NHẬN",
+        help="chỉ gửi thử tới một địa chỉ e-mail, một số điện thoại, hoặc alarm (những nơi nhận "
+        "báo động); dùng được nhiều lần",
+    )
     add("serve", serve, "chạy thật: ứng dụng, hình và tiếng, ghi âm, ghi hình, việc nền")
     commands.add_parser("announce").set_defaults(run=announce)  # started by `serve`
     add("app", app, "chỉ chạy ứng dụng (HTTP)")
@@ -212,7 +219,10 @@ def setup(options: argparse.Namespace) -> int:
 
 def check(options: argparse.Namespace) -> int:
     from server.setup.command import check as look
+    from server.setup.command import send
 
+    if options.send:
+        return send(os.environ, options.send)
     return look(os.environ, options.settings_read)
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from server.config import Config
 from server.launch import Plan, planned, readiness
-from server.setup import backups, checks, machine, messages
+from server.setup import backups, checks, machine, messages, trial
 from server.setup.file import DEFAULT, arguments, changed, decoded, entries
 from server.setup.finding import FAULT, Finding, fault
 from server.setup.names import is_path
@@ -166,3 +166,8 @@ def check(environ: Mapping[str, str], file: Path | None) -> int:
     (config.keys_dir / "installation.id").read_bytes()  # or `planned` would make new keys
     well = told([checks.of_room(planned(environ).config, said)]) and well
     return 0 if well else 1
+
+
+def send(environ: Mapping[str, str], named: Iterable[str]) -> int:
+    """Test messages alone, whether or not the server runs. 1 if one did not go out."""
+    return 0 if told(trial.send_to(Config.load(environ, at_work=False), named)) else 1

@@ -30,7 +30,7 @@ class Unreachable(Exception):
 
 def explain(error: BaseException, url: str) -> Unreachable:
     """The cause among an error's causes."""
-    for cause in _causes(error):
+    for cause in causes(error):
         match cause:
             case socket.gaierror():
                 return Unreachable("no_name", url)
@@ -81,7 +81,7 @@ def _here(url: str) -> bool:
     return any(is_own(str(info[4][0])) for info in found)
 
 
-def _causes(error: BaseException | None) -> Iterator[BaseException]:
+def causes(error: BaseException | None) -> Iterator[BaseException]:
     """The deepest first, for that is what happened."""
     chain: list[BaseException] = []
     while error is not None and error not in chain:
