@@ -15,7 +15,7 @@ from server.launch import FORBIDDEN, Plan, port_troubles
 from server.operations.certificates import Met, examine, met
 from server.operations.condition import CERTIFICATE_SOON, DISK_LOW
 from server.operations.receivers import receivers
-from server.operations.words import in_short
+from server.operations.words import in_short, size
 from server.session.law.recording import DISK_FLOOR
 from server.setup import certificate, machine
 from server.setup.file import decoded, entries
@@ -24,12 +24,13 @@ from server.setup.hearing import how, ready, try_installation
 from server.setup.names import SECRETS
 from server.setup.reach import Unreachable
 from server.texts import say
+from server.vault.space import PER_PERSON_MINUTE
 from signaling.client.inside import own_address
 from signaling.config import BUFFER
 
-GB = 1 << 30
+CAMERAS = 25  # of the session that the handbook and DISK_LOW reckon with
 # Alarms of the running server about what `of_machine` has looked at itself.
-OF_MACHINE = ("disk_", "certificate_")
+OF_MACHINE = ("disk_full", "disk_low", "certificate_")
 
 
 def of_machine(config: Config) -> Iterator[Finding]:
@@ -45,9 +46,7 @@ def of_machine(config: Config) -> Iterator[Finding]:
     if not receivers(config):
         yield note("no_alarms")
     yield from _data(config.data_dir)
-    for folder in dict.fromkeys((config.data_dir, config.recording_dir)):
-        if folder == config.data_dir or not folder.is_relative_to(config.data_dir):
-            yield _disk(folder)
+    yield from _disks(config)
 
 
 def of_file(file: Path, environ: Mapping[str, str]) -> Iterator[Finding]:
@@ -107,12 +106,28 @@ def _lasting(own: x509.Certificate, now: datetime) -> Finding:
     return good("certificate", days=left, until=until)
 
 
-def _disk(folder: Path) -> Finding:
+def _disks(config: Config) -> Iterator[Finding]:
+    """How long a disk lasts is said only of the one that is recorded on."""
+    data, recordings = config.data_dir, config.recording_dir
+    records, inside = config.installation_kind == "cell", recordings.is_relative_to(data)
+    yield _disk(data, recorded_on=records and inside)
+    if not inside:
+        yield _disk(recordings, recorded_on=records)
+
+
+def _disk(folder: Path, *, recorded_on: bool) -> Finding:
     free = machine.free_bytes(folder)
-    told = {"folder": folder, "gigabytes": round(free / GB, 1), "hours": free // DISK_FLOOR}
+    told = {"folder": folder, "free": size(free), "lasts": _lasts(free) if recorded_on else ""}
     if free < DISK_FLOOR:
         return fault("disk_full", **told)
     return note("disk_low", **told) if free < DISK_LOW else good("disk", **told)
+
+
+def _lasts(free: int) -> str:
+    """By the figures of the chair's and the secretary's screens."""
+    minutes = (free - DISK_FLOOR) // (CAMERAS * PER_PERSON_MINUTE)
+    unit, count = ("minutes", minutes) if minutes < 180 else ("hours", minutes // 60)
+    return say(f"check.lasts_{unit}", count=count, cameras=CAMERAS)
 
 
 def of_ports(plan: Plan) -> Iterator[Finding]:

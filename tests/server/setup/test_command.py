@@ -3,14 +3,18 @@
 import os
 import stat
 from pathlib import Path
+from typing import Any
 
 import pytest
 
 from server.cli import main
+from server.config import Config
 from server.setup import command, machine
+from server.setup.checks import of_parts
 from server.setup.file import read
 from server.setup.questions import QUESTIONS
 from server.texts import say
+from server.vault.space import of_sessions
 from tests.authority import Authority
 from tests.ports import free_port
 from tests.server.setup.administrator import Administrator
@@ -244,3 +248,21 @@ def test_check_names_what_is_to_be_mended(
     ):
         assert part in said, part
     assert not (tmp_path / "data").exists()
+
+
+def test_the_disk_lasts_as_long_as_the_screens_say(
+    admin: Administrator, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for minutes, said in ((95, "95 phút"), (600, "10 giờ")):
+        session: Any = {"people": 25, "minutes": minutes}
+        needed = of_sessions([session], moved=False)
+        monkeypatch.setattr(machine, "free_bytes", lambda _, free=needed: free)
+        assert f"khoảng {said} họp với 25 máy ảnh" in admin.types("check")[1]
+    admin.writes("CHIBO_KIND=committee")
+    assert "máy ảnh" not in admin.types("check")[1]
+
+
+def test_a_disk_too_small_for_the_sessions_convened_is_told() -> None:
+    said = {"checks": {}, "warnings": ["disk_short", "disk_low"]}
+    (found,) = of_parts(Config.load({}, at_work=False), said)
+    assert "không đủ cho các buổi họp đã triệu tập" in found.text
