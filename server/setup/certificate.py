@@ -11,6 +11,8 @@ from cryptography.hazmat.primitives.serialization import (
     load_pem_private_key,
 )
 
+from server.session.log.times import date_vi
+
 
 def read_chain(pem: bytes) -> list[x509.Certificate]:
     """The server's own certificate first. Raises ValueError if there is none."""
@@ -52,8 +54,12 @@ def faults(certificate: x509.Certificate, host: str, now: datetime) -> Iterator[
 
 def words(certificate: x509.Certificate, host: str) -> dict[str, str]:
     """What the sentences about its faults name."""
-    until = f"{certificate.not_valid_after_utc:%d/%m/%Y}"
-    return {"host": host, "names": names_of(certificate), "until": until}
+    return {"host": host, "names": names_of(certificate), "until": last_day(certificate)}
+
+
+def last_day(certificate: x509.Certificate) -> str:
+    """In Vietnam, as the alarms give it."""
+    return date_vi(certificate.not_valid_after_utc)
 
 
 def names_of(certificate: x509.Certificate) -> str:

@@ -17,6 +17,7 @@ from server.operations.condition import CERTIFICATE_SOON, DISK_LOW
 from server.operations.receivers import receivers
 from server.operations.words import in_short, size
 from server.session.law.recording import DISK_FLOOR
+from server.session.log.times import stamp_vi
 from server.setup import certificate, machine
 from server.setup.file import decoded, entries
 from server.setup.finding import FAULT, GOOD, NOTE, Finding, fault, good, note
@@ -40,7 +41,7 @@ def of_machine(config: Config) -> Iterator[Finding]:
     for one in met(config):
         yield from _certificate(one, user, datetime.now(UTC))
     if not machine.clock_is_kept():
-        yield note("clock", now=f"{datetime.now():%H:%M %d/%m/%Y}")
+        yield note("clock", now=stamp_vi(datetime.now(UTC)))
     if config.installation_kind == "cell" and (kept := machine.media_buffer()) < BUFFER:
         yield note("media_buffer", kilobytes=kept >> 10, bytes=BUFFER)
     if not receivers(config):
@@ -100,7 +101,7 @@ def _certificate(one: Met, user: str, now: datetime) -> Iterator[Finding]:
 
 
 def _lasting(own: x509.Certificate, now: datetime) -> Finding:
-    left, until = certificate.days_left(own, now), f"{own.not_valid_after_utc:%d/%m/%Y}"
+    left, until = certificate.days_left(own, now), certificate.last_day(own)
     if left < CERTIFICATE_SOON.days:
         return note("ends_soon", days=left, until=until)
     return good("certificate", days=left, until=until)
@@ -166,7 +167,7 @@ def _shown(config: Config) -> Iterator[Finding]:
         if not codes:
             yield _lasting(own, now)
     elif own not in [cert for one in files for cert in examine(one).chain[:1]]:
-        yield note("renewed", until=f"{own.not_valid_after_utc:%d/%m/%Y}")
+        yield note("renewed", until=certificate.last_day(own))
 
 
 def of_room(config: Config, said: dict[str, Any]) -> Finding:

@@ -2,10 +2,14 @@
 
 import os
 import stat
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
 import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding
 
 from server.cli import main
 from server.config import Config
@@ -266,3 +270,15 @@ def test_a_disk_too_small_for_the_sessions_convened_is_told() -> None:
     said = {"checks": {}, "warnings": ["disk_short", "disk_low"]}
     (found,) = of_parts(Config.load({}, at_work=False), said)
     assert "không đủ cho các buổi họp đã triệu tập" in found.text
+
+
+@pytest.mark.parametrize("year", [2020, 2090])
+def test_a_certificates_last_day_is_vietnams(
+    admin: Administrator, tmp_path: Path, year: int
+) -> None:
+    key, name = Ed25519PrivateKey.generate(), x509.Name.from_rfc4514_string("CN=localhost")
+    life = datetime(2019, 1, 1), datetime(year, 3, 9, 23, 59)  # UTC
+    made = x509.CertificateBuilder(name, name, key.public_key(), 1, *life).sign(key, None)
+    (tmp_path / "a.pem").write_bytes(made.public_bytes(Encoding.PEM))
+    admin.writes(f"CHIBO_PROXY_CERT={tmp_path}/a.pem")
+    assert f"10/03/{year}" in admin.types("check")[1]
