@@ -13,9 +13,9 @@ from cryptography import x509
 from server.config import Config
 from server.launch import FORBIDDEN, Plan, port_troubles
 from server.operations.certificates import Met, examine, met
-from server.operations.condition import CERTIFICATE_SOON, DISK_LOW
+from server.operations.condition import CERTIFICATE_SOON, DISK_LOW, Alarm
 from server.operations.receivers import receivers
-from server.operations.words import in_short, size
+from server.operations.words import in_short, shown, size
 from server.session.law.recording import DISK_FLOOR
 from server.session.log.times import stamp_vi
 from server.setup import certificate, machine
@@ -24,6 +24,7 @@ from server.setup.finding import FAULT, GOOD, NOTE, Finding, fault, good, note
 from server.setup.hearing import how, ready, try_installation
 from server.setup.names import SECRETS
 from server.setup.reach import Unreachable
+from server.setup.remembered import remembered
 from server.texts import say
 from server.vault.space import PER_PERSON_MINUTE
 from signaling.client.inside import own_address
@@ -143,11 +144,21 @@ def of_parts(config: Config, said: dict[str, Any]) -> Iterator[Finding]:
     for mark, codes in ((FAULT, said.get("why", [])), (NOTE, said.get("warnings", []))):
         for code in codes:
             if not code.startswith(OF_MACHINE):
-                yield Finding(mark, in_short(code))
+                yield Finding(mark, _alarm(config, code))
     if set(said["checks"].values()) == {"ok"}:
         yield good("parts")
     if config.tls:
         yield from _shown(config)
+
+
+def _alarm(config: Config, code: str) -> str:
+    """Of which /readyz, being open to all, gives only the code."""
+    if code == "backup_none" and config.upkeep.backup_dir:
+        return say("check.backup_awaited", folder=config.upkeep.backup_dir)
+    if code == "backup_bad" and (problem := remembered(config).backup_problem):
+        words = shown(Alarm(code, params={"problem": problem}))
+        return f"{words.title}: {words.todo}"
+    return in_short(code)
 
 
 def _shown(config: Config) -> Iterator[Finding]:
