@@ -54,7 +54,7 @@ def set_up(options: argparse.Namespace) -> int:
     print(say("setup.written", file=file))
     plan = planned(after, at_work=False)
     findings = [*checks.of_file(file, after), *looked_at(config)]
-    runs = readiness(config.app_url, ANSWERS) is not None
+    runs = _has_begun(config) or readiness(config.app_url, ANSWERS) is not None
     if not runs:
         findings += checks.of_ports(plan)
     well = told(findings)
@@ -155,17 +155,25 @@ def check(environ: Mapping[str, str], file: Path | None) -> int:
     well = told(looked_at(config)) and well
     said = readiness(config.app_url, ANSWERS)
     if said is None:
-        told(
-            [
-                *checks.of_ports(planned(environ, at_work=False)),
-                fault("not_running", url=config.app_url, command=machine.start_command()),
-            ]
-        )
+        told(_why_silent(config, environ, file))
         return 1
     well = told(checks.of_parts(config, said)) and well
     (config.keys_dir / "installation.id").read_bytes()  # or `planned` would make new keys
     well = told([checks.of_room(planned(environ).config, said)]) and well
     return 0 if well else 1
+
+
+def _has_begun(config: Config) -> bool:
+    """Then the ports that are taken are its own."""
+    return machine.serves(config.recording_dir, machine.service_user(config.data_dir))
+
+
+def _why_silent(config: Config, environ: Mapping[str, str], file: Path | None) -> Iterator[Finding]:
+    if _has_begun(config):
+        yield fault("starting", url=config.app_url)
+        return
+    yield from checks.of_ports(planned(environ, at_work=False))
+    yield fault("not_running", url=config.app_url, command=machine.start_command())
 
 
 def send(environ: Mapping[str, str], named: Iterable[str]) -> int:

@@ -39,6 +39,26 @@ def start_command() -> str:
     return f"sudo systemctl start {SERVICE}" if has_service() else "chibo serve"
 
 
+def serves(recordings: Path, user: str) -> bool:
+    """Whether `chibo serve` keeps processes of one installation here, answering or not.
+
+    It is known by its folder of recordings, which each is told and no change of port alters. The
+    service's processes have a right that hides this even from their `user`, who then stands for it.
+    """
+    told = b"CHIBO_RECORDING_DIR=" + os.fsencode(recordings)
+    for process in Path("/proc").glob("[0-9]*"):
+        with suppress(OSError, KeyError):  # it has ended meanwhile, or is a stranger's
+            if b"\0-P\0-m\0server.cli\0" not in (process / "cmdline").read_bytes():
+                continue
+            try:
+                if told in (process / "environ").read_bytes().split(b"\0"):
+                    return True
+            except PermissionError:
+                if has_service() and process.owner() == user:
+                    return True
+    return False
+
+
 def may(user: str, right: str, path: Path) -> bool:
     """Whether `user` may read ("r"), write ("w") or enter ("x") there.
 

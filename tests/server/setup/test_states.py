@@ -1,14 +1,21 @@
 """The next step fits the state that the installation is in."""
 
+import asyncio
+import os
+import signal
 from contextlib import closing
+from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
 from server.config import Config
+from server.launch import planned, programs
 from server.operations.backup_times import keep_outcome
 from server.setup.checks import of_parts
 from server.setup.file import read
 from server.store.database import Database
+from server.supervisor import Supervisor
+from tests.recording.recorder_rig import until
 from tests.server.setup.administrator import Administrator
 
 
@@ -36,3 +43,26 @@ def test_a_bad_backup_is_told_with_its_reason(admin: Administrator) -> None:
     with closing(Database(config_of(admin).database_url)) as database:
         database.write_now(keep_outcome, "Ổ sao lưu không đủ chỗ.", datetime.now(UTC))
     assert "Ổ sao lưu không đủ chỗ. Sửa" in warned(admin, "backup_bad")
+
+
+async def test_ports_of_a_server_that_is_starting_are_not_another_programs(
+    admin: Administrator, tmp_path: Path
+) -> None:
+    """Its supervisor holds the engine's port, and the application does not listen yet."""
+    app, media, *_ = programs(planned(read(admin.file)))
+    supervisor = Supervisor([replace(app, port=media.port)])
+    await supervisor.start()
+    try:
+        child = supervisor.children[0]
+        await asyncio.to_thread(until, lambda: child.process is not None)
+        process = child.process
+        assert process is not None
+        os.kill(process.pid, signal.SIGSTOP)
+        status, said = admin.types("check")
+        assert (status, "đang khởi động" in said, "chương trình khác" in said) == (1, True, False)
+        assert admin.sets_up()[0] == 0
+        admin.writes(f"CHIBO_DATA={tmp_path}/another")
+        assert "chương trình khác" in admin.types("check")[1]
+        process.kill()
+    finally:
+        await supervisor.stop()
