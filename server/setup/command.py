@@ -3,6 +3,7 @@
 import argparse
 import os
 import pwd
+import shlex
 import shutil
 import sys
 from collections.abc import Iterable, Iterator, Mapping
@@ -10,11 +11,13 @@ from pathlib import Path
 
 from server.config import Config
 from server.launch import Plan, planned, readiness
+from server.session.log.times import hour_vi
 from server.setup import backups, checks, machine, messages, trial
 from server.setup.file import DEFAULT, arguments, changed, decoded, entries
 from server.setup.finding import FAULT, Finding, fault
 from server.setup.names import is_path
 from server.setup.questions import QUESTIONS, answers
+from server.setup.remembered import remembered
 from server.texts import say
 from signaling.config import default_workers
 
@@ -59,7 +62,9 @@ def set_up(options: argparse.Namespace) -> int:
         findings += checks.of_ports(plan)
     well = told(findings)
     print(say("setup.open_ports", ports=ports(plan)))
-    print(say("setup.start" if well else "setup.mend", command=start_command(file, runs)))
+    start = start_command(file, runs)
+    copy = _of_copy(config, file, start)
+    print(copy or say("setup.start" if well else "setup.mend", command=start))
     return 0 if well else 1
 
 
@@ -145,7 +150,7 @@ def ports(plan: Plan) -> str:
 def start_command(file: Path, runs: bool) -> str:
     if file == DEFAULT and machine.has_service():
         return f"systemctl {'restart' if runs else 'enable --now'} chibo && journalctl -fu chibo"
-    return "chibo serve" if file == DEFAULT else f"chibo serve --settings {file}"
+    return _with_settings("serve", file)
 
 
 def check(environ: Mapping[str, str], file: Path | None) -> int:
@@ -173,7 +178,25 @@ def _why_silent(config: Config, environ: Mapping[str, str], file: Path | None) -
         yield fault("starting", url=config.app_url)
         return
     yield from checks.of_ports(planned(environ, at_work=False))
-    yield fault("not_running", url=config.app_url, command=machine.start_command())
+    usual = file in (None, DEFAULT)
+    start = machine.start_command() if usual else _with_settings("serve", file)
+    if copy := _of_copy(config, file, start):
+        yield Finding(FAULT, copy)
+    else:
+        yield fault("not_running", url=config.app_url, command=start)
+
+
+def _of_copy(config: Config, file: Path | None, start: str) -> str:
+    """What comes before the start of a restored copy; empty for an original."""
+    if (made := remembered(config).copy_of) is None:
+        return ""
+    take_over = _with_settings("take-over", file)
+    return say("check.copy", made=hour_vi(made), take_over=take_over, command=start)
+
+
+def _with_settings(command: str, file: Path | None) -> str:
+    named = "" if file in (None, DEFAULT) else f" --settings {shlex.quote(str(file))}"
+    return f"chibo {command}{named}"
 
 
 def send(environ: Mapping[str, str], named: Iterable[str]) -> int:

@@ -11,6 +11,7 @@ from pathlib import Path
 from server.config import Config
 from server.launch import planned, programs
 from server.operations.backup_times import keep_outcome
+from server.operations.copies import mark_copy
 from server.setup.checks import of_parts
 from server.setup.file import read
 from server.store.database import Database
@@ -66,3 +67,14 @@ async def test_ports_of_a_server_that_is_starting_are_not_another_programs(
         process.kill()
     finally:
         await supervisor.stop()
+
+
+def test_a_restored_copy_is_to_be_taken_over_first(admin: Administrator) -> None:
+    admin.types("migrate")
+    assert f"Khởi động bằng: chibo serve --settings {admin.file}" in admin.types("check")[1]
+    with closing(Database(config_of(admin).database_url)) as database:
+        database.write_now(mark_copy, datetime.now(UTC))
+    status, said = admin.types("check")
+    assert (status, f"chibo take-over --settings {admin.file} rồi" in said) == (1, True)
+    assert "Khởi động bằng" not in said
+    assert "chibo take-over" in admin.sets_up()[1]
