@@ -24,6 +24,9 @@ SESSIONS_PER_CORE, ON_TWO_CORES = 8, 25
 
 
 _RECIPIENT = re.compile(r"age1[02-9ac-hj-np-z]{58}")  # Bech32, as age writes X25519 keys
+_AT_IN_PASSWORD = re.compile(
+    r"postgresql[^:]*://[^:/]*:[^@]*@[^/?]*@"
+)  # the rest passes for a host
 
 
 class ConfigError(Exception):
@@ -208,6 +211,8 @@ class Config:
             ("sqlite:///", "postgresql://", "postgresql+psycopg://")
         ):
             found.append(say("config.database"))
+        elif _AT_IN_PASSWORD.match(self.database_url):
+            found.append(say("config.database_password"))
         if self.tls and self.livekit_url.startswith("ws://"):
             found.append(say("config.plain_media"))
         if not self.tls and not is_here(self.hostname):

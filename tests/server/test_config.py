@@ -61,6 +61,14 @@ def test_the_public_address_is_what_browsers_call_it(written: str, named: str) -
     assert config.public_url == named
 
 
+def test_a_password_whose_end_would_pass_for_the_host_is_refused_and_not_shown() -> None:
+    (found,) = problems(CHIBO_DATABASE_URL="postgresql://chibo:Hop@2027@db/chibo")
+    assert "%40" in found
+    assert "2027" not in found
+    for url in ("postgresql://chibo:Hop%402027@db/chibo", "postgresql://chibo@xa:Hop@db/chibo"):
+        assert Config.load(GOOD | {"CHIBO_DATABASE_URL": url}).database_url == url
+
+
 def test_an_address_below_another_site_is_refused() -> None:
     found = problems(CHIBO_PUBLIC_URL="https://hop.example.vn/chibo", LIVEKIT_URL="wss://x")
     assert any("CHIBO_PUBLIC_URL" in problem for problem in found)
