@@ -100,6 +100,13 @@ class MailLine:
                 self.close()
             raise _explained(error, self.server) from error
 
+    def open(self) -> None:
+        """Connects and logs in, which `send` does by itself. Raises NotSent."""
+        try:
+            self._connect()
+        except (OSError, UnicodeError) as error:  # smtplib's own too; a name that cannot be one
+            raise _explained(error, self.server) from error
+
     def _connect(self) -> smtplib.SMTP:
         server = self.server
         context = ssl.create_default_context()

@@ -30,10 +30,7 @@ def of_mail_server(config: Config) -> Iterator[Finding]:
 
 def _log_in(server: MailServer) -> None:
     with mail.MailLine(server) as line:
-        try:
-            line._connect()
-        except (OSError, UnicodeError) as error:  # smtplib's own too; a name that cannot be one
-            raise mail._explained(error, server) from error
+        line.open()
 
 
 def _place(server: MailServer) -> str:
