@@ -72,7 +72,9 @@ def test_each_trouble_has_its_alarm_and_its_words() -> None:
     ]
     found = [alarm for seen in worst for alarm in alarms_of(seen, NOW)]
     codes = {alarm.code for alarm in found}
-    assert codes == {name.split(".")[1] for name in catalogue() if name.startswith("alarm.")}
+    assert codes | {"test"} == {
+        name.split(".")[1] for name in catalogue() if name.startswith("alarm.")
+    }
     handbook = (Path(__file__).parents[3] / "docs/handbook.md").read_text("utf-8")
     assert [code for code in codes if f"| `{code}` |" not in handbook] == []
     for alarm in found:
