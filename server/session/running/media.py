@@ -29,6 +29,7 @@ from signaling.client.inside import tls
 
 TOKEN_LIFE = timedelta(seconds=60)
 LIST_EVERY = 3.0  # seconds; a removed member's old token is good for no longer than this
+ANSWERS = 10.0  # seconds after which an engine counts as hung
 AWAY = 0.5  # seconds between two looks for an engine that is down: it comes back knowing nobody
 LISTING_HOLDS = timedelta(seconds=6)  # older listings say nothing about who publishes
 RECORDER = "recorder"  # identity of the hidden subscriber
@@ -297,7 +298,17 @@ class MediaKeeper:
 def _http(url: str) -> aiohttp.ClientSession:
     secure = url.startswith("https")
     connector = aiohttp.TCPConnector(ssl=tls(url) if secure else True)
-    return aiohttp.ClientSession(connector=connector, timeout=aiohttp.ClientTimeout(total=10))
+    return aiohttp.ClientSession(connector=connector, middlewares=(_in_time,))
+
+
+async def _in_time(
+    request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
+) -> aiohttp.ClientResponse:
+    """Not the session's timeout, which `livekit-api` switches off for each call."""
+    async with asyncio.timeout(ANSWERS):
+        answer = await send(request)
+        await answer.read()
+        return answer
 
 
 @contextlib.contextmanager

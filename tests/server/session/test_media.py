@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import socket
 import time
 from collections.abc import AsyncIterator, Iterator
 from datetime import UTC, datetime
@@ -223,16 +224,33 @@ def _proto(message: Any) -> web.Response:
     return web.Response(body=message.SerializeToString(), content_type="application/protobuf")
 
 
+def keeper_of(url: str) -> MediaKeeper:
+    config = SimpleNamespace(
+        livekit_internal_url=url,
+        livekit_api_key=KEY,
+        livekit_api_secret=SimpleNamespace(value=SECRET),
+    )
+    return MediaKeeper(config, Nobody(), Logs(), lambda: datetime.now(UTC), lambda _: None)
+
+
+async def test_an_engine_that_never_answers_is_down(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("server.session.running.media.ANSWERS", 0.2)
+    with socket.create_server(("127.0.0.1", 0)) as hung:
+        keeper = keeper_of(f"http://127.0.0.1:{hung.getsockname()[1]}")
+        keeper.start()
+        try:
+            async with asyncio.timeout(5):
+                while not keeper.down:  # noqa: ASYNC110
+                    await asyncio.sleep(0.01)
+        finally:
+            await keeper.stop()
+
+
 async def test_a_room_that_the_engine_cannot_close_leaves_the_others_kept() -> None:
     rooms, http = Rooms(), web.Application()
     http.router.add_post("/{path:.*}", rooms.answer)
     async with TestServer(http) as engine:
-        config = SimpleNamespace(
-            livekit_internal_url=str(engine.make_url("")).rstrip("/"),
-            livekit_api_key=KEY,
-            livekit_api_secret=SimpleNamespace(value=SECRET),
-        )
-        keeper = MediaKeeper(config, Nobody(), Logs(), lambda: datetime.now(UTC), lambda _: None)
+        keeper = keeper_of(str(engine.make_url("")).rstrip("/"))
         keeper.start()
         try:
             async with asyncio.timeout(10):
