@@ -102,6 +102,7 @@ async def a_full_machine_is_sent_less(stack: Stack, silent: Screen, watching: Sc
         only_small = "() => window.layers?.lastIndexOf(true) === 0"
         await silent.page.wait_for_function(only_small, timeout=PATIENCE)
         await expect(watching.page.get_by_text(PAUSED)).to_be_attached(timeout=PATIENCE)
+        await watching.sees("Máy chủ hoặc đường truyền đang bận.")
         await watching.look("117-pictures-give-way")
 
 

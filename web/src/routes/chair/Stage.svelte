@@ -17,7 +17,7 @@
   import { devices } from '$texts/vi/devices';
   import Everybody from '../member/room/Everybody.svelte';
   import Face from '../member/room/Face.svelte';
-  import { mediaNotice } from '../member/room/media-notice';
+  import { stageNotice } from '../member/room/media-notice';
   import { layout } from '../member/room/stage';
   import type { Desk } from './desk.svelte';
 
@@ -32,7 +32,7 @@
   const d = texts(devices);
   const narrow = new MediaQuery('max-width: 599px');
   const joined = $derived(media?.state === 'on' || media?.state === 'lost');
-  const wrong = $derived(media && mediaNotice(media, desk.view.media_down));
+  const wrong = $derived(media && stageNotice(media, desk.view.media_down));
   const seats = $derived(media?.seats ?? []);
   const shown = $derived(layout(desk.view, seats, 3, desk.pinned));
   const kept = $derived(!!desk.pinned && shown.large?.key === desk.pinned);

@@ -74,9 +74,9 @@
     // Documents, roll call and votes work before this has arrived.
     const code = () =>
       Promise.all([import('$lib/media/room.svelte'), import('./room/media-notice')]);
-    void part(code).then(([module, { mediaNotice }]) => {
+    void part(code).then(([module, { stageNotice }]) => {
       if (gone) return;
-      wrong = mediaNotice;
+      wrong = stageNotice;
       own = new module.MediaRoom(token, id);
       media = own;
       void own.join(joining);

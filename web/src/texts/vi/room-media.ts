@@ -2,6 +2,8 @@
 export const roomMedia = {
   weakTitle: 'Đường truyền yếu nên hình tạm dừng.',
   weakWhy: 'Tiếng vẫn nghe. Hình tự trở lại khi đường truyền tốt hơn.',
+  pausedTitle: 'Một số hình tạm dừng.',
+  pausedWhy: 'Máy chủ hoặc đường truyền đang bận. Vẫn nghe, vẫn biểu quyết được; hình tự trở lại.',
   joiningTitle: 'Đang kết nối hình và tiếng.',
   mediaLostTitle: 'Đang kết nối lại hình và tiếng.',
   mediaLostWhy: 'Điểm danh và biểu quyết vẫn làm được.',

@@ -9,6 +9,7 @@ const t = texts(roomMedia);
 /** Each of these has a title and a reason in the catalogue. */
 type Told =
   | 'weak'
+  | 'paused'
   | 'mediaLost'
   | 'blocked'
   | 'offline'
@@ -48,6 +49,13 @@ export function mediaNotice(media: MediaRoom, down = false): Notice | null {
   if (media.refusedDevice) return told(media.refusedDevice);
   if (media.doubled) return told('doubled');
   return null;
+}
+
+/** The same where there are small tiles, which have no room to say why they are empty. */
+export function stageNotice(media: MediaRoom, down = false): Notice | null {
+  const paused = media.seats.some((seat) => seat.paused.length);
+  const minor = paused ? told('paused', '', { quiet: true, minor: true }) : null;
+  return mediaNotice(media, down) ?? minor;
 }
 
 function absent({ missing, state }: MediaRoom, down: boolean): Notice {

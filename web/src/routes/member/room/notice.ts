@@ -11,6 +11,8 @@ export interface Notice {
   /** Spoken at once by screen readers. */
   urgent?: boolean;
   quiet?: boolean;
+  /** Said only while nothing else is, and no vote is open. */
+  minor?: boolean;
   /** Its button: the result of a vote, or a label for what `press` does. */
   act?: string;
   press?: () => void;
@@ -46,10 +48,11 @@ export function notice(
     return warn(t('lostTitle'), t('lostWhy'), { urgent: true, icon: 'offline' });
   }
   if (view.trouble) return warn(t('troubleTitle'), view.trouble, { urgent: true });
-  if (recorder.state === 'stopped') {
+  // Without the engine the recording stops too, which does not say why nobody is heard.
+  if (recorder.state === 'stopped' && !(media && view.media_down)) {
     return warn(t('recordingStoppedTitle'), t('recordingStoppedWhy'));
   }
-  if (media) return media;
+  if (media && !media.minor) return media;
   if (view.stage === 'recess') return quiet(t('recessTitle'), t('recessWhy'));
   if (motion?.state === 'announced' && !motion.paper) {
     // Or the election of a counting board would read as the outcome of the case that it serves.
@@ -58,5 +61,5 @@ export function notice(
     return quiet(t('announced', { arithmetic: motion.arithmetic }), about, { act: 'result' });
   }
   if (motion?.state === 'void') return quiet(t('voided', { reason: motion.void_reason }));
-  return null;
+  return motion?.state === 'open' ? null : media;
 }
