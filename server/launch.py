@@ -139,9 +139,8 @@ async def _not_waited_for() -> bool:
 
 def _body(url: str, timeout: float) -> bytes | None:
     """Of the answer, whatever its status; None if there is none."""
-    context = ssl.create_default_context() if url.startswith("https") else None
-    if context:  # this machine asks itself
-        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # this machine asks itself
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     direct = urllib.request.ProxyHandler({})
     opener = urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=context))
     try:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from functools import cache
 from pathlib import Path
 
 import aiohttp
@@ -36,6 +37,7 @@ CERTIFICATES_EVERY = timedelta(minutes=1)  # also when no file changed: what we 
 STORAGE_WORDS = {"disk_full": "full", "storage_refused": "refused"}
 CLOCK_STEP = 5.0  # seconds; less is what a clock is corrected by
 log = structlog.get_logger()
+_tls = cache(tls)  # reading the authorities holds up the process, and anybody may ask /readyz
 
 
 @dataclass(slots=True)
@@ -215,7 +217,7 @@ async def _media(config: Config, senses: Senses, now: datetime) -> str:
             aiohttp.ClientSession() as http,
             http.get(
                 f"{url.rstrip('/')}/healthz",
-                ssl=tls(url) if url.startswith("https") else True,
+                ssl=_tls(url) if url.startswith("https") else True,
                 allow_redirects=False,
             ) as answer,
         ):
