@@ -65,6 +65,8 @@ struct media {
     uint32_t round;                           /* numbers the batches of slots */
     int segmenting, refused;
     double filled; /* the part of the port's buffer that is taken, while stale packets are read */
+    const transport_t *held[BATCH]; /* senders of whom this batch left a keyframe to Python */
+    int held_count;
     uint8_t *handed_data;
     size_t handed_size, handed_room;
     handed_t *handed;
@@ -98,6 +100,7 @@ packet_t *run_room(media_t *media, const transport_t *from, uint32_t ssrc);
 int calm_takes(calm_t *calm, const uint8_t *data, int size, double now);
 void run_end(media_t *media);
 void relay_give_up(relay_t *relay, uint16_t seq);
+int awaited(const relay_t *relay, const packet_t *packet);
 int stream_receive(media_t *media, const stream_t *stream, packet_t *packet, double now);
 
 static inline uint16_t get16(const uint8_t *at) { return (uint16_t)(at[0] << 8 | at[1]); }

@@ -160,6 +160,23 @@ static const stream_t *stream_of(const transport_t *transport, const packet_t *p
     return NULL;
 }
 
+/* An awaited keyframe is Python's, and so are the sender's pictures after it in this batch: else
+ * the layer that is being left would run ahead of it, by as long as the batch has waited. */
+static int is_held(media_t *media, const transport_t *transport, const relay_t *relay,
+                   const packet_t *packet)
+{
+    int index;
+    if (relay->codec != VP8)
+        return 0;
+    for (index = 0; index < media->held_count; index++)
+        if (media->held[index] == transport)
+            return 1;
+    if (!awaited(relay, packet))
+        return 0;
+    media->held[media->held_count++] = transport;
+    return 1;
+}
+
 /* Handles a decrypted packet if it is the next one of a known stream. */
 static int take(media_t *media, transport_t *transport, packet_t *packet, double now,
                 double waited)
@@ -168,9 +185,11 @@ static int take(media_t *media, transport_t *transport, packet_t *packet, double
     relay_t *relay = stream ? stream->relay : NULL;
     int reports = transport->transport_cc && packet->sizes[transport->transport_cc] == 2;
     int heard = transport->level && packet->sizes[transport->level];
-    if (relay && waited > STALE)
+    if (!relay || is_held(media, transport, relay, packet))
+        return 0;
+    if (waited > STALE)
         relay_give_up(relay, packet->seq);
-    if (!relay || (reports && transport->arrival_count == ARRIVALS) ||
+    if ((reports && transport->arrival_count == ARRIVALS) ||
         (heard && relay->level_count == LEVELS) || !stream_receive(media, stream, packet, now))
         return 0;
     if (reports) {
@@ -227,6 +246,7 @@ int media_ingest(media_t *media, transport_t *transport, const uint8_t *data, in
         return 0;
     memcpy(media->incoming[0], data, (size_t)size);
     item->waited = 0;
+    media->held_count = 0;
     found = ingest(media, transport, media->incoming[0], size, now, item);
     run_end(media);
     return found;
@@ -298,7 +318,7 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
         messages[index].msg_hdr.msg_control = stamps[index];
         messages[index].msg_hdr.msg_controllen = sizeof stamps[index];
     }
-    *received = 0;
+    *received = media->held_count = 0;
     count = recvmmsg(fd, messages, BATCH, MSG_DONTWAIT, NULL);
     if (count < 0)
         return errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR ? 0 : -1;

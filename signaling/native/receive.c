@@ -53,19 +53,20 @@ static void relay_measure(relay_t *relay, const packet_t *packet, double now)
     }
 }
 
-static int begins_keyframe(const packet_t *packet)
+/* Whether it begins a keyframe that somebody waits for. */
+int awaited(const relay_t *relay, const packet_t *packet)
 {
     vp8_t vp8;
-    return packet->payload_size && vp8_parse(&vp8, packet->payload, packet->payload_size) &&
-           vp8.start && !(packet->payload[vp8.size] & 1);
+    return relay->attention == KEYFRAMES && packet->payload_size &&
+           vp8_parse(&vp8, packet->payload, packet->payload_size) && vp8.start &&
+           !(packet->payload[vp8.size] & 1);
 }
 
-/* Not gaps and repeats, nor packets that a subscriber or the picture waits for. */
+/* Not gaps and repeats, nor packets that Python wants to see. */
 static int is_next(const relay_t *relay, const packet_t *packet)
 {
     return relay->started && relay->attention != EVERYTHING &&
-           packet->seq == (uint16_t)(relay->highest + 1) &&
-           !(relay->attention == KEYFRAMES && begins_keyframe(packet));
+           packet->seq == (uint16_t)(relay->highest + 1);
 }
 
 /* Of a picture that nobody takes, what is missing before `seq` will not be asked for. Not while

@@ -101,6 +101,29 @@ def test_an_awaited_keyframe_is_taken_however_late_it_is_read(client) -> None:
     assert [rtp.parse(data).payload for data in got] == frames[1:]
 
 
+def test_nor_does_the_layer_that_is_being_left_overtake_it(client) -> None:
+    got = []
+    track = UpTrack("TR_1", "video", "vp8", "", 90000, ["q", "f"])
+    uplink = Uplink(1, pytest.fail, client)
+    client.on_rtp = uplink.on_rtp
+    uplink.configure([Source("0", track, 96, None, [])], {rtp.RID: 2})
+    down = DownTrack(track, 8, got.append, SentLog())
+    down.bind(96, {})
+
+    def frames(n: int) -> list[bytes]:
+        return [
+            rtp.build(rtp.Packet(96, 0, n, n, ssrc, {2: rid}, bytes((0x10, n > 1, ssrc, n)) * 25))
+            for ssrc, rid in ((7, b"q"), (9, b"f"))
+        ]
+
+    down.aim(track.layers[1])
+    for data in frames(0):
+        client.ingest(data, 0.9)
+    down.aim(track.layers[0])
+    assert read_late(client, *frames(1), *frames(2), *frames(3)) == 6
+    assert [tuple(rtp.parse(data).payload[2:4]) for data in got] == [(9, 0), (7, 1), (7, 2), (7, 3)]
+
+
 @pytest.mark.usefixtures("media_path")
 def test_a_port_that_runs_over_asks_for_no_repeat_and_seldom_for_a_keyframe() -> None:
     said = []
