@@ -19,10 +19,10 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from recording import journal, manifest
+from recording.encryption import encryptor
 from recording.errors import BadSegment, Busy, RecordingError
 from recording.journal import Journal, SegmentHead
 from recording.manifest import Chain, Record
-from recording.sealing import sealer
 from recording.track import Append, Begin, Close, Effect, Gap
 from recording.webm import RATES, decodes, last_unit_ticks, mux
 
@@ -67,7 +67,7 @@ class _Totals:
         self.written.add((track, index))
 
 
-def refusal(root: Path) -> str:
+def write_problem(root: Path) -> str:
     """Why no recording could be written there now; empty if one could."""
     probe = root / ".probe"
     try:
@@ -90,7 +90,7 @@ class SessionDisk:
             raise RecordingError(f"{session_id!r} cannot name a directory")
         self.directory = root / session_id
         self._session_id, self._room, self._recipient = session_id, room, recipient
-        self._seal = sealer(recipient) if recipient else None
+        self._encrypt = encryptor(recipient) if recipient else None
         self._chain = Chain()
         self._totals = _Totals()
         self._journals: dict[tuple[str, int], BinaryIO] = {}
@@ -309,9 +309,9 @@ class SessionDisk:
             return
         name = f"{head.track}-{head.index:05}.webm"
         clear = {}
-        if self._seal is not None:
+        if self._encrypt is not None:
             clear = {"clear_sha256": hashlib.sha256(data).hexdigest()}
-            data, name = self._seal(data), name + ".age"
+            data, name = self._encrypt(data), name + ".age"
         _write_synced(self.directory / "segments" / name, data)
         ticks = units[-1].ticks + last_ticks - units[0].ticks
         self.record(

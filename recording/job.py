@@ -14,7 +14,7 @@ from recording.disk import SessionDisk
 from recording.errors import RecordingError
 from recording.speech import Speech, SpeechLog
 from recording.status import GapStatus, RecorderStatus, State, TrackStatus, is_fresh
-from recording.timing import LeastOffset
+from recording.timing import MinOffset
 from recording.track import Append, Begin, Close, Effect, Gap, TrackRecorder, WantKeyframe, joined
 from signaling.client.client import HeadlessClient
 from signaling.client.interface import Participant, RemoteTrack
@@ -26,12 +26,12 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 TICK = 1.0
-LOOKS = 5  # at whether a gap has ended, during one tick
+POLLS_PER_TICK = 5  # at whether a gap has ended, during one tick
 SETTLE_NS = 500_000_000  # whoever was cut off with us comes back about when we do
 BACK_WITHIN_NS = 3_000_000_000  # a track still silent then has trouble of its own
 RECENT_NS = 20_000_000_000
 EXPELLED_RETRY = 2.0
-HURRIED = 3  # microphones at a time, for captions
+CAPTIONED_TRACKS = 3  # microphones at a time, for captions
 KINDS = {
     "camera": "video",
     "screen_share": "video",
@@ -58,7 +58,7 @@ class JobSpec:
 
 
 @dataclass(slots=True)
-class _Away:
+class _Outage:
     """Since when nothing could be recorded, since when the room is joined again, and when each
     track's media came again."""
 
@@ -86,11 +86,11 @@ class RecordingJob:
         *,
         livekit_url: str = "",
         clock: Callable[[], int] = now_ns,
-        on_news: Callable[[], None] = lambda: None,
+        on_change: Callable[[], None] = lambda: None,
     ) -> None:
         self.spec = spec
         self._clock = clock
-        self._on_news = on_news  # recording stopped, began again, or a gap is known whole
+        self._on_change = on_change  # recording stopped, began again, or a gap is known whole
         self._disk = SessionDisk(root, spec.session_id, spec.room, spec.recipient)
         self._thread = ThreadPoolExecutor(1, f"disk-{spec.session_id}")
         self._client = HeadlessClient(
@@ -98,19 +98,19 @@ class RecordingJob:
         )
         self._recorders: dict[str, TrackRecorder] = {}
         self._indexes: dict[str, int] = {}
-        self._publishers: dict[str, LeastOffset] = {}
+        self._publishers: dict[str, MinOffset] = {}
         self._people: Sequence[Participant] = ()
         self._written: dict[str, _Written] = {}
         self._effects: list[Effect] = []
         self._new_gaps: list[tuple[Gap, str, str]] = []
         self._speeches: list[Speech] = []
-        self._told_gaps: list[GapStatus] = []
+        self._unacked_gaps: list[GapStatus] = []
         self._speech = SpeechLog()
-        self._away: _Away | None = None
+        self._outage: _Outage | None = None
         self._problem = "not joined yet"
         self._disk_problem = ""
         self._stopped = False
-        self._disk_turn = asyncio.Lock()
+        self._disk_lock = asyncio.Lock()
         self._task: asyncio.Task[None] | None = None
         self._free = 0
         self._last_heard_ns = 0
@@ -143,11 +143,11 @@ class RecordingJob:
         for sid in list(self._recorders):
             self._end(sid, "stopped")
         self._speeches += self._speech.finish()
-        if self._away is not None:
-            self._away.back_ns = self._away.back_ns or self._clock()
+        if self._outage is not None:
+            self._outage.back_ns = self._outage.back_ns or self._clock()
             self._end_gap_if_back(self._clock() + BACK_WITHIN_NS)
         await self.flush()
-        async with self._disk_turn:
+        async with self._disk_lock:
             facts = await self._on_disk(self._disk.end, final)
             self._stopped = True
         self._thread.shutdown()
@@ -155,7 +155,7 @@ class RecordingJob:
 
     async def flush(self, *, speech_only: bool = False) -> None:
         """Puts everything received so far on disk, or only what captions wait for."""
-        async with self._disk_turn:
+        async with self._disk_lock:
             if self._stopped:
                 return
             try:
@@ -163,16 +163,16 @@ class RecordingJob:
                     await self._open_disk("disk")
                     self._start_over()
                 waiting = joined(self._effects)
-                effects, self._effects = _speech_apart(waiting) if speech_only else (waiting, [])
-                until, told, said = await self._on_disk(
+                effects, self._effects = _split_speech(waiting) if speech_only else (waiting, [])
+                until, recorded, said = await self._on_disk(
                     self._write, effects, tuple(self._new_gaps), tuple(self._speeches)
                 )
             except (OSError, RecordingError) as error:
                 self._fail(str(error))
                 return
-            del self._new_gaps[: len(told)]
+            del self._new_gaps[: len(recorded)]
             del self._speeches[:said]
-        self._told_gaps += told
+        self._unacked_gaps += recorded
         for effect in effects:
             if isinstance(effect, Append):
                 self._written.setdefault(effect.head.track, _Written()).size += len(effect.data)
@@ -182,7 +182,7 @@ class RecordingJob:
     def acknowledged(self, status: RecorderStatus) -> None:
         """The application has these gaps; they need not be told again."""
         known = {gap.id for gap in status.gaps}
-        self._told_gaps = [gap for gap in self._told_gaps if gap.id not in known]
+        self._unacked_gaps = [gap for gap in self._unacked_gaps if gap.id not in known]
 
     def status(self) -> RecorderStatus:
         now_ms = self._clock() // 1_000_000
@@ -212,7 +212,7 @@ class RecordingJob:
             self._disk.seq,
             self._disk.head,
             tuple(tracks),
-            tuple(self._told_gaps),
+            tuple(self._unacked_gaps),
             self._disk.segments,
             self._disk.size,
             self._free,
@@ -232,11 +232,11 @@ class RecordingJob:
             await self.flush()
 
     async def _until_tick(self) -> None:
-        for _ in range(LOOKS):
-            await asyncio.sleep(TICK / LOOKS)
+        for _ in range(POLLS_PER_TICK):
+            await asyncio.sleep(TICK / POLLS_PER_TICK)
             if self._end_gap_if_back(self._clock()):
                 await self.flush()
-                self._on_news()
+                self._on_change()
             elif self.spec.captions and not self._disk_problem:
                 await self.flush(speech_only=True)
 
@@ -247,8 +247,8 @@ class RecordingJob:
         resumed = await self._on_disk(self._disk.open)
         self._free = await self._on_disk(self._disk.free)
         self._indexes.update(resumed.next_index)
-        if resumed.last_ms and self._away is None:
-            self._away = _Away(resumed.last_ms * 1_000_000, reason)
+        if resumed.last_ms and self._outage is None:
+            self._outage = _Outage(resumed.last_ms * 1_000_000, reason)
 
     def _write(
         self,
@@ -257,10 +257,12 @@ class RecordingJob:
         speeches: Sequence[Speech],
     ) -> tuple[dict[str, int], list[GapStatus], int]:
         until = self._disk.apply(effects)
-        told = []
+        recorded = []
         for gap, track, participant in gaps:
             number = self._disk.gap(gap, track, participant)
-            told.append(GapStatus(number, track, participant, gap.from_ms, gap.to_ms, gap.reason))
+            recorded.append(
+                GapStatus(number, track, participant, gap.from_ms, gap.to_ms, gap.reason)
+            )
         for speech in speeches:
             self._disk.record(
                 "speech",
@@ -270,22 +272,22 @@ class RecordingJob:
                 level=speech.level,
             )
         self._free = self._disk.free()
-        return until, told, len(speeches)
+        return until, recorded, len(speeches)
 
     def _fail(self, problem: str) -> None:
         """The disk is gone: what is open on it is cut off, and nothing is kept in memory."""
         log.error("%s: the disk refuses: %s", self.spec.session_id, problem)
         self._disk_problem = f"the disk refuses: {problem}"
         self._effects.clear()
-        if self._away is None:
-            self._away = _Away(self._clock(), "disk")
+        if self._outage is None:
+            self._outage = _Outage(self._clock(), "disk")
 
     def _start_over(self) -> None:
         """The disk is back, with everything on it finished: begin new segments."""
         self._disk_problem = ""
         self._effects.clear()
-        if self._away is not None and not self._problem:
-            self._away.back_ns = self._clock()
+        if self._outage is not None and not self._problem:
+            self._outage.back_ns = self._clock()
         for sid, recorder in list(self._recorders.items()):
             self._recorders[sid] = self._recorder(recorder.track, recorder.muted)
             self._client.request_keyframe(sid)
@@ -294,7 +296,7 @@ class RecordingJob:
         sid = track.sid
         if sid in self._recorders:
             self._indexes[sid] = self._recorders[sid].next_index
-        publisher = self._publishers.setdefault(track.participant_sid, LeastOffset())
+        publisher = self._publishers.setdefault(track.participant_sid, MinOffset())
         now = self._clock()
         recorder = TrackRecorder(track, publisher, self._indexes.get(sid, 0), now)
         recorder.set_muted(muted, now)
@@ -309,25 +311,25 @@ class RecordingJob:
                 self._new_gaps.append((effect, sid, track.participant_identity))
             elif not self._disk_problem:
                 self._effects.append(effect)
-                if self._away is not None and isinstance(effect, Append):
-                    self._away.tracks.setdefault(sid, effect.until_ns)
+                if self._outage is not None and isinstance(effect, Append):
+                    self._outage.tracks.setdefault(sid, effect.until_ns)
 
     def _end_gap_if_back(self, now: int) -> bool:
         """The gap lasts until every open microphone and camera is being recorded again."""
-        away = self._away
-        if away is None or not away.back_ns or self._disk_problem:
+        outage = self._outage
+        if outage is None or not outage.back_ns or self._disk_problem:
             return False
-        if now - away.back_ns < SETTLE_NS:
+        if now - outage.back_ns < SETTLE_NS:
             return False
         missing = any(
-            not recorder.muted and sid not in away.tracks
+            not recorder.muted and sid not in outage.tracks
             for sid, recorder in self._recorders.items()
         )
-        overdue = now - away.back_ns > BACK_WITHIN_NS
-        if overdue or (away.tracks and not missing):
-            self._away = None
-            until = max([away.since_ns, away.back_ns, *away.tracks.values()])
-            gap = Gap(away.since_ns // 1_000_000, until // 1_000_000, away.reason)
+        overdue = now - outage.back_ns > BACK_WITHIN_NS
+        if overdue or (outage.tracks and not missing):
+            self._outage = None
+            until = max([outage.since_ns, outage.back_ns, *outage.tracks.values()])
+            gap = Gap(outage.since_ns // 1_000_000, until // 1_000_000, outage.reason)
             self._new_gaps.append((gap, "", ""))
             return True
         return False
@@ -346,9 +348,9 @@ class RecordingJob:
 
     def on_connected(self, room_sid: str) -> None:
         self._problem = ""
-        if self._away is not None:
-            self._away.back_ns = self._clock()
-        self._on_news()
+        if self._outage is not None:
+            self._outage.back_ns = self._clock()
+        self._on_change()
 
     def on_track(self, track: RemoteTrack) -> None:
         self._end(track.sid, "ended")
@@ -390,12 +392,12 @@ class RecordingJob:
         self._problem = f"cut off from the room: {reason}"
         self._people = ()
         self._speeches += self._speech.finish()
-        if self._away is None:
+        if self._outage is None:
             recent = now - self._last_heard_ns < RECENT_NS
-            self._away = _Away(self._last_heard_ns if recent else now, "disconnected")
-        self._away.back_ns = 0
-        self._away.tracks.clear()
-        self._on_news()
+            self._outage = _Outage(self._last_heard_ns if recent else now, "disconnected")
+        self._outage.back_ns = 0
+        self._outage.tracks.clear()
+        self._on_change()
         if final:
             asyncio.get_running_loop().call_later(EXPELLED_RETRY, self._rejoin)
 
@@ -404,13 +406,13 @@ class RecordingJob:
             self._client.restart()
 
 
-def _speech_apart(effects: Sequence[Effect]) -> tuple[list[Effect], list[Effect]]:
+def _split_speech(effects: Sequence[Effect]) -> tuple[list[Effect], list[Effect]]:
     """Those of the microphones that sent most, as one that is spoken into does, and the rest."""
     sent = Counter[str]()
     for effect in effects:
         if isinstance(effect, Append) and effect.head.source == "microphone":
             sent[effect.head.track] += len(effect.data)
-    tracks, speech, rest = dict(sent.most_common(HURRIED)), list[Effect](), list[Effect]()
+    tracks, speech, rest = dict(sent.most_common(CAPTIONED_TRACKS)), list[Effect](), list[Effect]()
     for effect in effects:
         spoken = isinstance(effect, Begin | Append | Close) and effect.head.track in tracks
         (speech if spoken else rest).append(effect)

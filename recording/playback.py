@@ -23,7 +23,7 @@ class PlaybackSegment:
     file: str  # as the manifest names it
 
     @property
-    def sealed(self) -> bool:
+    def encrypted(self) -> bool:
         return self.file.endswith(".age")
 
 

@@ -13,26 +13,26 @@ from typing import Any
 import uvloop
 
 from recording import manifest
-from recording.appetite import LARGEST, Appetite
+from recording.app_client import AppClient, Jobs
+from recording.backpressure import LARGEST, Backpressure
 from recording.config import RecorderConfig
-from recording.control import Application, Jobs
-from recording.disk import SessionDisk, refusal
+from recording.disk import SessionDisk, write_problem
 from recording.errors import Busy, RecordingError
 from recording.job import JobSpec, RecordingJob
 from recording.signing import Signer
 from recording.status import State, not_recording
-from signaling.shared.overload import Overload
+from signaling.shared.overload import OverloadTracker
 
 log = logging.getLogger(__name__)
 
 POLL = 1.0
-BREATH = 0.2  # between turns at least, however much there is to tell
-DUE = 4.5  # after a statement, so that the next is there within five
-TRY_DISK = 15.0
-LAST_WORDS = 1.0  # a supervisor waits only a few seconds for the end
-TELL_AGAIN = 30.0  # the end of a recording that the application would not take
-YOUNG = 20_000  # new objects between two looks for garbage: more than a second's frames
-TOLD = "finished.ack"  # written once the application has taken the end of a recording
+MIN_POLL = 0.2  # between turns at least, however much there is to tell
+CHECKPOINT_INTERVAL = 4.5  # after a statement, so that the next is there within five
+DISK_CHECK_INTERVAL = 15.0
+SHUTDOWN_TIMEOUT = 1.0  # a supervisor waits only a few seconds for the end
+FINISHED_RETRY = 30.0  # the end of a recording that the application would not take
+GC_THRESHOLD = 20_000  # new objects between two looks for garbage: more than a second's frames
+ACK_FILE = "finished.ack"  # written once the application has taken the end of a recording
 
 
 def run(config: RecorderConfig) -> None:
@@ -40,7 +40,7 @@ def run(config: RecorderConfig) -> None:
     signer = Signer.load(config.key_file)
     config.directory.mkdir(parents=True, exist_ok=True)
     gc.freeze()
-    gc.set_threshold(YOUNG)
+    gc.set_threshold(GC_THRESHOLD)
     uvloop.run(_main(config, signer))
 
 
@@ -49,13 +49,13 @@ async def _main(config: RecorderConfig, signer: Signer) -> None:
     loop = asyncio.get_running_loop()
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, stop.set)
-    service = Recorder(config, Application(config, signer))
+    service = Recorder(config, AppClient(config, signer))
     log.info("recorder ready, key %s", signer.key_id)
     await service.serve(stop)
 
 
 @dataclass(frozen=True, slots=True)
-class _Told:
+class _Reported:
     """What was last reported of a session, at `when` on the monotonic clock."""
 
     when: float = 0.0
@@ -65,23 +65,23 @@ class _Told:
 
 
 class Recorder:
-    def __init__(self, config: RecorderConfig, application: Application) -> None:
+    def __init__(self, config: RecorderConfig, application: AppClient) -> None:
         self._config = config
         self._application = application
         self._jobs: dict[str, RecordingJob] = {}
-        self._told: dict[str, _Told] = {}
-        self._appetite, self._overload = Appetite(), Overload()
-        self._news = asyncio.Event()
+        self._reported: dict[str, _Reported] = {}
+        self._backpressure, self._overload = Backpressure(), OverloadTracker()
+        self._changed = asyncio.Event()
         self._reports: set[asyncio.Task[None]] = set()
-        self._untold: dict[str, dict[str, Any]] = {}
-        self._tell_after: dict[str, float] = {}
+        self._unreported: dict[str, dict[str, Any]] = {}
+        self._retry_at: dict[str, float] = {}
         self._refused: dict[str, str] = {}  # sessions that cannot be recorded, and why
-        self._looked_back = False
-        self._disk_problem, self._disk_tried = "", -TRY_DISK
+        self._recovered = False
+        self._disk_problem, self._disk_tried = "", -DISK_CHECK_INTERVAL
 
     async def serve(self, stop: asyncio.Event) -> None:
         stopped = asyncio.create_task(stop.wait())
-        beating = asyncio.create_task(self._beat())
+        checkpointing = asyncio.create_task(self._checkpoint_loop())
         jobs = Jobs()
         while not stop.is_set():
             poll = asyncio.create_task(self._ask())
@@ -92,48 +92,48 @@ class Recorder:
             answer = poll.result()
             if answer is not None:
                 ended = jobs.elsewhere - answer.elsewhere
-                self._looked_back &= not ended  # perhaps with its recorder
+                self._recovered &= not ended  # perhaps with its recorder
                 jobs = answer
                 await self._follow(jobs)
             for spec in jobs.mine:
                 self._report_if_due(spec)
-            await self._tell_finished()
+            await self._report_finished()
             await self._pause(stopped)
-        for task in (beating, *self._reports):
+        for task in (checkpointing, *self._reports):
             task.cancel()
         await asyncio.gather(*(job.stop(final=False) for job in self._jobs.values()))
         with contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(LAST_WORDS):
+            async with asyncio.timeout(SHUTDOWN_TIMEOUT):
                 for job in self._jobs.values():
                     await self._application.checkpoint(job.status(), job.spec.checkpoint_nonce)
         await self._application.close()
 
-    async def _beat(self) -> None:
+    async def _checkpoint_loop(self) -> None:
         """Statements leave on time however long a turn takes: while the application is slow to
         answer, or other sessions are being ended, chairs would wait for them."""
         while True:
-            await asyncio.sleep(BREATH)
-            self._keep_up()
+            await asyncio.sleep(MIN_POLL)
+            self._apply_backpressure()
             for session_id, job in self._jobs.items():
-                told = self._told.get(session_id)
-                if told is not None and time.monotonic() - told.when >= DUE:
+                reported = self._reported.get(session_id)
+                if reported is not None and time.monotonic() - reported.when >= CHECKPOINT_INTERVAL:
                     self._report_if_due(job.spec)
 
-    def _keep_up(self) -> None:
+    def _apply_backpressure(self) -> None:
         behind = max((job.behind for job in self._jobs.values()), default=0.0)
-        before, now = self._appetite.layer, time.monotonic()
-        if (layer := self._appetite.look(behind, now)) < before:
+        before, now = self._backpressure.layer, time.monotonic()
+        if (layer := self._backpressure.update(behind, now)) < before:
             log.warning("%.1f s behind: cameras are recorded smaller (layer %s)", behind, layer)
         elif layer > before:
             log.info("cameras are recorded larger again (layer %s)", layer)
-        self._overload.look(layer < LARGEST, now)
+        self._overload.update(layer < LARGEST, now)
         for job in self._jobs.values():
             job.take_layer(layer)
 
     async def _ask(self) -> Jobs | None:
         """Asks for jobs, and says whether they could be done: also while there are none."""
-        if time.monotonic() - self._disk_tried > TRY_DISK:
-            self._disk_problem = await asyncio.to_thread(refusal, self._config.directory)
+        if time.monotonic() - self._disk_tried > DISK_CHECK_INTERVAL:
+            self._disk_problem = await asyncio.to_thread(write_problem, self._config.directory)
             self._disk_tried = time.monotonic()
         return await self._application.jobs(
             self._disk_problem, self._overload.ago(time.monotonic())
@@ -141,42 +141,42 @@ class Recorder:
 
     async def _pause(self, stopped: asyncio.Task[bool]) -> None:
         """Until the next turn, which comes early when a job has news."""
-        await asyncio.wait([stopped], timeout=BREATH)
-        news = asyncio.create_task(self._news.wait())
+        await asyncio.wait([stopped], timeout=MIN_POLL)
+        changed = asyncio.create_task(self._changed.wait())
         await asyncio.wait(
-            [stopped, news], timeout=POLL - BREATH, return_when=asyncio.FIRST_COMPLETED
+            [stopped, changed], timeout=POLL - MIN_POLL, return_when=asyncio.FIRST_COMPLETED
         )
-        news.cancel()
-        self._news.clear()
+        changed.cancel()
+        self._changed.clear()
 
     async def _follow(self, jobs: Jobs) -> None:
         wanted = {spec.session_id: spec for spec in jobs.mine}
         self._refused = {s: why for s, why in self._refused.items() if s in wanted}
         for session_id in list(self._jobs.keys() - wanted.keys()):
             job = self._jobs.pop(session_id)
-            self._told.pop(session_id, None)
+            self._reported.pop(session_id, None)
             goes_on = session_id in jobs.elsewhere
             try:
                 facts = await job.stop(final=not goes_on)
                 if not goes_on:
-                    self._untold[session_id] = facts
+                    self._unreported[session_id] = facts
             except (OSError, RecordingError) as error:
                 log.error("%s cannot be ended yet: %s", session_id, error)
-                self._looked_back = False
+                self._recovered = False
         for session_id, spec in wanted.items():
             if session_id in self._jobs:
                 self._jobs[session_id].update(spec)
             else:
                 await self._begin(spec)
-        if not self._looked_back:
-            self._looked_back = True
-            await asyncio.to_thread(self._look_back, wanted.keys() | jobs.elsewhere)
+        if not self._recovered:
+            self._recovered = True
+            await asyncio.to_thread(self._recover_abandoned, wanted.keys() | jobs.elsewhere)
 
     async def _begin(self, spec: JobSpec) -> None:
         config = self._config
         try:
             job = RecordingJob(
-                spec, config.directory, livekit_url=config.livekit_url, on_news=self._news.set
+                spec, config.directory, livekit_url=config.livekit_url, on_change=self._changed.set
             )
             await job.start()
         except (OSError, RecordingError) as error:
@@ -184,36 +184,36 @@ class Recorder:
             self._refused[spec.session_id] = str(error)
             return
         self._refused.pop(spec.session_id, None)
-        (config.directory / spec.session_id / TOLD).unlink(missing_ok=True)
-        self._untold.pop(spec.session_id, None)
+        (config.directory / spec.session_id / ACK_FILE).unlink(missing_ok=True)
+        self._unreported.pop(spec.session_id, None)
         self._jobs[spec.session_id] = job
         log.info("recording %s", spec.session_id)
 
-    def _look_back(self, running: set[str]) -> None:
+    def _recover_abandoned(self, running: set[str]) -> None:
         """Ends what was being recorded when the recorder died and is no longer wanted."""
         for path in self._config.directory.iterdir():
             if path.name in running or not (path / manifest.NAME).exists():
                 continue
-            if not (path / TOLD).exists():
+            if not (path / ACK_FILE).exists():
                 try:
-                    self._untold[path.name] = _end(path)
+                    self._unreported[path.name] = _end(path)
                 except Busy:
-                    self._looked_back = False  # its own recorder ends it, or dies
+                    self._recovered = False  # its own recorder ends it, or dies
                 except (OSError, RecordingError) as error:
                     log.error("%s cannot be ended: %s", path.name, error)
 
     def _report_if_due(self, spec: JobSpec) -> None:
-        told = self._told.get(spec.session_id, _Told())
+        reported = self._reported.get(spec.session_id, _Reported())
         now, job = time.monotonic(), self._jobs.get(spec.session_id)
         status = job.status() if job else None
         state: State = status.state if status else "stopped"
         whole = [gap.id for gap in status.gaps if not gap.track_sid] if status else []
-        new = _Told(now, spec.checkpoint_nonce, state, max(whole, default=told.gap))
+        new = _Reported(now, spec.checkpoint_nonce, state, max(whole, default=reported.gap))
         # Told at once when recording stops or begins again, and then what is missing, because a
         # chair waits for it.
-        if now - told.when < DUE and new == replace(told, when=now):
+        if now - reported.when < CHECKPOINT_INTERVAL and new == replace(reported, when=now):
             return
-        self._told[spec.session_id] = new
+        self._reported[spec.session_id] = new
         task = asyncio.create_task(self._report(spec))
         self._reports.add(task)
         task.add_done_callback(self._reports.discard)
@@ -227,20 +227,20 @@ class Recorder:
             await job.flush()
             status = job.status()
         if not await self._application.checkpoint(status, spec.checkpoint_nonce):
-            self._told.pop(spec.session_id, None)  # again at the next turn
+            self._reported.pop(spec.session_id, None)  # again at the next turn
         elif job is not None:
             job.acknowledged(status)
 
-    async def _tell_finished(self) -> None:
-        for session_id, facts in list(self._untold.items()):
-            if time.monotonic() < self._tell_after.get(session_id, 0.0):
+    async def _report_finished(self) -> None:
+        for session_id, facts in list(self._unreported.items()):
+            if time.monotonic() < self._retry_at.get(session_id, 0.0):
                 continue
             if await self._application.finished(facts):
-                del self._untold[session_id]
-                (self._config.directory / session_id / TOLD).touch()
+                del self._unreported[session_id]
+                (self._config.directory / session_id / ACK_FILE).touch()
             else:
-                pause = TELL_AGAIN if session_id in self._tell_after else POLL
-                self._tell_after[session_id] = time.monotonic() + pause
+                pause = FINISHED_RETRY if session_id in self._retry_at else POLL
+                self._retry_at[session_id] = time.monotonic() + pause
 
 
 def _end(path: Path) -> dict[str, Any]:

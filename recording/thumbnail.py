@@ -12,13 +12,13 @@ from recording.playback import Timeline
 WIDTH = 480
 
 
-def moment(line: Timeline, among: Container[tuple[str, int]]) -> tuple[str, int, float] | None:
+def moment(timeline: Timeline, among: Container[tuple[str, int]]) -> tuple[str, int, float] | None:
     """Of those segments the track, number and second nearest to the middle of the recording; None
     if none has a picture."""
-    wanted = (line.start_ms + line.end_ms) // 2
+    wanted = (timeline.start_ms + timeline.end_ms) // 2
     shown = [
         (abs(s.start_ms + s.duration_ms // 2 - wanted), -s.width, track.track, s)
-        for track in line.tracks
+        for track in timeline.tracks
         if track.kind == "video"
         for s in track.segments
         if (track.track, s.index) in among

@@ -7,7 +7,7 @@ picture path does not move the picture against the sound, as arrival times would
 WINDOW_NS = 30_000_000_000  # clocks drift some 3 ms in this time
 
 
-class LeastOffset:
+class MinOffset:
     """The least of (ours - theirs) over the last one to two windows."""
 
     def __init__(self) -> None:
@@ -30,10 +30,10 @@ class TrackClock:
 
     `publisher` is shared by all tracks of one participant."""
 
-    def __init__(self, rate: int, publisher: LeastOffset) -> None:
+    def __init__(self, rate: int, publisher: MinOffset) -> None:
         self._rate = rate
         self._publisher = publisher
-        self._arrival = LeastOffset()
+        self._arrival = MinOffset()
         self._report: tuple[int, int] | None = None  # publisher's ns, widened RTP time
         self.reports = 0
 
@@ -43,7 +43,7 @@ class TrackClock:
 
     def restart(self) -> None:
         """The stream's time stood still: what was known of it dates nothing that follows."""
-        self._report, self._arrival = None, LeastOffset()
+        self._report, self._arrival = None, MinOffset()
 
     def arrived(self, ticks: int, arrival_ns: int) -> None:
         self._arrival.observe(arrival_ns - self._span(ticks), arrival_ns)

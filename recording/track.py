@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from recording import journal, opus
 from recording.journal import SegmentHead, Unit
 from recording.reorder import Lost, ReorderBuffer
-from recording.timing import LeastOffset, TrackClock
+from recording.timing import MinOffset, TrackClock
 from recording.vp8 import PictureAssembler
 from recording.webm import RATES, last_unit_ticks
 from signaling.client.interface import RemoteTrack, rtcp, rtp
@@ -110,7 +110,7 @@ class _Open:
 class TrackRecorder:
     """`index` is the number of the track's next segment."""
 
-    def __init__(self, track: RemoteTrack, publisher: LeastOffset, index: int, now_ns: int) -> None:
+    def __init__(self, track: RemoteTrack, publisher: MinOffset, index: int, now_ns: int) -> None:
         self.track = track
         self.muted = track.muted
         self.state = "waiting"
@@ -181,8 +181,8 @@ class TrackRecorder:
         effects: list[Effect] = []
         for item in self._reorder.expire(now_ns):
             effects += self._in_order(item)
-        if self._stands(now_ns):
-            effects += self._stay(now_ns)
+        if self._is_static_screen(now_ns):
+            effects += self._extend_last_frame(now_ns)
             return effects
         if self.muted:
             # What still comes is recorded: a track that says it is muted may not be.
@@ -199,7 +199,7 @@ class TrackRecorder:
             effects.append(WantKeyframe())
         return effects
 
-    def _stands(self, now_ns: int) -> bool:
+    def _is_static_screen(self, now_ns: int) -> bool:
         """Whether a shared page is only not moving. Browsers send nothing of it then, and some
         clients call it muted; who really stops sharing ends the track."""
         if self._clock.reports != self._reports:
@@ -208,7 +208,7 @@ class TrackRecorder:
         known = self.muted or now_ns - self._reported_ns < STALL_NS
         return self.track.source == "screen_share" and self._open is not None and still and known
 
-    def _stay(self, now_ns: int) -> list[Effect]:
+    def _extend_last_frame(self, now_ns: int) -> list[Effect]:
         """The last picture goes on being what is shown."""
         assert self._open is not None
         self._covered_ns = now_ns

@@ -9,8 +9,12 @@ from starlette.types import ASGIApp
 
 from server.app import create_app
 from server.config import Config
-from signaling.renewal import RenewingServer
-from signaling.shared.lines import Line, ProxiedLine, allow_many_files
+from signaling.shared.connection_limits import (
+    LimitedConnection,
+    ProxiedConnection,
+    raise_file_limit,
+)
+from signaling.tls_reload import ReloadingServer
 
 MAX_FRAME = 64 * 1024  # bytes; nothing a member's client sends on the live socket is larger
 STOP_SECONDS = 2  # for requests under way; live sockets reconnect by themselves
@@ -28,7 +32,7 @@ def uvicorn_config(app: ASGIApp, config: Config) -> uvicorn.Config:
         host=config.host,
         port=config.port,
         loop="uvloop",
-        http=ProxiedLine if config.trusted_proxies else Line,
+        http=ProxiedConnection if config.trusted_proxies else LimitedConnection,
         ws="websockets-sansio",
         ws_max_size=MAX_FRAME,
         ws_ping_interval=PING_SECONDS,
@@ -48,8 +52,8 @@ def uvicorn_config(app: ASGIApp, config: Config) -> uvicorn.Config:
 
 def run_app(config: Config) -> None:
     """Serves until SIGTERM or SIGINT. A lifespan that refuses to begin ends the process."""
-    allow_many_files()
-    server = RenewingServer(uvicorn_config(create_app(config), config))
+    raise_file_limit()
+    server = ReloadingServer(uvicorn_config(create_app(config), config))
     # uvicorn, having stopped, raises the signal again; what our caller does at its end comes then.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     gc.freeze()  # looking through all that was imported would stop every session for a while

@@ -15,7 +15,7 @@ from server.outgoing.settings import BadMailServer, MailServer
 from server.signatures.settings import SigningSettings
 from server.texts import say
 from server.words.settings import WordsSettings
-from signaling.client.inside import reachable
+from signaling.client.localhost import reachable
 
 MIN_SECRET = 32  # characters; an HS256 key shorter than its hash is weaker than the hash
 KINDS = ("cell", "committee")

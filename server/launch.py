@@ -42,7 +42,7 @@ from server.supervisor import (
     stop_event,
 )
 from server.texts import say
-from signaling.client.inside import is_own, own_address, reachable
+from signaling.client.localhost import is_local, local_address, reachable
 from signaling.config import default_workers
 from voting.signing import PrivateKey, to_base64url
 
@@ -331,8 +331,8 @@ def for_others(env: Mapping[str, str]) -> dict[str, str]:
         full["CHIBO_MEDIA_HOST"] = env.get("CHIBO_MEDIA_HOST") or "0.0.0.0"
     seen = [word.strip() for word in env.get("CHIBO_MEDIA_NODE_IP", "").split(",") if word.strip()]
     everywhere = full.get("CHIBO_MEDIA_HOST") in ("0.0.0.0", "::")
-    if seen and everywhere and not any(is_own(address) for address in seen):
-        full["CHIBO_MEDIA_NODE_IP"] = ",".join([*seen, own_address()])
+    if seen and everywhere and not any(is_local(address) for address in seen):
+        full["CHIBO_MEDIA_NODE_IP"] = ",".join([*seen, local_address()])
     return full
 
 

@@ -24,9 +24,9 @@ from signaling.connection import Connection
 from signaling.engine import Engine
 from signaling.errors import Denied, MalformedMessage
 from signaling.messages import join_parameters
-from signaling.outbox import Outbox
+from signaling.metrics_access import may_read_metrics
+from signaling.send_queue import SendQueue
 from signaling.shared import overload
-from signaling.shared.scraping import may_scrape
 
 SEND_TIMEOUT = 10.0  # seconds a client may take to read before its socket is given up
 
@@ -103,54 +103,54 @@ async def _signal(websocket: WebSocket, single: bool) -> None:
         await _deny(websocket, str(error), 400)
         return
     await websocket.accept()
-    outbox = Outbox()
-    writer = asyncio.create_task(_write(websocket, outbox))
+    send_queue = SendQueue()
+    writer = asyncio.create_task(_write(websocket, send_queue))
     try:
-        await engine.turns.mine()
-        connection = engine.connect(grants, parameters, outbox)
+        await engine.work_queue.wait_turn()
+        connection = engine.connect(grants, parameters, send_queue)
     except MalformedMessage:
         connection = None
     if connection is None:
-        outbox.close()
+        send_queue.close()
         await writer
         return
-    reader = asyncio.create_task(_read(websocket, engine, outbox, connection))
+    reader = asyncio.create_task(_read(websocket, engine, send_queue, connection))
     try:
         await asyncio.wait((reader, writer), return_when=asyncio.FIRST_COMPLETED)
     finally:
-        outbox.close()
+        send_queue.close()
         reader.cancel()
         with contextlib.suppress(asyncio.CancelledError):
             await reader
         await writer
-        engine.lost(connection, outbox)
+        engine.lost(connection, send_queue)
 
 
 async def _read(
-    websocket: WebSocket, engine: Engine, outbox: Outbox, connection: Connection
+    websocket: WebSocket, engine: Engine, send_queue: SendQueue, connection: Connection
 ) -> None:
     """Carries out requests until the client leaves, is replaced or goes away."""
     with contextlib.suppress(WebSocketDisconnect, RuntimeError):
-        while connection.outbox is outbox:
+        while connection.send_queue is send_queue:
             message = await websocket.receive()
             if message["type"] == "websocket.disconnect":
                 return
             data = message.get("bytes")
             if data:
-                await engine.turns.mine()
+                await engine.work_queue.wait_turn()
                 if not engine.receive(connection, data):
                     return
 
 
-async def _write(websocket: WebSocket, outbox: Outbox) -> None:
+async def _write(websocket: WebSocket, send_queue: SendQueue) -> None:
     """Sends until the outbox ends, then closes the socket."""
     try:
-        while (data := await outbox.queue.get()) is not None:
+        while (data := await send_queue.queue.get()) is not None:
             async with asyncio.timeout(SEND_TIMEOUT):
                 await websocket.send_bytes(data)
         await websocket.close()
     except (TimeoutError, WebSocketDisconnect, RuntimeError, OSError):
-        outbox.closed = True
+        send_queue.closed = True
 
 
 async def _deny(websocket: WebSocket, text: str, status: int) -> None:
@@ -167,7 +167,7 @@ async def healthz(request: Request) -> Response:
 async def metrics(request: Request) -> Response:
     engine = cast(Engine, request.app.state.engine)
     host = request.client.host if request.client else ""
-    if not may_scrape(engine.config, request.headers, host):
+    if not may_read_metrics(engine.config, request.headers, host):
         return PlainTextResponse("not allowed", status_code=401)
     registry = CollectorRegistry()
     connections = [c for runtime in engine.rooms.values() for c in runtime.connections.values()]
@@ -186,12 +186,16 @@ async def metrics(request: Request) -> Response:
             "Forged or replayed packets from the present participants",
             sum(peer.rejected for peer in peers),
         ),
-        ("chibo_media_behind_seconds", "How long media wait for a processor", engine.strain.behind),
+        (
+            "chibo_media_behind_seconds",
+            "How long media wait for a processor",
+            engine.shedder.behind,
+        ),
         (
             "chibo_media_yielding",
             "Which pictures give way for want of processors: 0 none, 1 those who listen are small, "
             "2 everybody is, 3 only who speaks is seen, 4 and 5 cameras are recorded smaller",
-            engine.strain.on(len(engine.rooms) - 1, len(engine.rooms)).yields,
+            engine.shedder.for_room(len(engine.rooms) - 1, len(engine.rooms)).shed_level,
         ),
     ):
         Gauge(name, text, registry=registry).set(value)

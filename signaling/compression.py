@@ -21,15 +21,15 @@ from websockets.frames import Frame
 from websockets.server import ServerProtocol
 from websockets.typing import ExtensionParameter
 
-WORTHWHILE = 600  # bytes of a message; most are smaller, and all of them fit into one packet
+MIN_COMPRESSED = 600  # bytes of a message; most are smaller, and all of them fit into one packet
 WINDOW_BITS = 12  # repetition in a description is never farther than 4 kB away
 
 
-class Sparing(PerMessageDeflate):
+class LargeOnlyDeflate(PerMessageDeflate):
     """RFC 7692 for large messages only; each says of itself whether it is compressed."""
 
     def encode(self, frame: Frame) -> Frame:
-        return frame if len(frame.data) < WORTHWHILE else super().encode(frame)
+        return frame if len(frame.data) < MIN_COMPRESSED else super().encode(frame)
 
 
 class Compression(ServerPerMessageDeflateFactory):
@@ -45,7 +45,7 @@ class Compression(ServerPerMessageDeflateFactory):
         self, params: Sequence[ExtensionParameter], accepted_extensions: Sequence[Extension]
     ) -> tuple[list[ExtensionParameter], PerMessageDeflate]:
         agreed, plain = super().process_request_params(params, accepted_extensions)
-        return agreed, Sparing(
+        return agreed, LargeOnlyDeflate(
             plain.remote_no_context_takeover,
             plain.local_no_context_takeover,
             plain.remote_max_window_bits,

@@ -12,8 +12,8 @@ from signaling.errors import LocalError
 
 VIDEO_CODECS = ("vp8", "h264", "vp9", "av1")
 MAX_WORKERS = 64
-BUFFER = 4 << 20  # bytes that the kernel is asked to keep of what comes while we are busy
-SHARES_ROOMS = sys.platform == "linux"  # elsewhere the kernel does not end orphans
+SOCKET_BUFFER = 4 << 20  # bytes that the kernel is asked to keep of what comes while we are busy
+SUPPORTS_WORKERS = sys.platform == "linux"  # elsewhere the kernel does not end orphans
 MIN_SECRET = 32  # bytes: an HS256 key shorter than its hash is weaker than the hash
 
 
@@ -66,7 +66,7 @@ class MediaConfig:
             problems.append(f"CHIBO_MEDIA_CODECS: unknown {', '.join(sorted(unknown))}")
         if not 1 <= self.workers <= MAX_WORKERS:
             problems.append(f"CHIBO_MEDIA_WORKERS must be from 1 to {MAX_WORKERS}")
-        if self.workers > 1 and not SHARES_ROOMS:
+        if self.workers > 1 and not SUPPORTS_WORKERS:
             problems.append("CHIBO_MEDIA_WORKERS: more than one needs Linux")
         for name, port, last in (
             ("port", self.port, self.port),
@@ -115,7 +115,7 @@ def _secret(env: Mapping[str, str], name: str) -> str:
 
 def default_workers() -> int:
     """One for each processor that this process may use."""
-    return min(len(os.sched_getaffinity(0)), MAX_WORKERS) if SHARES_ROOMS else 1
+    return min(len(os.sched_getaffinity(0)), MAX_WORKERS) if SUPPORTS_WORKERS else 1
 
 
 def _number(env: Mapping[str, str], name: str, default: int) -> int:

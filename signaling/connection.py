@@ -33,40 +33,41 @@ from livekit.protocol.rtc import (
 
 from signaling.config import MediaConfig
 from signaling.effects import Effect
-from signaling.member import Member, Publication
+from signaling.load_shedding import LoadState
 from signaling.messages import leave
 from signaling.negotiation import Answerer, Bound, Published, Received, Sent
 from signaling.offerer import Offerer
-from signaling.outbox import Budget, Outbox
+from signaling.participant import Participant, Publication
+from signaling.rate_limit import RateLimiter
 from signaling.room import Room
+from signaling.send_queue import SendQueue
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.mux import Mux
 from signaling.sfu.peer import Peer
+from signaling.sfu.preferences import VideoPreference
 from signaling.sfu.speakers import Speakers
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
-from signaling.sfu.wishes import Wish
-from signaling.strain import Pressure
-from signaling.turns import Turns
 from signaling.wire import rtcp, sdp
+from signaling.work_queue import WorkQueue
 
 log = logging.getLogger(__name__)
 
 RID_ORDER = {"q": 0, "h": 1, "f": 2, "2": 0, "1": 1, "0": 2}
 CHANNELS = ("_reliable", "_lossy")
 JOIN_TIMEOUT = 60.0  # seconds from joining to a standing media connection
-LATE = 0.5  # seconds between two requests for a packet that may wait at our own port
-REPAIR_TIME = 5.0  # seconds a client may take to resume after its media connection has failed
+LAGGING_NACK_DELAY = 0.5  # seconds between two requests for a packet that may wait at our own port
+RESUME_TIMEOUT = 5.0  # seconds a client may take to resume after its media connection has failed
 
 
-class Home(Protocol):
+class RoomContext(Protocol):
     """What a connection asks of the room that it is in."""
 
     state: Room
     config: MediaConfig
     speakers: Speakers
     clock: Callable[[], float]
-    turns: Turns
+    work_queue: WorkQueue
     connections: dict[str, Connection]
 
     def remove(
@@ -85,23 +86,23 @@ class Connection:
 
     def __init__(
         self,
-        room: Home,
-        member: Member,
+        room: RoomContext,
+        participant: Participant,
         single: bool,
         mux: Mux,
         candidates: tuple[str, ...],
         now: float,
     ) -> None:
         self.room = room
-        self.member = member
+        self.participant = participant
         self.single = single
-        self.subscriber_primary = not single and member.grants.permission.can_subscribe
-        self.outbox: Outbox | None = None
+        self.subscriber_primary = not single and participant.grants.permission.can_subscribe
+        self.send_queue: SendQueue | None = None
         self.joined_at = now
         self.detached_at: float | None = None
         self.failed_at: float | None = None
         self.last_sequence = 0
-        self.budget = Budget()
+        self.rate_limiter = RateLimiter()
         self.tracks: dict[str, UpTrack] = {}
         self._mids: dict[str, str] = {}
         self._received: list[Received] = []
@@ -117,14 +118,14 @@ class Connection:
         self._uplink = Uplink(self.publisher.ssrc, self.publisher.send_rtcp, self.publisher.native)
         self.downlink = Downlink(self.subscriber.send_rtp, self.subscriber.send_rtcp)
         self.downlink.on_paused = self._on_paused
-        self.downlink.unlimited = member.permission.recorder
+        self.downlink.unlimited = participant.permission.recorder
         if self.subscriber.native is not None:
             self.subscriber.native.state.records = self.downlink.unlimited
         self.publisher.on_rtp = self._uplink.on_rtp
 
     @property
     def sid(self) -> str:
-        return self.member.sid
+        return self.participant.sid
 
     @property
     def primary(self) -> Peer:
@@ -145,21 +146,21 @@ class Connection:
 
     # Signalling socket
 
-    def attach(self, outbox: Outbox) -> None:
-        if self.outbox is not None:
-            self.outbox.close()
-        self.outbox = outbox
+    def attach(self, send_queue: SendQueue) -> None:
+        if self.send_queue is not None:
+            self.send_queue.close()
+        self.send_queue = send_queue
         self.detached_at = None
 
-    def detach(self, outbox: Outbox, now: float) -> None:
+    def detach(self, send_queue: SendQueue, now: float) -> None:
         """The socket is gone; the participant stays for a while, so that it can resume."""
-        if self.outbox is outbox:
-            self.outbox = None
+        if self.send_queue is send_queue:
+            self.send_queue = None
             self.detached_at = now
 
     def send(self, message: SignalResponse) -> None:
-        if self.outbox is not None:
-            self.outbox.send(message)
+        if self.send_queue is not None:
+            self.send_queue.send(message)
 
     def dismiss(
         self,
@@ -173,9 +174,9 @@ class Connection:
     def close(self) -> None:
         if self._closing is not None:
             return
-        if self.outbox is not None:
-            self.outbox.close()
-            self.outbox = None
+        if self.send_queue is not None:
+            self.send_queue.close()
+            self.send_queue = None
         self.downlink.close()
         for track in self.tracks.values():
             track.close()
@@ -249,7 +250,7 @@ class Connection:
 
     def _resolve(self, kind: str, mid: str, cid: str) -> Published | None:
         """The publication that a sending section of the client carries."""
-        publications = self.member.publications
+        publications = self.participant.publications
         found = next((p for p in publications.values() if p.cid == cid), None)
         if found is None:
             known = publications.get(self._mids.get(mid, ""))
@@ -267,14 +268,14 @@ class Connection:
 
     def _unclaimed(self, kind: str) -> Published | None:
         """Accepts a section before its `add_track`; its packets are dropped until that comes."""
-        if not self.member.permission.can_publish or self.member.hidden:
+        if not self.participant.permission.can_publish or self.participant.hidden:
             return None
         return Published("", "opus" if kind == "audio" else self.room.config.video_codecs[0])
 
     def _configure_uplink(self) -> None:
         sources = []
         for item in self._received:
-            publication = self.member.publications.get(item.track_sid)
+            publication = self.participant.publications.get(item.track_sid)
             if publication is None:  # not claimed yet, or ended by the server
                 continue
             track = self.tracks.get(item.track_sid) or self._new_track(item, publication)
@@ -359,7 +360,7 @@ class Connection:
         """One renegotiation for all changes until its turn comes."""
         if not self._flush_planned:
             self._flush_planned = True
-            self.room.turns.add(self._flush)
+            self.room.work_queue.add(self._flush)
 
     def _flush(self) -> None:
         self._flush_planned = False
@@ -378,7 +379,7 @@ class Connection:
 
     def subscribe(self, publisher: Connection, track_sid: str) -> None:
         track = publisher.tracks.get(track_sid)
-        publication = publisher.member.publications.get(track_sid)
+        publication = publisher.participant.publications.get(track_sid)
         if track is None or publication is None:
             return
         info = publication.info
@@ -417,7 +418,7 @@ class Connection:
         self.room.speakers.forget(self.sid)
 
     def on_track_setting(self, settings: UpdateTrackSettings) -> None:
-        wish = Wish(
+        preference = VideoPreference(
             settings.disabled or settings.quality == VideoQuality.OFF,
             None if settings.width else settings.quality,
             settings.width,
@@ -426,7 +427,7 @@ class Connection:
             settings.fps,
         )
         for track_sid in settings.track_sids:
-            self.downlink.wish(track_sid, wish)
+            self.downlink.set_preference(track_sid, preference)
         self.downlink.choose(self.room.clock())
         self.room.plan_quality()
 
@@ -473,22 +474,22 @@ class Connection:
         """The worst loss on any stream from or to this client, as a fraction."""
         return max([self.downlink.worst_loss, *(t.loss for t in self._uplink.tracks)])
 
-    def rests(self, now: float) -> bool:
+    def is_idle(self, now: float) -> bool:
         """Whether it needs no upkeep now, as most do most of the time."""
-        return now < self.downlink.rests_until and now < self._uplink.rests_until
+        return now < self.downlink.idle_until and now < self._uplink.idle_until
 
-    def tick(self, now: float, pressure: Pressure) -> DisconnectReason | None:
+    def tick(self, now: float, load_state: LoadState) -> DisconnectReason | None:
         """Every 50 ms. Returns why the connection has to end, if it has to."""
-        wait = self.downlink.round_trip + (LATE if pressure.late else 0.0)
-        self._uplink.overrun = pressure.overrun
+        wait = self.downlink.round_trip + (LAGGING_NACK_DELAY if load_state.late else 0.0)
+        self._uplink.overrun = load_state.overrun
         self._uplink.tick(now, wait)
-        self.downlink.give_way(pressure.yields, pressure.late, now)
+        self.downlink.set_load(load_state.shed_level, load_state.late, now)
         self.downlink.tick(now)
         grace = self.room.config.resume_grace
         if self.detached_at is not None and now - self.detached_at > grace:
             return DisconnectReason.SIGNAL_CLOSE
         if self.failed_at is not None and (
-            self.detached_at is not None or now - self.failed_at > REPAIR_TIME
+            self.detached_at is not None or now - self.failed_at > RESUME_TIMEOUT
         ):
             return DisconnectReason.MEDIA_FAILURE
         if self.publisher.ice.expired(now) or self.subscriber.ice.expired(now):

@@ -104,7 +104,7 @@ def _address(pointer: Any) -> int:
     return int(_ffi.cast("uintptr_t", pointer))
 
 
-class Records:
+class RecordChannel:
     """The wire under DTLS: records come in by `push` and leave by `send`. To aiortc it is an ICE
     transport that has long found its way.
 
@@ -150,7 +150,7 @@ class Records:
     async def _send(self, flight: bytes) -> None:
         if self._closed:
             raise ConnectionError("closed")
-        delays = flights.copies(flight)
+        delays = flights.resend_delays(flight)
         if delays:
             self.on_flight(flight)
         self._leave(flight)
@@ -247,7 +247,7 @@ class Handshake:
     and has signed the key exchange, and only what is secret for ever is agreed to this early.
     """
 
-    def __init__(self, records: Records) -> None:
+    def __init__(self, records: RecordChannel) -> None:
         self._certificate = certificate()
         self._expected = DtlsParameters()
         self._early: Srtp | None = None
@@ -264,7 +264,7 @@ class Handshake:
                 return item.algorithm, item.value
         raise AssertionError("aiortc always computes sha-256")
 
-    async def shake(
+    async def connect(
         self, fingerprints: Sequence[tuple[str, str]], client: bool, only_gcm: bool = False
     ) -> Srtp:
         """`client` says that we send first, and offer only AES-GCM for SRTP if `only_gcm`.
@@ -298,9 +298,9 @@ class Handshake:
         transport._setup_srtp()
         if transport.state == "connecting":
             self._early = transport.srtp()
-            asyncio.get_running_loop().call_soon(self._tell_keys, self._early)
+            asyncio.get_running_loop().call_soon(self._report_keys, self._early)
 
-    def _tell_keys(self, srtp: Srtp) -> None:
+    def _report_keys(self, srtp: Srtp) -> None:
         if self.transport.state in ("connecting", "connected"):
             self.on_keys(srtp)
 

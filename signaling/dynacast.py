@@ -13,18 +13,18 @@ from livekit.protocol.rtc import (
     SubscribedQualityUpdate,
 )
 
-from signaling.sfu.wishes import OFF
-from signaling.strain import Yield
+from signaling.load_shedding import ShedLevel
+from signaling.sfu.preferences import OFF
 
 PAUSE_DELAY = 5.0  # seconds before a layer nobody takes is switched off: people scroll back
-REPEAT, SELDOM = 1.0, 16.0  # seconds until the same is said again: at first, and at last
+FIRST_REPEAT, MAX_REPEAT = 1.0, 16.0  # seconds until the same is said again: at first, and at last
 
 
 @dataclass(slots=True)
-class _Told:
+class _Announced:
     top: int
     at: float
-    repeat: float = REPEAT
+    repeat: float = FIRST_REPEAT
     less_since: float | None = None
 
 
@@ -38,40 +38,44 @@ class Dynacast:
     """
 
     def __init__(self) -> None:
-        self._told: dict[str, _Told] = {}
+        self._announced: dict[str, _Announced] = {}
 
-    def look(
-        self, track_sid: str, wishes: Iterable[int], now: float, yields: Yield = Yield.NOTHING
+    def update(
+        self,
+        track_sid: str,
+        requested: Iterable[int],
+        now: float,
+        shed_level: ShedLevel = ShedLevel.NONE,
     ) -> int | None:
         """The largest layer to announce now (OFF for none); None if nothing is to be said.
 
         A fresh track runs whole until somebody has had the time to ask for it.
         """
-        top = max(wishes, default=OFF)
-        told = self._told.get(track_sid)
-        if told is None and top == OFF:
+        top = max(requested, default=OFF)
+        announced = self._announced.get(track_sid)
+        if announced is None and top == OFF:
             return None
-        if told is not None and top <= told.top:
-            if top == told.top:
-                told.less_since = None
-            elif told.less_since is None:
-                told.less_since = now
-            delay = 0.0 if yields >= Yield.LARGE else PAUSE_DELAY
-            if told.less_since is None or now - told.less_since < delay:
-                return _again(told, now)
-        self._told[track_sid] = _Told(top, now)
+        if announced is not None and top <= announced.top:
+            if top == announced.top:
+                announced.less_since = None
+            elif announced.less_since is None:
+                announced.less_since = now
+            delay = 0.0 if shed_level >= ShedLevel.NO_HIGH_LAYER else PAUSE_DELAY
+            if announced.less_since is None or now - announced.less_since < delay:
+                return _again(announced, now)
+        self._announced[track_sid] = _Announced(top, now)
         return top
 
     def forget(self, track_sid: str) -> None:
         """The track has ended, or its publisher may have missed what it was told."""
-        self._told.pop(track_sid, None)
+        self._announced.pop(track_sid, None)
 
 
-def _again(told: _Told, now: float) -> int | None:
-    if now - told.at < told.repeat:
+def _again(announced: _Announced, now: float) -> int | None:
+    if now - announced.at < announced.repeat:
         return None
-    told.at, told.repeat = now, min(2 * told.repeat, SELDOM)
-    return told.top
+    announced.at, announced.repeat = now, min(2 * announced.repeat, MAX_REPEAT)
+    return announced.top
 
 
 def announcement(track_sid: str, codec: str, top: int, layers: int) -> SignalResponse:

@@ -17,7 +17,7 @@ class Send:
 
 
 @dataclass(frozen=True, slots=True)
-class Expel:
+class Disconnect:
     """The participant is out of the room: say why, then close its connection."""
 
     sid: str
@@ -70,4 +70,4 @@ class RefreshToken:
     sid: str
 
 
-Effect = Send | Expel | Subscribe | Unsubscribe | StopTrack | SetMuted | Deliver | RefreshToken
+Effect = Send | Disconnect | Subscribe | Unsubscribe | StopTrack | SetMuted | Deliver | RefreshToken

@@ -20,16 +20,16 @@ def run(config: MediaConfig) -> None:
     sockets = listen(config)
     gc.disable()  # nothing is garbage yet, and looking for it takes a fifth of the start
     if config.workers == 1:
-        from signaling.single import serve
+        from signaling.single_process import serve
 
         serve(config, sockets)
         return
-    from signaling.workers.nursery import Nursery
+    from signaling.workers.fork_server import ForkServer
 
-    nursery = Nursery(config, sockets)  # loads the engine while we load the control process
+    fork_server = ForkServer(config, sockets)  # loads the engine while we load the control process
     from signaling.workers.control import serve as control
 
-    control(config, sockets, nursery)
+    control(config, sockets, fork_server)
 
 
 def listen(config: MediaConfig) -> list[socket.socket]:

@@ -26,29 +26,31 @@ from signaling import requests, tokens, turn
 from signaling.config import MediaConfig
 from signaling.connection import Connection
 from signaling.errors import CallFailed, Denied, LocalError, MalformedMessage
-from signaling.member import Member
+from signaling.load_shedding import LoadShedder, ShedLevel
 from signaling.messages import JoinParameters, leave, new_id
-from signaling.outbox import Outbox
+from signaling.participant import Participant
+from signaling.permissions import Permissions, Revocations
 from signaling.room import Room
+from signaling.room_snapshot import RoomSnapshot
 from signaling.runtime import RoomRuntime
+from signaling.send_queue import SendQueue
 from signaling.sfu import addresses
 from signaling.sfu.mux import Mux
 from signaling.sfu.tcp import TcpServer
-from signaling.shared.overload import Overload
-from signaling.standing import Permissions, Revocations
-from signaling.strain import Strain, Yield
+from signaling.shared.overload import OverloadTracker
 from signaling.tokens import Grants
-from signaling.turns import Turns
-from signaling.workers.memory import Restored
+from signaling.work_queue import WorkQueue
 
 log = logging.getLogger(__name__)
 
 VERSION = "1.13.5"  # the LiveKit server version whose behaviour clients may assume
 PROTOCOL = 16
 TICK = 0.05  # seconds between rounds of media upkeep
-SPARING = 0.2  # the same on a full machine; browsers take feedback up to 0.25 s apart as usual
+OVERLOADED_TICK = (
+    0.2  # the same on a full machine; browsers take feedback up to 0.25 s apart as usual
+)
 TOKEN_INTERVAL = 300.0  # seconds between token refreshes, LiveKit's default
-SWEEP_AFTER = 15.0  # seconds from a departure until what is left of it is looked for
+GC_DELAY = 15.0  # seconds from a departure until what is left of it is looked for
 
 
 class Engine:
@@ -63,10 +65,10 @@ class Engine:
         self._candidates: tuple[str, ...] = ()
         self._task: asyncio.Task[None] | None = None
         self._next_tokens = 0.0
-        self._sweep_at: float | None = None
+        self._gc_at: float | None = None
         self.revocations = Revocations()
-        self.strain, self.turns = Strain(), Turns(self.clock)
-        self.overload = Overload()
+        self.shedder, self.work_queue = LoadShedder(), WorkQueue(self.clock)
+        self.overload = OverloadTracker()
         self._permissions = Permissions()  # of rooms that another worker has lost
 
     def clock(self) -> float:
@@ -94,11 +96,11 @@ class Engine:
             self._task.cancel()
             with contextlib.suppress(asyncio.CancelledError):
                 await self._task
-        await self.farewell()
+        await self.disconnect_all()
         self._tcp.close()
         self._mux.close()
 
-    async def farewell(self) -> None:
+    async def disconnect_all(self) -> None:
         """Tells every client that it must connect anew."""
         connections = [c for runtime in self.rooms.values() for c in runtime.connections.values()]
         for runtime in self.rooms.values():
@@ -112,15 +114,15 @@ class Engine:
             due = now + TICK
             await asyncio.sleep(TICK)
             now = self.clock()
-            stepped = self._look_at_strain(max(now - due, self._mux.behind(now)), now)
-            sparing = self.strain.late and self.strain.yields and not stepped
-            if sparing and now - upkeep_at < SPARING:
+            stepped = self._update_shedding(max(now - due, self._mux.behind(now)), now)
+            throttled = self.shedder.late and self.shedder.shed_level and not stepped
+            if throttled and now - upkeep_at < OVERLOADED_TICK:
                 continue
             upkeep_at = now
             rooms = list(self.rooms.values())
             for number, runtime in enumerate(rooms):
                 try:
-                    await runtime.tick(now, self.strain.on(number, len(rooms)))
+                    await runtime.tick(now, self.shedder.for_room(number, len(rooms)))
                 except Exception:
                     log.exception("a room's upkeep failed")
                 stands = self.rooms.get(runtime.name) is runtime
@@ -136,28 +138,30 @@ class Engine:
                 for runtime in self.rooms.values():
                     for connection in runtime.connections.values():
                         self.refresh_token(connection)
-            if self._sweep_at is not None and now >= self._sweep_at:
-                self._sweep_at = None
+            if self._gc_at is not None and now >= self._gc_at:
+                self._gc_at = None
                 gc.collect()
 
-    def _look_at_strain(self, behind: float, now: float) -> bool:
+    def _update_shedding(self, behind: float, now: float) -> bool:
         """Whether it has taken a step."""
-        before = self.strain.yields
-        if (yields := self.strain.look(behind, now)) > before:
-            waits = round(max(behind, self.strain.behind) * 1000)
-            log.warning("media wait %s ms for a processor: pictures give way (%s)", waits, yields)
-        elif yields < before:
-            log.info("pictures grow again (%s)", yields)
-        self._mux.looks.save(self.strain.behind)
+        before = self.shedder.shed_level
+        if (shed_level := self.shedder.update(behind, now)) > before:
+            waits = round(max(behind, self.shedder.behind) * 1000)
+            log.warning(
+                "media wait %s ms for a processor: pictures give way (%s)", waits, shed_level
+            )
+        elif shed_level < before:
+            log.info("pictures grow again (%s)", shed_level)
+        self._mux.polling.set_lag(self.shedder.behind)
         in_use = any(runtime.connections for runtime in self.rooms.values())
-        self.overload.look(in_use and yields >= Yield.LARGE, now)
-        return yields != before
+        self.overload.update(in_use and shed_level >= ShedLevel.NO_HIGH_LAYER, now)
+        return shed_level != before
 
     def _departed(self) -> None:
         """A connection and its transports refer to each other, with some hundred kilobytes of C
         behind them; Python, which sees a few small objects, would not look for hours."""
-        if self._sweep_at is None:
-            self._sweep_at = self.clock() + SWEEP_AFTER
+        if self._gc_at is None:
+            self._gc_at = self.clock() + GC_DELAY
 
     # Rooms
 
@@ -191,7 +195,7 @@ class Engine:
             room,
             config,
             self.clock,
-            self.turns,
+            self.work_queue,
             self.refresh_token,
             self._departed,
             info.empty_timeout,
@@ -200,7 +204,7 @@ class Engine:
         self.rooms[name] = runtime
         return runtime
 
-    def restore(self, lost: Restored) -> None:
+    def restore(self, lost: RoomSnapshot) -> None:
         """Takes over a part of what was decided about a room whose worker was lost."""
         made = lost.created
         if made is not None:
@@ -234,35 +238,35 @@ class Engine:
             raise Denied("room does not exist", 404)
         return grants
 
-    def find(self, room: str, identity: str) -> tuple[RoomRuntime, Member]:
+    def find(self, room: str, identity: str) -> tuple[RoomRuntime, Participant]:
         """A participant by identity. Raises CallFailed (not_found)."""
         runtime = self.rooms.get(room)
-        member = runtime.state.by_identity(identity) if runtime is not None else None
-        if runtime is None or member is None:
+        participant = runtime.state.by_identity(identity) if runtime is not None else None
+        if runtime is None or participant is None:
             raise CallFailed("not_found", "participant does not exist")
-        return runtime, member
+        return runtime, participant
 
     # Joining
 
     def connect(
-        self, grants: Grants, parameters: JoinParameters, outbox: Outbox
+        self, grants: Grants, parameters: JoinParameters, send_queue: SendQueue
     ) -> Connection | None:
         """A socket has opened: a newcomer joins, or a participant resumes.
 
         None if a resume names nobody we know; then the client has been told to start over.
         """
         if parameters.reconnect:
-            return self._resume(grants, parameters, outbox)
-        return self._join(grants, parameters, outbox)
+            return self._resume(grants, parameters, send_queue)
+        return self._join(grants, parameters, send_queue)
 
     def _join(
-        self, grants: Grants, parameters: JoinParameters, outbox: Outbox
+        self, grants: Grants, parameters: JoinParameters, send_queue: SendQueue
     ) -> Connection | None:
         runtime = self.create_room(grants.room)
         limit = runtime.state.info.max_participants
         present = runtime.state.by_identity(grants.identity) is not None
-        if limit and not present and len(runtime.state.members) >= limit:
-            outbox.send(leave(DisconnectReason.JOIN_FAILURE))
+        if limit and not present and len(runtime.state.participants) >= limit:
+            send_queue.send(leave(DisconnectReason.JOIN_FAILURE))
             return None
         now = self.clock()
         now_ms = int(time.time() * 1000)
@@ -280,22 +284,22 @@ class Engine:
         if parameters.request is not None and info.permission.can_update_metadata:
             info.metadata = parameters.request.metadata or info.metadata
             info.attributes.update(dict(parameters.request.participant_attributes))
-        member = Member(info, grants, parameters.auto_subscribe)
+        participant = Participant(info, grants, parameters.auto_subscribe)
         connection = Connection(
-            runtime, member, parameters.single, self._mux, self._candidates, now
+            runtime, participant, parameters.single, self._mux, self._candidates, now
         )
         connection.publisher.only_gcm = parameters.knows_gcm
-        effects = runtime.state.join(member)
+        effects = runtime.state.join(participant)
         runtime.execute(effects)
-        runtime.connections[member.sid] = connection
-        connection.attach(outbox)
+        runtime.connections[participant.sid] = connection
+        connection.attach(send_queue)
         connection.send(self._join_response(runtime, connection))
         self.refresh_token(connection)
         self._send_speakers(runtime, connection)
-        runtime.execute(runtime.state.enter(member.sid))
+        runtime.execute(runtime.state.enter(participant.sid))
         if parameters.request is not None:
             for request in parameters.request.add_track_requests:
-                runtime.execute(runtime.state.add_track(member.sid, request))
+                runtime.execute(runtime.state.add_track(participant.sid, request))
         if parameters.offer is not None:
             try:
                 connection.on_offer(parameters.offer)
@@ -310,15 +314,15 @@ class Engine:
         return SignalResponse(
             join=JoinResponse(
                 room=runtime.state.info,
-                participant=connection.member.info,
-                other_participants=runtime.state.described_to(connection.member),
+                participant=connection.participant.info,
+                other_participants=runtime.state.described_to(connection.participant),
                 server_version=VERSION,
                 server_info=self._server_info(),
                 ice_servers=self._ice_servers(connection),
                 subscriber_primary=connection.subscriber_primary,
                 ping_interval=5,
                 ping_timeout=15,
-                fast_publish=connection.member.permission.can_publish,
+                fast_publish=connection.participant.permission.can_publish,
                 enabled_publish_codecs=self._codecs(),
             )
         )
@@ -329,7 +333,7 @@ class Engine:
         )
 
     def _ice_servers(self, connection: Connection) -> list[ICEServer]:
-        config, identity = self.config, connection.member.identity
+        config, identity = self.config, connection.participant.identity
         return turn.servers(config.turn_urls, config.turn_secret, identity, time.time())
 
     def _send_speakers(self, runtime: RoomRuntime, connection: Connection) -> None:
@@ -340,14 +344,18 @@ class Engine:
             connection.send(SignalResponse(speakers_changed=message))
 
     def _resume(
-        self, grants: Grants, parameters: JoinParameters, outbox: Outbox
+        self, grants: Grants, parameters: JoinParameters, send_queue: SendQueue
     ) -> Connection | None:
         runtime = self.rooms.get(grants.room)
         connection = runtime.connections.get(parameters.participant_sid) if runtime else None
-        if runtime is None or connection is None or connection.member.identity != grants.identity:
-            outbox.send(leave(DisconnectReason.STATE_MISMATCH, LeaveRequest.RECONNECT))
+        if (
+            runtime is None
+            or connection is None
+            or connection.participant.identity != grants.identity
+        ):
+            send_queue.send(leave(DisconnectReason.STATE_MISMATCH, LeaveRequest.RECONNECT))
             return None
-        connection.attach(outbox)
+        connection.attach(send_queue)
         connection.failed_at = None
         connection.send(
             SignalResponse(
@@ -358,7 +366,10 @@ class Engine:
                 )
             )
         )
-        everybody = [connection.member.info, *runtime.state.described_to(connection.member)]
+        everybody = [
+            connection.participant.info,
+            *runtime.state.described_to(connection.participant),
+        ]
         connection.send(SignalResponse(update=ParticipantUpdate(participants=everybody)))
         connection.send(SignalResponse(room_update=RoomUpdate(room=runtime.state.info)))
         self.refresh_token(connection)
@@ -369,7 +380,7 @@ class Engine:
 
     def refresh_token(self, connection: Connection) -> None:
         """Sends a token that will still be good when the client has to resume."""
-        grants = connection.member.grants.with_permission(connection.member.permission)
+        grants = connection.participant.grants.with_permission(connection.participant.permission)
         config = self.config
         token = tokens.refresh(grants, config.api_key, config.api_secret, time.time())
         connection.send(SignalResponse(refresh_token=token))
@@ -379,7 +390,7 @@ class Engine:
         if connection.room.connections.get(connection.sid) is not connection:
             return False
         try:
-            if not connection.budget.spend(self.clock()):
+            if not connection.rate_limiter.allow(self.clock()):
                 raise MalformedMessage("too many messages")
             return requests.dispatch(connection, data, int(time.time() * 1000))
         except MalformedMessage as error:
@@ -389,6 +400,6 @@ class Engine:
         connection.room.remove(connection, DisconnectReason.STATE_MISMATCH, LeaveRequest.RECONNECT)
         return False
 
-    def lost(self, connection: Connection, outbox: Outbox) -> None:
+    def lost(self, connection: Connection, send_queue: SendQueue) -> None:
         """The signalling socket is gone."""
-        connection.detach(outbox, self.clock())
+        connection.detach(send_queue, self.clock())

@@ -13,10 +13,10 @@ RECORD_HEADER = 13  # bytes before the handshake type
 MAX_DATAGRAM = 1200  # bytes; tunnels and relays take them whole
 
 # Seconds after sending; a line with a shorter round trip has answered before the first.
-ASKING = (0.05, 0.15, 0.35)
+RESEND_DELAYS = (0.05, 0.15, 0.35)
 # What completes the keys. Media follow it at once and are lost with it, and on a server's side no
 # answer is due that would show the loss.
-CLOSING = (0.0, 0.02, 0.06, 0.15)
+FINAL_RESEND_DELAYS = (0.0, 0.02, 0.06, 0.15)
 
 
 def datagrams(flight: bytes) -> list[bytes]:
@@ -33,11 +33,11 @@ def datagrams(flight: bytes) -> list[bytes]:
     return found
 
 
-def copies(flight: bytes) -> tuple[float, ...]:
+def resend_delays(flight: bytes) -> tuple[float, ...]:
     """When to send it again, in seconds from now, as long as nothing `completes` the handshake."""
     if finishes(flight):
-        return CLOSING
-    return ASKING if flight[0] == HANDSHAKE else ()
+        return FINAL_RESEND_DELAYS
+    return RESEND_DELAYS if flight[0] == HANDSHAKE else ()
 
 
 def finishes(flight: bytes) -> bool:

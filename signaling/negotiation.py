@@ -34,7 +34,7 @@ DOWN_EXTENSIONS = (
 LAYERED = ("vp9", "av1")  # codecs whose receivers need the dependency descriptor
 UP_FEEDBACK = ("transport-cc", "nack", "nack pli", "ccm fir")
 # Browsers repair sound too, both ways, where the other side says so; they never say it first.
-REPAIRED_SOUND = ("nack",)
+AUDIO_FEEDBACK = ("nack",)
 DOWN_FEEDBACK = ("transport-cc", "goog-remb", "nack", "nack pli", "ccm fir")
 
 
@@ -113,11 +113,13 @@ class Answer:
 Resolve = Callable[[str, str, str], Published | None]
 
 
-EVERYBODYS = "constrained baseline"  # what every decoder of H.264 takes, whatever else it knows
+CONSTRAINED_BASELINE = (
+    "constrained baseline"  # what every decoder of H.264 takes, whatever else it knows
+)
 H264_PROFILES = (  # profile_idc, which constraint flags count, and their values (RFC 6184 §8.1)
-    (0x42, 0x4F, 0x40, EVERYBODYS),
-    (0x4D, 0x8F, 0x80, EVERYBODYS),
-    (0x58, 0xCF, 0xC0, EVERYBODYS),
+    (0x42, 0x4F, 0x40, CONSTRAINED_BASELINE),
+    (0x4D, 0x8F, 0x80, CONSTRAINED_BASELINE),
+    (0x58, 0xCF, 0xC0, CONSTRAINED_BASELINE),
     (0x42, 0x4F, 0x00, "baseline"),
     (0x58, 0xCF, 0x80, "baseline"),
     (0x4D, 0xAF, 0x00, "main"),
@@ -147,7 +149,7 @@ def matches(codec: sdp.Codec, name: str, fmtp: str) -> bool:
         case "h264":
             mode, made = codec.parameter("packetization-mode"), h264_profile(other)
             same = (mode or "0") == (other.parameter("packetization-mode") or "0")
-            return same and made in (h264_profile(codec), EVERYBODYS)
+            return same and made in (h264_profile(codec), CONSTRAINED_BASELINE)
         case "vp9":
             return (codec.parameter("profile-id") or "0") == (other.parameter("profile-id") or "0")
         case _:
@@ -173,9 +175,9 @@ def _kept_feedback(codec: sdp.Codec, supported: Iterable[str]) -> sdp.Codec:
     return replace(codec, feedback=tuple(item for item in codec.feedback if item in supported))
 
 
-def repaired(codec: sdp.Codec) -> sdp.Codec:
+def with_audio_nack(codec: sdp.Codec) -> sdp.Codec:
     """Sound whose lost packets are asked for again, as LiveKit agrees it too."""
-    added = tuple(item for item in REPAIRED_SOUND if item not in codec.feedback)
+    added = tuple(item for item in AUDIO_FEEDBACK if item not in codec.feedback)
     return replace(codec, feedback=codec.feedback + added) if codec.name == "opus" else codec
 
 
@@ -326,7 +328,7 @@ class Answerer:
         # Redundant packets are passed on as they are, with the publisher's number inside.
         red = red_of(section, codec.payload_type) if sent.red == codec.payload_type else None
         reply.codecs = {red.payload_type: _kept_feedback(red, ())} if red is not None else {}
-        reply.codecs[codec.payload_type] = repaired(_kept_feedback(codec, DOWN_FEEDBACK))
+        reply.codecs[codec.payload_type] = with_audio_nack(_kept_feedback(codec, DOWN_FEEDBACK))
         reply.extensions = _kept_extensions(section, sent.codec, DOWN_EXTENSIONS)
         rtx = rtx_of(section, codec.payload_type) if sent.rtx_ssrc else None
         if rtx is not None:
@@ -358,14 +360,14 @@ def _receive(section: sdp.Section, reply: sdp.Section, published: Published) -> 
         fitting.sort(
             key=lambda codec: (
                 codec.parameter("packetization-mode") != "1",
-                h264_profile(codec) != EVERYBODYS,
+                h264_profile(codec) != CONSTRAINED_BASELINE,
             )
         )
     if not fitting:
         return None
     codec = _kept_feedback(fitting[0], UP_FEEDBACK)
     if codec.name == "opus":
-        codec = repaired(replace(codec, fmtp=_opus(codec.fmtp, published)))
+        codec = with_audio_nack(replace(codec, fmtp=_opus(codec.fmtp, published)))
     rtx = rtx_of(section, codec.payload_type)
     reply.direction = "recvonly"
     red = red_of(section, codec.payload_type) if published.red else None

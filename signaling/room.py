@@ -35,8 +35,8 @@ from livekit.protocol.rtc import (
 
 from signaling.effects import (
     Deliver,
+    Disconnect,
     Effect,
-    Expel,
     RefreshToken,
     Send,
     SetMuted,
@@ -44,7 +44,7 @@ from signaling.effects import (
     Subscribe,
     Unsubscribe,
 )
-from signaling.member import Member, Publication, State, TrackRules
+from signaling.participant import Participant, Publication, State, TrackRules
 
 MAX_METADATA = 64_000  # bytes, LiveKit's limit for metadata and attributes together
 MAX_TRACKS = 32  # publications of one participant
@@ -66,74 +66,76 @@ class Room:
         allow_encrypted: bool = False,
     ) -> None:
         self.info = info
-        self.members: dict[str, Member] = {}
+        self.participants: dict[str, Participant] = {}
         self._new_id = new_id
         self._video_codecs = video_codecs
         self._allow_encrypted = allow_encrypted
 
-    def by_identity(self, identity: str) -> Member | None:
-        for member in self.members.values():
-            if member.identity == identity:
-                return member
+    def by_identity(self, identity: str) -> Participant | None:
+        for participant in self.participants.values():
+            if participant.identity == identity:
+                return participant
         return None
 
-    def _visible(self) -> list[Member]:
-        return [member for member in self.members.values() if not member.hidden]
+    def _visible(self) -> list[Participant]:
+        return [participant for participant in self.participants.values() if not participant.hidden]
 
-    def _others(self, sid: str) -> list[Member]:
-        return [member for member in self.members.values() if member.sid != sid]
+    def _others(self, sid: str) -> list[Participant]:
+        return [participant for participant in self.participants.values() if participant.sid != sid]
 
     # People
 
-    def join(self, member: Member) -> list[Effect]:
+    def join(self, participant: Participant) -> list[Effect]:
         """Adds a participant; one with the same identity has to go."""
         effects: list[Effect] = []
-        old = self.by_identity(member.identity)
+        old = self.by_identity(participant.identity)
         if old is not None:
             effects += self.leave(old.sid, DisconnectReason.DUPLICATE_IDENTITY)
-            effects.append(Expel(old.sid, DisconnectReason.DUPLICATE_IDENTITY))
-        member.move(State.JOINED)
-        self.members[member.sid] = member
+            effects.append(Disconnect(old.sid, DisconnectReason.DUPLICATE_IDENTITY))
+        participant.move(State.JOINED)
+        self.participants[participant.sid] = participant
         return effects + self._count()
 
-    def described_to(self, member: Member) -> list[ParticipantInfo]:
+    def described_to(self, participant: Participant) -> list[ParticipantInfo]:
         """The other participants, as a newcomer must know them."""
-        return [other.info for other in self._visible() if other.sid != member.sid]
+        return [other.info for other in self._visible() if other.sid != participant.sid]
 
     def enter(self, sid: str) -> list[Effect]:
         """The newcomer has been told about the room: it takes the tracks that are there."""
-        return self._subscribe_all(self.members[sid])
+        return self._subscribe_all(self.participants[sid])
 
     def activate(self, sid: str) -> list[Effect]:
         """The participant's media connection stands: others may see it."""
-        member = self.members.get(sid)
-        if member is None or not member.move(State.ACTIVE):
+        participant = self.participants.get(sid)
+        if participant is None or not participant.move(State.ACTIVE):
             return []
-        return self._announce(member)
+        return self._announce(participant)
 
     def leave(
         self, sid: str, reason: DisconnectReason = DisconnectReason.UNKNOWN_REASON
     ) -> list[Effect]:
         """Removes a participant and tells the others."""
-        member = self.members.pop(sid, None)
-        if member is None:
+        participant = self.participants.pop(sid, None)
+        if participant is None:
             return []
         effects: list[Effect] = []
-        for publication in list(member.publications.values()):
-            effects += self._end(member, publication)
-        member.move(State.DISCONNECTED)
-        member.info.disconnect_reason = reason
-        member.refresh_info()
-        if not member.hidden:
-            effects += self._update(self.members.values(), [member.info])
+        for publication in list(participant.publications.values()):
+            effects += self._end(participant, publication)
+        participant.move(State.DISCONNECTED)
+        participant.info.disconnect_reason = reason
+        participant.refresh_info()
+        if not participant.hidden:
+            effects += self._update(self.participants.values(), [participant.info])
         return effects + self._count()
 
     def _count(self) -> list[Effect]:
         """Keeps the room's counters; tells everybody when recording begins or ends."""
         visible = self._visible()
         self.info.num_participants = len(visible)
-        self.info.num_publishers = sum(member.info.is_publisher for member in visible)
-        recording = any(member.permission.recorder for member in self.members.values())
+        self.info.num_publishers = sum(participant.info.is_publisher for participant in visible)
+        recording = any(
+            participant.permission.recorder for participant in self.participants.values()
+        )
         if recording == self.info.active_recording:
             return []
         self.info.active_recording = recording
@@ -141,25 +143,25 @@ class Room:
 
     def _room_update(self) -> list[Effect]:
         message = SignalResponse(room_update=RoomUpdate(room=self.info))
-        return [Send(sid, message) for sid in self.members]
+        return [Send(sid, message) for sid in self.participants]
 
     def _update(
-        self, receivers: Iterable[Member], infos: Iterable[ParticipantInfo]
+        self, receivers: Iterable[Participant], infos: Iterable[ParticipantInfo]
     ) -> list[Effect]:
         message = SignalResponse(update=ParticipantUpdate(participants=infos))
-        return [Send(member.sid, message) for member in receivers]
+        return [Send(participant.sid, message) for participant in receivers]
 
-    def _announce(self, member: Member) -> list[Effect]:
+    def _announce(self, participant: Participant) -> list[Effect]:
         """Tells everybody who may know it how the participant is now."""
-        member.refresh_info()
-        receivers = [member] if member.hidden else list(self.members.values())
-        return self._update(receivers, [member.info]) + self._count()
+        participant.refresh_info()
+        receivers = [participant] if participant.hidden else list(self.participants.values())
+        return self._update(receivers, [participant.info]) + self._count()
 
     def set_room_metadata(self, metadata: str) -> list[Effect]:
         self.info.metadata = metadata
         return self._room_update()
 
-    def update_member(
+    def update_participant(
         self,
         sid: str,
         *,
@@ -169,8 +171,8 @@ class Room:
         permission: ParticipantPermission | None = None,
     ) -> list[Effect]:
         """Changes what is given. Lost rights end tracks and subscriptions at once."""
-        member = self.members[sid]
-        info = member.info
+        participant = self.participants[sid]
+        info = participant.info
         if name:
             info.name = name
         if metadata:
@@ -182,34 +184,34 @@ class Room:
                 info.attributes.pop(key, None)
         effects: list[Effect] = []
         if permission is not None:
-            was_hidden = member.hidden
+            was_hidden = participant.hidden
             info.permission.CopyFrom(permission)
             # A participant cannot be made a recorder, nor be hidden or shown, after it has joined.
             info.permission.hidden = was_hidden
-            info.permission.recorder = member.grants.permission.recorder
-            for publication in list(member.publications.values()):
-                if not member.may_publish(publication.info.source):
-                    effects += self._revoke(member, publication)
-        effects = self._announce(member) + effects
+            info.permission.recorder = participant.grants.permission.recorder
+            for publication in list(participant.publications.values()):
+                if not participant.may_publish(publication.info.source):
+                    effects += self._revoke(participant, publication)
+        effects = self._announce(participant) + effects
         if permission is not None:
             effects.append(RefreshToken(sid))
-            effects += self._subscribe_all(member)
+            effects += self._subscribe_all(participant)
         return effects
 
-    def _revoke(self, member: Member, publication: Publication) -> list[Effect]:
+    def _revoke(self, participant: Participant, publication: Publication) -> list[Effect]:
         sid = publication.info.sid
-        effects = self._end(member, publication)
+        effects = self._end(participant, publication)
         gone = SignalResponse(track_unpublished=TrackUnpublishedResponse(track_sid=sid))
-        effects.append(Send(member.sid, gone))
+        effects.append(Send(participant.sid, gone))
         return effects
 
     def own_metadata(self, sid: str, request: UpdateParticipantMetadata) -> list[Effect]:
         """A participant changes its own name, metadata or attributes, if it may."""
-        member = self.members[sid]
+        participant = self.participants[sid]
         size = len(request.metadata.encode()) + sum(
             len(k.encode()) + len(v.encode()) for k, v in request.attributes.items()
         )
-        if not member.permission.can_update_metadata:
+        if not participant.permission.can_update_metadata:
             reason, text = (
                 RequestResponse.NOT_ALLOWED,
                 "does not have permission to update own metadata",
@@ -223,7 +225,7 @@ class Room:
         )
         effects: list[Effect] = [Send(sid, SignalResponse(request_response=response))]
         if reason == RequestResponse.OK:
-            effects += self.update_member(
+            effects += self.update_participant(
                 sid,
                 name=request.name,
                 metadata=request.metadata,
@@ -235,29 +237,29 @@ class Room:
 
     def add_track(self, sid: str, request: AddTrackRequest) -> list[Effect]:
         """A participant wants to publish: it gets a track sid, or hears why not."""
-        member = self.members[sid]
+        participant = self.participants[sid]
         if _too_long(request):  # not sent back with the answer either
             response = RequestResponse(
                 reason=RequestResponse.LIMIT_EXCEEDED,
                 message="the track's description is too long",
             )
             return [Send(sid, SignalResponse(request_response=response))]
-        refusal = self._refusal(member, request)
+        refusal = self._refusal(participant, request)
         if refusal:
             response = RequestResponse(
                 reason=RequestResponse.NOT_ALLOWED, message=refusal, add_track=request
             )
             return [Send(sid, SignalResponse(request_response=response))]
-        known = next((p for p in member.publications.values() if p.cid == request.cid), None)
+        known = next((p for p in participant.publications.values() if p.cid == request.cid), None)
         if known is None:
             info = self._track_info(request)
             known = Publication(info, request.cid)
-            member.publications[info.sid] = known
+            participant.publications[info.sid] = known
         answer = TrackPublishedResponse(cid=request.cid, track=known.info)
         return [Send(sid, SignalResponse(track_published=answer))]
 
-    def _refusal(self, member: Member, request: AddTrackRequest) -> str:
-        if not member.may_publish(request.source):
+    def _refusal(self, participant: Participant, request: AddTrackRequest) -> str:
+        if not participant.may_publish(request.source):
             return "does not have permission to publish this source"
         if request.encryption != Encryption.NONE and not self._allow_encrypted:
             return "encrypted tracks cannot be recorded and are refused"
@@ -265,7 +267,7 @@ class Room:
             return "not a media track"
         if not STREAM.fullmatch(request.stream):
             return "the stream's name is no token"
-        if len(member.publications) >= MAX_TRACKS:
+        if len(participant.publications) >= MAX_TRACKS:
             return "too many tracks"
         return ""
 
@@ -301,45 +303,45 @@ class Room:
 
     def track_live(self, sid: str, track_sid: str, mid: str) -> list[Effect]:
         """The track's section is negotiated: others see it and take it."""
-        member = self.members.get(sid)
-        publication = member.publications.get(track_sid) if member else None
-        if member is None or publication is None or publication.live:
+        participant = self.participants.get(sid)
+        publication = participant.publications.get(track_sid) if participant else None
+        if participant is None or publication is None or publication.live:
             return []
         publication.live = True
         publication.info.mid = mid
         publication.info.codecs[0].mid = mid
-        effects = self._announce(member)
+        effects = self._announce(participant)
         for other in self._others(sid):
-            effects += self._subscribe(other, member, publication)
+            effects += self._subscribe(other, participant, publication)
         return effects
 
     def unpublish(self, sid: str, track_sid: str) -> list[Effect]:
         """The publisher stopped a track by itself; no message to it, it knows."""
-        member = self.members.get(sid)
-        publication = member.publications.get(track_sid) if member else None
-        if member is None or publication is None:
+        participant = self.participants.get(sid)
+        publication = participant.publications.get(track_sid) if participant else None
+        if participant is None or publication is None:
             return []
-        effects = self._end(member, publication)
-        return effects + self._announce(member)
+        effects = self._end(participant, publication)
+        return effects + self._announce(participant)
 
-    def _end(self, member: Member, publication: Publication) -> list[Effect]:
+    def _end(self, participant: Participant, publication: Publication) -> list[Effect]:
         track_sid = publication.info.sid
-        del member.publications[track_sid]
+        del participant.publications[track_sid]
         effects: list[Effect] = []
-        for other in self._others(member.sid):
+        for other in self._others(participant.sid):
             other.choices.pop(track_sid, None)
             other.denied.discard(track_sid)
             if track_sid in other.subscribed:
                 other.subscribed.discard(track_sid)
                 effects.append(Unsubscribe(other.sid, track_sid))
-        effects.append(StopTrack(member.sid, track_sid))
+        effects.append(StopTrack(participant.sid, track_sid))
         return effects
 
     def mute(self, sid: str, track_sid: str, muted: bool, by_server: bool = False) -> list[Effect]:
         """Mutes or unmutes; when the server does it, the publisher is told to comply."""
-        member = self.members.get(sid)
-        publication = member.publications.get(track_sid) if member else None
-        if member is None or publication is None:
+        participant = self.participants.get(sid)
+        publication = participant.publications.get(track_sid) if participant else None
+        if participant is None or publication is None:
             return []
         effects: list[Effect] = []
         if by_server:
@@ -349,45 +351,45 @@ class Room:
             publication.info.muted = muted
             effects.append(SetMuted(sid, track_sid, muted))
             if publication.live:
-                effects += self._announce(member)
+                effects += self._announce(participant)
         return effects
 
     # Subscriptions
 
-    def _subscribe_all(self, member: Member) -> list[Effect]:
+    def _subscribe_all(self, participant: Participant) -> list[Effect]:
         effects: list[Effect] = []
-        for publisher in self._others(member.sid):
+        for publisher in self._others(participant.sid):
             for publication in publisher.publications.values():
-                effects += self._subscribe(member, publisher, publication)
+                effects += self._subscribe(participant, publisher, publication)
         return effects
 
     def _subscribe(
-        self, member: Member, publisher: Member, publication: Publication
+        self, participant: Participant, publisher: Participant, publication: Publication
     ) -> list[Effect]:
         """Brings one subscription into agreement with rights and wishes."""
         track_sid = publication.info.sid
         if not publication.live:
             return []
         effects: list[Effect] = []
-        allowed = publisher.lets_see(member, track_sid)
-        if allowed == (track_sid in member.denied):
-            (member.denied.discard if allowed else member.denied.add)(track_sid)
+        allowed = publisher.lets_subscribe(participant, track_sid)
+        if allowed == (track_sid in participant.denied):
+            (participant.denied.discard if allowed else participant.denied.add)(track_sid)
             update = SubscriptionPermissionUpdate(
                 participant_sid=publisher.sid, track_sid=track_sid, allowed=allowed
             )
             message = SignalResponse(subscription_permission_update=update)
-            effects.append(Send(member.sid, message))
+            effects.append(Send(participant.sid, message))
         wanted = (
             allowed
-            and member.permission.can_subscribe
-            and member.choices.get(track_sid, member.auto_subscribe)
+            and participant.permission.can_subscribe
+            and participant.choices.get(track_sid, participant.auto_subscribe)
         )
-        if wanted and track_sid not in member.subscribed:
-            member.subscribed.add(track_sid)
-            effects.append(Subscribe(member.sid, publisher.sid, track_sid))
-        elif not wanted and track_sid in member.subscribed:
-            member.subscribed.discard(track_sid)
-            effects.append(Unsubscribe(member.sid, track_sid))
+        if wanted and track_sid not in participant.subscribed:
+            participant.subscribed.add(track_sid)
+            effects.append(Subscribe(participant.sid, publisher.sid, track_sid))
+        elif not wanted and track_sid in participant.subscribed:
+            participant.subscribed.discard(track_sid)
+            effects.append(Unsubscribe(participant.sid, track_sid))
         return effects
 
     def choose(
@@ -398,35 +400,35 @@ class Room:
         participant_tracks: Iterable[ParticipantTracks] = (),
     ) -> list[Effect]:
         """A participant takes or drops tracks by choice; repeating a choice changes nothing."""
-        member = self.members[sid]
+        participant = self.participants[sid]
         wanted = {*track_sids, *(t for group in participant_tracks for t in group.track_sids)}
         effects: list[Effect] = []
         for publisher in self._others(sid):
             for track_sid, publication in publisher.publications.items():
                 if track_sid in wanted:
-                    member.choices[track_sid] = subscribe
-                    effects += self._subscribe(member, publisher, publication)
+                    participant.choices[track_sid] = subscribe
+                    effects += self._subscribe(participant, publisher, publication)
         return effects
 
     def restrict(self, sid: str, rules: SubscriptionPermission) -> list[Effect]:
         """A publisher says who may take its tracks."""
-        publisher = self.members[sid]
+        publisher = self.participants[sid]
         publisher.track_rules = TrackRules(rules)
         effects: list[Effect] = []
-        for member in self._others(sid):
+        for participant in self._others(sid):
             for publication in publisher.publications.values():
-                effects += self._subscribe(member, publisher, publication)
+                effects += self._subscribe(participant, publisher, publication)
         return effects
 
     # Data
 
     def data(self, sid: str, channel: str, packet: DataPacket) -> list[Effect]:
         """A participant's data packet: stamped with its sender and passed on, if it may send."""
-        member = self.members.get(sid)
-        if member is None or not member.permission.can_publish_data:
+        participant = self.participants.get(sid)
+        if participant is None or not participant.permission.can_publish_data:
             return []
-        packet.participant_sid = "" if member.hidden else sid
-        packet.participant_identity = "" if member.hidden else member.identity
+        packet.participant_sid = "" if participant.hidden else sid
+        packet.participant_identity = "" if participant.hidden else participant.identity
         if packet.HasField("user"):
             packet.user.participant_sid = packet.participant_sid
             packet.user.participant_identity = packet.participant_identity
@@ -439,9 +441,9 @@ class Room:
         data = packet.SerializeToString()
         everybody = not identities and not sids
         return [
-            Deliver(member.sid, channel, data)
-            for member in self._others(exclude)
-            if everybody or member.identity in identities or member.sid in sids
+            Deliver(participant.sid, channel, data)
+            for participant in self._others(exclude)
+            if everybody or participant.identity in identities or participant.sid in sids
         ]
 
 

@@ -24,8 +24,8 @@ from signaling.connection import Connection
 from signaling.dynacast import Dynacast, announcement
 from signaling.effects import (
     Deliver,
+    Disconnect,
     Effect,
-    Expel,
     RefreshToken,
     Send,
     SetMuted,
@@ -33,18 +33,18 @@ from signaling.effects import (
     Subscribe,
     Unsubscribe,
 )
+from signaling.load_shedding import LoadState
 from signaling.room import Room
 from signaling.sfu.speakers import Speaker, Speakers
-from signaling.strain import Pressure
-from signaling.turns import Turns
+from signaling.work_queue import WorkQueue
 
 log = logging.getLogger(__name__)
 
 QUALITY_INTERVAL = 0.5  # seconds between looks at what layers are wanted
 CONNECTION_INTERVAL = 5.0
 GOOD_LOSS, POOR_LOSS = 0.02, 0.08
-UNSTRAINED = Pressure()
-AT_ONCE = 10  # connections looked after or written to before media that came meanwhile is sent on
+NO_LOAD = LoadState()
+BATCH = 10  # connections looked after or written to before media that came meanwhile is sent on
 
 
 class RoomRuntime:
@@ -55,7 +55,7 @@ class RoomRuntime:
         state: Room,
         config: MediaConfig,
         clock: Callable[[], float],
-        turns: Turns,
+        work_queue: WorkQueue,
         refresh_token: Callable[[Connection], None],
         departed: Callable[[], None],
         empty_timeout: float,
@@ -64,8 +64,8 @@ class RoomRuntime:
         self.state = state
         self.config = config
         self.clock = clock
-        self.turns = turns
-        self._pressure = UNSTRAINED  # as the connections know it
+        self.work_queue = work_queue
+        self._load_state = NO_LOAD  # as the connections know it
         self.connections: dict[str, Connection] = {}
         self.speakers = Speakers()
         self.empty_since = clock()
@@ -82,9 +82,9 @@ class RoomRuntime:
         return self.state.info.name
 
     def owner_of(self, track_sid: str) -> str:
-        for member in self.state.members.values():
-            if track_sid in member.publications:
-                return member.sid
+        for participant in self.state.participants.values():
+            if track_sid in participant.publications:
+                return participant.sid
         return ""
 
     def execute(self, effects: Iterable[Effect]) -> None:
@@ -113,7 +113,7 @@ class RoomRuntime:
                     connection.deliver(effect.channel, effect.data)
                 case RefreshToken():
                     self._refresh_token(connection)
-                case Expel():
+                case Disconnect():
                     del self.connections[effect.sid]
                     self.speakers.forget(effect.sid)
                     connection.dismiss(effect.reason)
@@ -159,27 +159,27 @@ class RoomRuntime:
     async def _in_turn(self, those: list[Connection]) -> AsyncIterator[Connection]:
         """A few at a time: for a hundred at once, media would wait for many ms. Not while pictures
         give way: they would do so only after as many long turns of the event loop."""
-        yields, late, _ = self._pressure
+        shed_level, late, _ = self._load_state
         for number, connection in enumerate(those):
-            if number and number % AT_ONCE == 0 and not (yields and late):
+            if number and number % BATCH == 0 and not (shed_level and late):
                 await asyncio.sleep(0)
             if self.connections.get(connection.sid) is connection:
                 yield connection
 
-    async def tick(self, now: float, pressure: Pressure = UNSTRAINED) -> None:
+    async def tick(self, now: float, load_state: LoadState = NO_LOAD) -> None:
         """Every 50 ms: media upkeep, timeouts, announcements that come with time."""
-        known, self._pressure = self._pressure, pressure
-        news = known != self._pressure
-        due = [each for each in self.connections.values() if news or not each.rests(now)]
+        known, self._load_state = self._load_state, load_state
+        news = known != self._load_state
+        due = [each for each in self.connections.values() if news or not each.is_idle(now)]
         async for connection in self._in_turn(due):
-            reason = connection.tick(now, pressure)
+            reason = connection.tick(now, load_state)
             if reason is not None:
                 log.info("connection ended", extra={"reason": DisconnectReason.Name(reason)})
                 self.remove(connection, reason, LeaveRequest.RECONNECT)
         changed = self.speakers.changes(now)
         if changed:
             await self._announce_speakers(changed)
-        if now >= self._next_quality or pressure.yields != known.yields:
+        if now >= self._next_quality or load_state.shed_level != known.shed_level:
             self._next_quality = now + QUALITY_INTERVAL
             self._announce_wanted(now)
         if now >= self._next_connection:
@@ -205,12 +205,12 @@ class RoomRuntime:
             for track_sid, track in publisher.tracks.items():
                 if track.kind != "video":
                     continue
-                wishes = (
+                requested = (
                     other.downlink.wanted(track_sid)
                     for other in self.connections.values()
                     if other is not publisher
                 )
-                top = self._dynacast.look(track_sid, wishes, now, self._pressure.yields)
+                top = self._dynacast.update(track_sid, requested, now, self._load_state.shed_level)
                 if top is not None:
                     layers = len(track.layers)
                     publisher.send(announcement(track_sid, track.codec, top, layers))
@@ -242,7 +242,7 @@ class RoomRuntime:
                 info
                 for info in changed
                 if info.participant_sid == connection.sid
-                or not self.state.members[info.participant_sid].hidden
+                or not self.state.participants[info.participant_sid].hidden
             ]
             if mine:
                 update = ConnectionQualityUpdate(updates=mine)

@@ -184,7 +184,7 @@ def list_participants(
     runtime = engine.rooms.get(request.room)
     if runtime is None:
         return pb.ListParticipantsResponse()
-    infos = [member.info for member in runtime.state.members.values()]
+    infos = [participant.info for participant in runtime.state.participants.values()]
     return pb.ListParticipantsResponse(participants=infos)
 
 
@@ -197,9 +197,9 @@ def remove_participant(
 ) -> pb.RemoveParticipantResponse:
     if request.revoke_token_ts:
         engine.revocations.add(request.room, request.identity, float(request.revoke_token_ts))
-    runtime, member = engine.find(request.room, request.identity)
+    runtime, participant = engine.find(request.room, request.identity)
     runtime.remove(
-        runtime.connections[member.sid],
+        runtime.connections[participant.sid],
         DisconnectReason.PARTICIPANT_REMOVED,
         LeaveRequest.DISCONNECT,
     )
@@ -209,40 +209,40 @@ def remove_participant(
 def mute_published_track(
     engine: Engine, request: pb.MuteRoomTrackRequest
 ) -> pb.MuteRoomTrackResponse:
-    runtime, member = engine.find(request.room, request.identity)
-    publication = member.publications.get(request.track_sid)
+    runtime, participant = engine.find(request.room, request.identity)
+    publication = participant.publications.get(request.track_sid)
     if publication is None:
         raise CallFailed("not_found", "track not found")
     if not request.muted and publication.info.muted:
         raise CallFailed("failed_precondition", "remote unmute not enabled")
     runtime.execute(
-        runtime.state.mute(member.sid, request.track_sid, request.muted, by_server=True)
+        runtime.state.mute(participant.sid, request.track_sid, request.muted, by_server=True)
     )
     return pb.MuteRoomTrackResponse(track=publication.info)
 
 
 def update_participant(engine: Engine, request: pb.UpdateParticipantRequest) -> ParticipantInfo:
     _check_metadata(request.metadata + "".join(f"{k}{v}" for k, v in request.attributes.items()))
-    runtime, member = engine.find(request.room, request.identity)
+    runtime, participant = engine.find(request.room, request.identity)
     runtime.execute(
-        runtime.state.update_member(
-            member.sid,
+        runtime.state.update_participant(
+            participant.sid,
             name=request.name,
             metadata=request.metadata,
             attributes=dict(request.attributes),
             permission=request.permission if request.HasField("permission") else None,
         )
     )
-    return member.info
+    return participant.info
 
 
 def update_subscriptions(
     engine: Engine, request: pb.UpdateSubscriptionsRequest
 ) -> pb.UpdateSubscriptionsResponse:
-    runtime, member = engine.find(request.room, request.identity)
+    runtime, participant = engine.find(request.room, request.identity)
     runtime.execute(
         runtime.state.choose(
-            member.sid, request.subscribe, request.track_sids, request.participant_tracks
+            participant.sid, request.subscribe, request.track_sids, request.participant_tracks
         )
     )
     return pb.UpdateSubscriptionsResponse()

@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from typing import cast
 
-from tests.signaling.line_simulator import Line
+from tests.signaling.link_simulator import Line
 
 HEADERS = 28  # bytes of IP and UDP, which a line carries too
 

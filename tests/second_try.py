@@ -15,7 +15,7 @@ REAL_TIME = (
     "e2e/*",
     "faults/*",
     "interop/*",
-    "recording/test_client_on_a_bad_line.py",
+    "recording/test_client_on_a_bad_link.py",
     "recording/test_job.py",
     "recording/test_recorder_against_engines.py",
     "recording/test_service.py",
@@ -45,7 +45,7 @@ REAL_TIME = (
     "signaling/test_leaks.py",
     "signaling/test_mux.py",
     "signaling/test_peer.py",
-    "signaling/test_scraping.py",
+    "signaling/test_metrics_auth.py",
 )
 SERVERS = {"pair", "town"}  # fixtures: installations on real ports, with their own timers
 

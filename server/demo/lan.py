@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 from server.keys import write_secret
-from signaling.client.inside import own_address
+from signaling.client.localhost import local_address
 
 AUTHORITY_LASTS = timedelta(days=365)
 CERTIFICATE_LASTS = timedelta(days=90)
@@ -51,7 +51,7 @@ class LanAddress:
 
 def prepare_lan(root: Path) -> LanAddress:
     """Finds this machine's address, and makes the authority and certificate when needed."""
-    host, folder = own_address(), root / "lan"
+    host, folder = local_address(), root / "lan"
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
     if not (folder / "authority.pem").exists():
         _make_authority(folder)

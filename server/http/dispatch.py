@@ -32,7 +32,7 @@ from server.http.routing import Route, Who
 from server.http.sources import source_of
 from server.services import Services
 from server.texts import UnknownText, say
-from signaling.shared.scraping import open_to
+from signaling.shared.metrics_auth import may_scrape
 
 LARGE = 1024 * 1024  # bytes; of bodies that may be larger a sender has few on the way
 BODY_BEGINS = 30.0  # seconds that any body may take; a long one then has more by its size
@@ -191,7 +191,7 @@ async def model_response(model: Model, request: Request) -> Response:
 def scraper(services: Services, request: Request) -> Principal:
     """Prometheus with its token, or anything on this machine that no proxy forwarded."""
     host = request.client.host if request.client else ""
-    allowed = open_to(services.config.metrics_token.value, request.headers, host)
+    allowed = may_scrape(services.config.metrics_token.value, request.headers, host)
     return Principal("metrics" if allowed else "anonymous")
 
 

@@ -14,8 +14,8 @@ from server.http.errors import TooMany
 from server.http.problems import problem_response
 from server.http.rates import SOURCE
 from server.services import Services
-from signaling.shared.lines import network
-from signaling.shared.scraping import open_to
+from signaling.shared.connection_limits import network
+from signaling.shared.metrics_auth import may_scrape
 
 # Characters; ours have a fifth of it. Finding the route of a long one can take the square of that.
 LONGEST_PATH = 1000
@@ -44,7 +44,7 @@ class Sources:
         await self.app(scope, receive, send)
 
     async def _refusal(self, request: HTTPConnection) -> Exception | None:
-        if open_to("", request.headers, request.client.host if request.client else ""):
+        if may_scrape("", request.headers, request.client.host if request.client else ""):
             return None  # our own processes
         try:
             self.services.rates.require(source_of(request), SOURCE)

@@ -26,7 +26,7 @@ from server.store.database import FULL, Connection
 from server.store.schema import SchemaBehind, require_current
 from server.vault import space
 from server.words import pulse
-from signaling.client.inside import tls
+from signaling.client.localhost import tls_context
 from signaling.shared import overload
 
 TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
@@ -37,7 +37,8 @@ CERTIFICATES_EVERY = timedelta(minutes=1)  # also when no file changed: what we 
 STORAGE_WORDS = {"disk_full": "full", "storage_refused": "refused"}
 CLOCK_STEP = 5.0  # seconds; less is what a clock is corrected by
 log = structlog.get_logger()
-_tls = cache(tls)  # reading the authorities holds up the process, and anybody may ask /readyz
+# Reading the authorities holds up the process, and anybody may ask /readyz.
+_tls = cache(tls_context)
 
 
 @dataclass(slots=True)

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import numpy as np
 
+from recording.audio import RATE, Decoder
 from recording.journal import Unit
-from recording.overhearing import Overhearing
-from recording.sound import RATE, Decoder
+from recording.journal_tail import JournalTail
 from server.scribe.embedded import EDGE, Embedded, Stream
 from server.scribe.recogniser import Samples, level, levelled, samples_of
 from server.scribe.stretches import FRAME, SILENT
@@ -78,14 +78,14 @@ class Captioning:
     """Of one session. `lines` are the newest; their text only grows."""
 
     def __init__(self, directory: Path, model: Callable[[], Embedded]) -> None:
-        self._journals, self._model = Overhearing(directory), model
+        self._journals, self._model = JournalTail(directory), model
         self._microphones: dict[str, _Microphone] = {}
         self.lines: dict[str, HeardLine] = {}
 
     def go_on(self, now_ns: int) -> bool:
         """Whether there is something new to show. Raises Unusable or OSError."""
         before = dict(self.lines)
-        for head, units in self._journals.news():
+        for head, units in self._journals.read_new():
             fresh = [one for one in units if now_ns - one.arrival_ns < TOO_LATE_NS]
             if head.track not in self._microphones:
                 self._microphones[head.track] = _Microphone(head.participant)

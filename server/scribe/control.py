@@ -16,7 +16,7 @@ from server.words.wire import (
     SegmentAsked,
     TrackText,
 )
-from signaling.client.inside import tls
+from signaling.client.localhost import tls_context
 
 LOST = ("recording_damaged", "recording_altered")  # no waiting brings such a segment back
 
@@ -34,7 +34,7 @@ class Application:
             headers={"authorization": f"Bearer {key}"},
             timeout=20,
             trust_env=False,
-            verify=tls(url) if url.startswith("https:") else False,
+            verify=tls_context(url) if url.startswith("https:") else False,
         )
 
     def jobs(self, starved: bool = False, **troubles: str) -> list[ScribeJob]:

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from recording.sound import RATE
+from recording.audio import RATE
 from server.scribe.ctc import BLANK, Scores, likeliest
 from server.scribe.elf import exported
 from server.scribe.recogniser import BEGINS, Samples, Syllable, level, levelled

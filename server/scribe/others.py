@@ -11,7 +11,7 @@ from pathlib import Path
 
 import numpy as np
 
-from recording.sound import RATE, wav
+from recording.audio import RATE, wav
 from server.scribe.ctc import BEAM
 from server.scribe.recogniser import Samples, Syllable, joined, level, levelled
 from server.words import own_network

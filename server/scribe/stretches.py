@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from recording.sound import RATE
+from recording.audio import RATE
 from server.scribe.recogniser import Samples
 
 FRAME = RATE // 50  # the lengths below are in these, of 20 ms

@@ -7,9 +7,9 @@ from itertools import accumulate
 
 import numpy as np
 
+from recording.audio import RATE, decoded
 from recording.errors import BadSegment
 from recording.manifest import Record
-from recording.sound import RATE, decoded
 from server.scribe.recogniser import Recogniser, samples_of
 from server.scribe.stretches import stretches
 from server.words.wire import MOST_TEXT, Place, Recognised, ScribeJob, Span

@@ -27,8 +27,8 @@ from server.setup.reach import Unreachable
 from server.setup.remembered import remembered
 from server.texts import say
 from server.vault.space import PER_PERSON_MINUTE
-from signaling.client.inside import own_address
-from signaling.config import BUFFER
+from signaling.client.localhost import local_address
+from signaling.config import SOCKET_BUFFER
 
 CAMERAS = 25  # of the session that the handbook and DISK_LOW reckon with
 # Alarms of the running server about what `of_machine` has looked at itself.
@@ -43,8 +43,8 @@ def of_machine(config: Config) -> Iterator[Finding]:
         yield from _certificate(one, user, datetime.now(UTC))
     if not machine.clock_is_kept():
         yield note("clock", now=stamp_vi(datetime.now(UTC)))
-    if config.installation_kind == "cell" and (kept := machine.media_buffer()) < BUFFER:
-        yield note("media_buffer", kilobytes=kept >> 10, bytes=BUFFER)
+    if config.installation_kind == "cell" and (kept := machine.media_buffer()) < SOCKET_BUFFER:
+        yield note("media_buffer", kilobytes=kept >> 10, bytes=SOCKET_BUFFER)
     if not receivers(config):
         yield note("no_alarms")
     yield from _data(config.data_dir)
@@ -70,7 +70,7 @@ def _name(config: Config) -> Finding:
     told = {"host": config.hostname, "addresses": ", ".join(found)}
     if machine.leads_here(found):
         return good("name", **told)
-    return note("name_elsewhere", own=own_address(), **told)
+    return note("name_elsewhere", own=local_address(), **told)
 
 
 def _data(folder: Path) -> Iterator[Finding]:

@@ -19,8 +19,8 @@ from server.texts import say
 from signaling.client.assets import Asset, Frame
 from signaling.client.connection import Connection
 from signaling.client.errors import ClientError
-from signaling.client.inside import tls
 from signaling.client.interface import QuietHandler, RemoteTrack
+from signaling.client.localhost import tls_context
 from signaling.client.publication import Publication
 from signaling.client.transport import now_ns
 from signaling.wire.rtp import parse
@@ -103,7 +103,9 @@ async def try_installation(config: Config) -> Heard:
 async def _pages(url: str) -> None:
     secure = url.startswith("https")
     try:
-        async with httpx.AsyncClient(verify=tls(url) if secure else True, trust_env=False) as http:
+        async with httpx.AsyncClient(
+            verify=tls_context(url) if secure else True, trust_env=False
+        ) as http:
             answer = await http.get(f"{url}/healthz", timeout=5)
             ours = answer.json() == {"status": "ok"}
     except (httpx.TransportError, OSError) as error:

@@ -10,7 +10,7 @@ import sys
 from contextlib import suppress
 from pathlib import Path
 
-from signaling.client.inside import is_own
+from signaling.client.localhost import is_local
 
 SERVICE = "chibo"  # a packaged installation's, and the user that it runs as
 UNITS = Path("/etc/systemd/system"), Path("/usr/lib/systemd/system"), Path("/lib/systemd/system")
@@ -86,7 +86,7 @@ def found_at(host: str) -> list[str]:
 
 
 def leads_here(addresses: list[str]) -> bool:
-    return any(is_own(address) for address in addresses)
+    return any(is_local(address) for address in addresses)
 
 
 def clock_is_kept() -> bool:

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 from websockets.exceptions import InvalidMessage, InvalidStatus
 
 from server.texts import say
-from signaling.client.inside import is_own
+from signaling.client.localhost import is_local
 
 # OpenSSL's X509_V_ERR_*: what it says of a certificate that it does not accept.
 NOT_YET, EXPIRED, OTHER_NAME, OTHER_ADDRESS = 9, 10, 62, 64
@@ -78,7 +78,7 @@ def _here(url: str) -> bool:
         found = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
     except OSError:
         return False
-    return any(is_own(str(info[4][0])) for info in found)
+    return any(is_local(str(info[4][0])) for info in found)
 
 
 def causes(error: BaseException | None) -> Iterator[BaseException]:

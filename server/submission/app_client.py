@@ -14,7 +14,7 @@ from server.session.log.events import (
     to_data,
 )
 from server.submission.models import WorkerNote
-from signaling.client.inside import tls
+from signaling.client.localhost import tls_context
 
 
 class AppAway(Exception):
@@ -28,7 +28,7 @@ class AppClient:
             headers={"authorization": f"Bearer {worker_key(keys)}"},
             timeout=15,
             trust_env=False,
-            verify=tls(config.app_url),
+            verify=tls_context(config.app_url),
         )
 
     async def note(

@@ -5,8 +5,8 @@ import json
 from contextlib import suppress
 from typing import Any
 
+from recording.encryption import encryptor
 from recording.errors import BadConfig
-from recording.sealing import sealer
 from server.aside import aside
 from server.blobs import BlobMissing
 from server.core import CoreServices
@@ -38,7 +38,7 @@ async def take(services: CoreServices, session_id: str, told: Deposit) -> Deposi
     """Only adds to what is here, so that a cell takes nothing back; one that has lost the key gets
     it again. Raises BadInput."""
     try:
-        sealer(told.recipient)
+        encryptor(told.recipient)
         given = keys.unwrapped(services, session_id, from_base64url(told.key) if told.key else b"")
         recorder = PublicKey.from_text(told.recorder) if told.recorder else None
     except (VotingError, BadConfig):

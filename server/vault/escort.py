@@ -13,7 +13,7 @@ from collections.abc import Mapping
 
 import structlog
 
-from recording.sealing import sealer
+from recording.encryption import encryptor
 from server.core import CoreServices
 from server.recordings.statements import enrolled_key
 from server.store import handovers, sessions, submission, upkeep, vault
@@ -83,7 +83,7 @@ class Escort:
         nonce, to = secrets.token_hex(16), To(committee["id"], committee["url"])
         told = await self.client.get(to, f"{PATH}?nonce={nonce}", AuditKey)
         _require_signed(committee, audit_statement(told.recipient, nonce), told.signature)
-        sealer(told.recipient)  # one that is none must not keep sessions from getting their keys
+        encryptor(told.recipient)  # one that is none must not keep sessions from getting their keys
         known, now = {"recipient": told.recipient}, self.services.clock()
         await self.services.database.write(upkeep.put, keys.AUDIT, known, now)
         return told.recipient

@@ -12,7 +12,7 @@ from functools import lru_cache
 import structlog
 from pyrage import DecryptError, x25519
 
-from recording.sealing import sealer, unseal
+from recording.encryption import decrypt, encryptor
 from server.blobs import BlobMissing, LocalBlobs, local_faults
 from server.core import Blobs, CoreServices
 from server.http.errors import Conflict, Unavailable
@@ -36,7 +36,7 @@ class SessionKey:
         return archive.public(self.identities[0])
 
     def seal(self, data: bytes) -> bytes:
-        return sealer(self.recipient)(data)
+        return encryptor(self.recipient)(data)
 
     def open(self, data: bytes) -> bytes:
         """Raises Conflict."""
@@ -45,13 +45,13 @@ class SessionKey:
     def wrapped(self, *recipients: str) -> bytes:
         """An identity file for `age -i`, itself sealed to those."""
         lines = "".join(f"{one}\n" for one in self.identities).encode()
-        return sealer(*recipients)(_heading(self.session_id) + lines)
+        return encryptor(*recipients)(_heading(self.session_id) + lines)
 
 
 def opened(data: bytes, identities: Sequence[str]) -> bytes:
     """Raises Conflict when none of them opens it, or it was altered."""
     try:
-        return unseal(data, *identities)
+        return decrypt(data, *identities)
     except DecryptError:
         raise Conflict("recording_wrong_key") from None
 

@@ -11,8 +11,8 @@ from typing import TypeVar
 
 from starlette.responses import Response
 
+from recording.audio import excerpt
 from recording.errors import BadSegment
-from recording.sound import excerpt
 from server.http.call import Call
 from server.http.errors import Conflict, Forbidden, NotFound
 from server.portal import dossiers, follows

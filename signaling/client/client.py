@@ -44,12 +44,12 @@ class HeadlessClient:
     async def start(self) -> None:
         """Begins joining in the background; the handler hears of success."""
         if self._task is None:
-            self._task = asyncio.create_task(self._stay())
+            self._task = asyncio.create_task(self._reconnect_loop())
 
     def restart(self) -> None:
         """Tries again after the server sent this client away for good."""
         if self._task is not None and self._task.done():
-            self._task = asyncio.create_task(self._stay())
+            self._task = asyncio.create_task(self._reconnect_loop())
 
     async def stop(self) -> None:
         if self._task is not None:
@@ -102,7 +102,7 @@ class HeadlessClient:
             self._connection.publisher.publish(publication)
         return publication
 
-    async def _stay(self) -> None:
+    async def _reconnect_loop(self) -> None:
         delay = FIRST_RETRY
         while True:
             connection = self._connection = Connection(

@@ -22,8 +22,8 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import InvalidHandshake, WebSocketException
 
 from signaling.client.errors import ConnectionLost, Expelled
-from signaling.client.inside import tls
 from signaling.client.interface import ClientHandler
+from signaling.client.localhost import tls_context
 from signaling.client.negotiation import udp_address
 from signaling.client.publication import Publication
 from signaling.client.publisher import Publisher
@@ -53,7 +53,7 @@ class Connection:
         self._epoch_ns = epoch_ns
         self._auto_subscribe = auto_subscribe
         self._roster = Roster("")
-        self._outbox: asyncio.Queue[SignalRequest] = asyncio.Queue()
+        self._send_queue: asyncio.Queue[SignalRequest] = asyncio.Queue()
         self._lost: asyncio.Future[str] = asyncio.get_running_loop().create_future()
         self._heard = 0.0
         self.joined = False
@@ -65,7 +65,7 @@ class Connection:
             address = self._address(url)
             async with connect(
                 address,
-                ssl=tls(address) if address.startswith("wss") else None,
+                ssl=tls_context(address) if address.startswith("wss") else None,
                 additional_headers={"Authorization": f"Bearer {token}"},
                 ping_interval=None,
                 max_size=4 << 20,
@@ -133,7 +133,7 @@ class Connection:
 
     def _join(self, join: JoinResponse, socket: ClientConnection) -> None:
         host = str(socket.local_address[0])
-        send = self._outbox.put_nowait
+        send = self._send_queue.put_nowait
         self._roster = Roster(join.participant.sid)
         self._roster.update(join.other_participants)
         self.subscriber = Subscriber(host, self._handler, self._roster, send, self.fail)
@@ -155,7 +155,7 @@ class Connection:
 
     async def _write(self, socket: ClientConnection) -> None:
         while True:
-            request = await self._outbox.get()
+            request = await self._send_queue.get()
             await socket.send(request.SerializeToString())
 
     async def _tick(self) -> None:
@@ -170,7 +170,7 @@ class Connection:
                 self.publisher.report()
             if seconds % PING_EVERY == 0:
                 ping = Ping(timestamp=time.time_ns() // 1_000_000)
-                self._outbox.put_nowait(SignalRequest(ping_req=ping))
+                self._send_queue.put_nowait(SignalRequest(ping_req=ping))
             if asyncio.get_running_loop().time() - self._heard > SILENT_AFTER:
                 raise ConnectionLost("the server does not answer pings")
 

@@ -7,7 +7,7 @@ from signaling.client.client import HeadlessClient, Token
 from signaling.client.interface import QuietHandler
 
 
-class _Deaf(QuietHandler):
+class _SendOnlyHandler(QuietHandler):
     """A member for show receives nothing, which is what keeps eight of them cheap."""
 
     def __init__(self) -> None:
@@ -31,7 +31,7 @@ class SyntheticMember:
         audio: Path | None = None,
         muted: bool = True,
     ) -> None:
-        self._handler = _Deaf()
+        self._handler = _SendOnlyHandler()
         self._client = HeadlessClient(url, token, self._handler, auto_subscribe=False)
         if video is not None:
             self._client.publish_video(assets.read(video))

@@ -7,7 +7,7 @@ from signaling.client.ice import Address
 from signaling.wire import rtp, sdp
 
 SESSION = 4611731400430051336
-TAKEN = {"video": "vp8", "audio": "opus"}  # what the client can hand over
+RECEIVED = {"video": "vp8", "audio": "opus"}  # what the client can hand over
 SENT = {
     "audio": sdp.Codec(111, "opus", 48000, 2, "minptime=10;useinbandfec=1", ("nack",)),
     "video": sdp.Codec(96, "vp8", 90000, 1, "", ("nack", "nack pli", "ccm fir")),
@@ -30,9 +30,9 @@ def parse(text: str) -> sdp.Description:
     return sdp.parse(text, bounded=False)
 
 
-def taken(section: sdp.Section) -> sdp.Codec | None:
+def received_codec(section: sdp.Section) -> sdp.Codec | None:
     """The codec whose packets the client hands over; None if it is offered no such."""
-    wanted = TAKEN.get(section.kind)
+    wanted = RECEIVED.get(section.kind)
     return next((codec for codec in section.codecs.values() if codec.name == wanted), None)
 
 
@@ -66,7 +66,7 @@ def answer(offer: sdp.Description, local: sdp.Transport, version: int) -> str:
     for section in offer.sections:
         reply = local.section(section.kind, section.mid, "active")
         sections.append(reply)
-        codec = taken(section)
+        codec = received_codec(section)
         receives = codec is not None and section.direction in ("sendrecv", "sendonly")
         reply.direction = "recvonly" if receives else "inactive"
         codec = codec or next(iter(section.codecs.values()), None)

@@ -228,6 +228,6 @@ def _offered_tracks(
         sends = section.direction in ("sendrecv", "sendonly") and section.port != 0
         # LiveKit drops a section's mid from the map when its track has gone.
         sid = mid_to_track_id.get(section.mid, "" if mid_to_track_id else section.track)
-        if sends and ssrc is not None and sid and negotiation.taken(section) is not None:
+        if sends and ssrc is not None and sid and negotiation.received_codec(section) is not None:
             found.append((sid, (ssrc, negotiation.level_id(section))))
     return found

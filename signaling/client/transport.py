@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Sequence
 
 from signaling.client.errors import ConnectionLost
 from signaling.client.ice import Address, IceAgent
-from signaling.dtls import Handshake, Records, Srtp
+from signaling.dtls import Handshake, RecordChannel, Srtp
 from signaling.wire.sdp import Transport
 
 log = logging.getLogger(__name__)
@@ -21,9 +21,9 @@ DATAGRAMS_PER_WAKE = 64
 # half a packet, and nobody sees what is recorded sooner than that. All connections of a process
 # are looked at in the same wake-up. No multiple of a frame's length, so that some packets of each
 # stream are seen the moment they come: the recorder dates a track by its quickest packet.
-PAUSE = 0.037  # seconds
+POLL_INTERVAL = 0.037  # seconds
 # A look that comes so late shows a full machine, and the next one takes more packets at once.
-LATE, LONG_PAUSE = 0.008, 3 * PAUSE
+LATE, LONG_POLL_INTERVAL = 0.008, 3 * POLL_INTERVAL
 EARLY = 0.001  # seconds by which a timer may come before its time
 CONNECT_WITHIN = 10.0
 NEVER = float("inf")
@@ -62,7 +62,7 @@ class MediaTransport:
         self._socket.bind(("::" if family == socket.AF_INET6 else "0.0.0.0", 0))
         self._loop.add_reader(self._socket, self._readable)
         self._ice = IceAgent(controlling=controlling, now=self._loop.time())
-        self._records = Records(self._send)
+        self._records = RecordChannel(self._send)
         self._handshake = Handshake(self._records)
         self._handshake.on_end = lambda: self._lost("the server ended the media connection")
         self._srtp: Srtp | None = None
@@ -100,7 +100,7 @@ class MediaTransport:
         try:
             async with asyncio.timeout(CONNECT_WITHIN):
                 await self._selected.wait()
-                self._srtp = await self._handshake.shake(fingerprints, dtls_client)
+                self._srtp = await self._handshake.connect(fingerprints, dtls_client)
         except TimeoutError:
             found = self._selected.is_set()
             reason = "no DTLS answer from the server" if found else "no media path to the server"
@@ -172,11 +172,11 @@ class MediaTransport:
         if self._connected:
             self._loop.remove_reader(self._socket)
             self._due = self._loop.time()
-            self._look()
+            self._poll()
         else:
             self._read()
 
-    def _look(self) -> None:
+    def _poll(self) -> None:
         count = 0
         try:
             count = 0 if self._closed else self._read()
@@ -184,19 +184,19 @@ class MediaTransport:
             self.behind = count == DATAGRAMS_PER_WAKE
             if not self._closed:
                 if self.behind:
-                    self._loop.call_soon(self._look)
+                    self._loop.call_soon(self._poll)
                 elif count:
-                    self._look_later()
+                    self._schedule_poll()
                 else:
                     self._due, self._late = NEVER, 0.0
                     self._loop.add_reader(self._socket, self._readable)
 
-    def _look_later(self) -> None:
+    def _schedule_poll(self) -> None:
         now = self._loop.time()
         self._late = now - self._due
-        pause = LONG_PAUSE if self._late > LATE else PAUSE
+        pause = LONG_POLL_INTERVAL if self._late > LATE else POLL_INTERVAL
         self._due = now + pause - now % pause + EARLY
-        self._loop.call_at(self._due, self._look)
+        self._loop.call_at(self._due, self._poll)
 
     def _read(self) -> int:
         """Takes what has come, a number of datagrams at most. Returns how many there were."""

@@ -20,7 +20,7 @@
 #define RTPFB 205
 #define TWCC 15
 
-/* As in signaling/sfu/sent.py. */
+/* As in signaling/sfu/send_history.py. */
 #define REPORTED (1u << 29)
 #define MISSED (1u << 30)
 #define REPEATED (1u << 31)
@@ -79,89 +79,89 @@ static int arrivals_read(double *arrivals, const uint8_t *body, int size)
 }
 
 /* The size kept for a packet if the feedback has news of it, else 0. */
-static uint32_t news(const told_t *told, int64_t number, int64_t following, double arrived)
+static uint32_t unreported(const summary_t *summary, int64_t number, int64_t following, double arrived)
 {
     uint32_t size;
-    if (number < following - ((int64_t)told->mask + 1) || number >= following)
+    if (number < following - ((int64_t)summary->mask + 1) || number >= following)
         return 0;
-    size = told->sizes[number & told->mask];
+    size = summary->sizes[number & summary->mask];
     return size & REPORTED || (isnan(arrived) && size & MISSED) ? 0 : size;
 }
 
 /* Takes a packet's fate into the sums. Returns 0 if the receiver's clock has jumped. */
-static int add(told_t *told, uint32_t size, double sent, double arrived)
+static int add(summary_t *summary, uint32_t size, double sent, double arrived)
 {
     int late = !!(size & MISSED);
-    told->known++;
-    told->packets++;
+    summary->known++;
+    summary->packets++;
     if (isnan(arrived)) {
-        told->lost++;
+        summary->lost++;
         return 1;
     }
-    told->octets += size & BYTES;
-    told->packets -= late; /* was counted before */
+    summary->octets += size & BYTES;
+    summary->packets -= late; /* was counted before */
     if (size & REPEATED) {
-        told->lost += !late;
+        summary->lost += !late;
         return 1;
     }
-    if (told->has_latest) {
-        arrived += rint((told->latest - arrived) / WRAP) * WRAP;
-        if (fabs(arrived - told->latest) > JUMP)
+    if (summary->has_latest) {
+        arrived += rint((summary->latest - arrived) / WRAP) * WRAP;
+        if (fabs(arrived - summary->latest) > JUMP)
             return 0;
     }
-    told->latest = arrived;
-    told->has_latest = 1;
-    told->lost -= late;
-    if (!told->arrived || arrived - sent < told->quickest)
-        told->quickest = arrived - sent;
-    if (!told->arrived || arrived > told->last)
-        told->last = arrived;
-    if (sent > told->sent)
-        told->sent = sent;
-    told->arrived = 1;
+    summary->latest = arrived;
+    summary->has_latest = 1;
+    summary->lost -= late;
+    if (!summary->arrived || arrived - sent < summary->quickest)
+        summary->quickest = arrived - sent;
+    if (!summary->arrived || arrived > summary->last)
+        summary->last = arrived;
+    if (sent > summary->sent)
+        summary->sent = sent;
+    summary->arrived = 1;
     return 1;
 }
 
 /* Sums up what the feedback tells that was not known, and notes that it is known now. Returns 0 and
  * notes nothing if it is malformed, needs more thought, or ends the `calm`. */
-static int sum_up(told_t *told, const uint8_t *body, int size, const calm_t *calm)
+static int sum_up(summary_t *summary, const uint8_t *body, int size, const stable_t *stable)
 {
     double arrivals[MAX_STATUSES];
     int total = arrivals_read(arrivals, body, size), index;
-    int64_t following = (int64_t)*told->counter, first;
+    int64_t following = (int64_t)*summary->counter, first;
     uint32_t found;
     if (!total)
         return 0;
-    told->known = told->packets = told->lost = told->arrived = 0;
-    told->octets = 0;
-    told->sent = 0.0;
+    summary->known = summary->packets = summary->lost = summary->arrived = 0;
+    summary->octets = 0;
+    summary->sent = 0.0;
     first = following + (int16_t)(get16(body) - (uint16_t)following);
     for (index = 0; index < total; index++) {
-        found = news(told, first + index, following, arrivals[index]);
-        if (found && !add(told, found, told->times[(first + index) & told->mask], arrivals[index]))
+        found = unreported(summary, first + index, following, arrivals[index]);
+        if (found && !add(summary, found, summary->times[(first + index) & summary->mask], arrivals[index]))
             return 0;
     }
-    if (calm && (told->lost || !told->arrived || told->quickest > calm->ceiling))
+    if (stable && (summary->lost || !summary->arrived || summary->quickest > stable->ceiling))
         return 0;
     for (index = 0; index < total; index++) {
-        found = news(told, first + index, following, arrivals[index]);
+        found = unreported(summary, first + index, following, arrivals[index]);
         if (found)
-            told->sizes[(first + index) & told->mask] =
+            summary->sizes[(first + index) & summary->mask] =
                 found | (isnan(arrivals[index]) ? MISSED : REPORTED);
     }
     return 1;
 }
 
-int told_read(told_t *told, const uint8_t *body, int size)
+int feedback_read(summary_t *summary, const uint8_t *body, int size)
 {
-    return sum_up(told, body, size, NULL);
+    return sum_up(summary, body, size, NULL);
 }
 
-static int calm_feedback(calm_t *calm, const uint8_t *body, int size, double now)
+static int stable_feedback(stable_t *stable, const uint8_t *body, int size, double now)
 {
-    told_t sum = calm->told;
-    const told_t *before = &calm->told;
-    if (!sum_up(&sum, body, size, calm))
+    summary_t sum = stable->summary;
+    const summary_t *before = &stable->summary;
+    if (!sum_up(&sum, body, size, stable))
         return 0;
     if (before->known) {
         sum.known += before->known;
@@ -170,8 +170,8 @@ static int calm_feedback(calm_t *calm, const uint8_t *body, int size, double now
         sum.quickest = fmin(sum.quickest, before->quickest);
         sum.last = fmax(sum.last, before->last);
     }
-    calm->told = sum;
-    calm->at = now;
+    stable->summary = sum;
+    stable->at = now;
     return 1;
 }
 
@@ -192,17 +192,17 @@ static int reports_no_loss(const uint8_t *data, int size)
 
 /* Takes RTCP that only says that all is still well. Returns 0 if Python has
  * to: anything else, and now and then a report, which tells the round trip. */
-int calm_takes(calm_t *calm, const uint8_t *data, int size, double now)
+int stable_absorbs(stable_t *stable, const uint8_t *data, int size, double now)
 {
     if (size < 12 || data[0] >> 6 != 2)
         return 0;
     if (data[1] == RTPFB && (data[0] & 31) == TWCC && 4 + 4 * get16(data + 2) == size)
-        return calm_feedback(calm, data + 12, size - 12, now);
+        return stable_feedback(stable, data + 12, size - 12, now);
     if (!reports_no_loss(data, size))
         return 0;
-    if (now < calm->next_report)
+    if (now < stable->next_report)
         return 1;
-    calm->next_report = now + REPORT_EVERY;
+    stable->next_report = now + REPORT_EVERY;
     return 0;
 }
 

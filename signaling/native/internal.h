@@ -48,7 +48,7 @@ typedef struct {
  * and not each to all: a taker's numbers and keys are then at hand for all but the first. */
 typedef struct {
     const transport_t *from;
-    relay_t *relay;
+    fanout_t *fanout;
     int count;
     double now;
     int64_t seqs[RUN];
@@ -85,7 +85,7 @@ int vp8_parse(vp8_t *found, const uint8_t *payload, int size);
 /* Room for one outgoing packet; `slot_send` protects and queues what was written there. */
 uint8_t *slot_next(media_t *media);
 void slot_send(media_t *media, transport_t *to, int head, int size, uint32_t rollover);
-int seal_packet(const seal_t *seal, uint8_t *packet, int head, int size, uint32_t rollover);
+int srtp_encrypt(const cipher_t *cipher, uint8_t *packet, int head, int size, uint32_t rollover);
 
 /* Temporal layers and picture numbers, in vp8.c. */
 int temporal_passes(temporal_t *temporal, const vp8_t *vp8, int octets, double now);
@@ -94,13 +94,13 @@ void pictures_drop(outlet_t *outlet, const vp8_t *vp8);
 void pictures_map(outlet_t *outlet, const vp8_t *vp8, uint16_t *picture, uint8_t *tl0);
 void vp8_put(uint8_t *payload, const vp8_t *vp8, uint16_t picture, uint8_t tl0);
 
-void forward(media_t *media, relay_t *relay, const packet_t *packets, const int64_t *seqs,
+void forward(media_t *media, fanout_t *fanout, const packet_t *packets, const int64_t *seqs,
              int count, double now);
 packet_t *run_room(media_t *media, const transport_t *from, uint32_t ssrc);
-int calm_takes(calm_t *calm, const uint8_t *data, int size, double now);
+int stable_absorbs(stable_t *stable, const uint8_t *data, int size, double now);
 void run_end(media_t *media);
-void relay_give_up(relay_t *relay, uint16_t seq);
-int awaited(const relay_t *relay, const packet_t *packet);
+void fanout_give_up(fanout_t *fanout, uint16_t seq);
+int awaited(const fanout_t *fanout, const packet_t *packet);
 int stream_receive(media_t *media, const stream_t *stream, packet_t *packet, double now);
 
 static inline uint16_t get16(const uint8_t *at) { return (uint16_t)(at[0] << 8 | at[1]); }

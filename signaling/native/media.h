@@ -1,6 +1,6 @@
 /* What Python sees of the native media path: read by the C compiler and, as it stands, by cffi.
  *
- * One thread only. Memory belongs to Python except the packets a relay keeps. Times are seconds of
+ * One thread only. Memory belongs to Python except the packets a fanout keeps. Times are seconds of
  * the caller's clock. Sequence numbers of type int64_t are extended; they never wrap.
  */
 
@@ -10,7 +10,7 @@
 #define SLOTS 512
 #define SEGMENTS 8
 #define OFFSETS 64
-#define LEVELS_OF_TIME 4
+#define TEMPORAL_LEVELS 4
 #define PADDING 224
 #define PASSED 8
 #define LEVELS 32
@@ -25,16 +25,16 @@
 #define OPAQUE 0
 #define VP8 1
 
-typedef struct relay relay_t;
+typedef struct fanout fanout_t;
 typedef struct outlet outlet_t;
-typedef struct calm calm_t;
+typedef struct stable stable_t;
 
 /* A known incoming SSRC of a transport, with the payload type of its media. Redundant sound goes
- * to `whole` as it comes, and to `relay` without its repetitions. */
+ * to `whole` as it comes, and to `fanout` without its repetitions. */
 typedef struct {
     uint32_t ssrc;
     int payload_type;
-    relay_t *relay, *whole;
+    fanout_t *fanout, *whole;
 } stream_t;
 
 /* Functions of <openssl/evp.h>, found by these names. */
@@ -54,7 +54,7 @@ typedef struct {
     openssl_t *openssl;
     void *context;
     uint8_t salt[12];
-} seal_t;
+} cipher_t;
 
 /* One client's transport. `tx` NULL sends plain text, for tests; no address means that Python
  * sends what is protected, as over TCP. */
@@ -62,14 +62,14 @@ typedef struct {
     int id, open, plain;
     int records; /* it gets all, and its feedback is read, however late */
     void *tx, *rx;
-    seal_t seal;
+    cipher_t cipher;
     int socket, address_size;
     uint8_t address[28];
     uint32_t round; /* of the newest packet queued for it, which is in slot `tail` */
     int tail;
     uint64_t sent_bytes, rejected;
     int transport_cc, level;
-    calm_t *calm; /* NULL while Python wants to see all feedback */
+    stable_t *stable; /* NULL while Python wants to see all feedback */
     stream_t *streams;
     int stream_count;
     int arrival_count;
@@ -93,8 +93,8 @@ typedef struct {
 #define EVERYTHING 2
 
 /* One incoming stream: its figures, what it keeps, and who takes it. */
-struct relay {
-    int codec, started, muted, attention, paced;
+struct fanout {
+    int codec, started, muted, intercept, paced;
     uint32_t ssrc, timestamp; /* of the newest packet that was no padding */
     int64_t highest, first;
     uint64_t packets, octets;
@@ -122,7 +122,7 @@ typedef struct {
 
 /* How numbers are mapped between two changes of layer. */
 typedef struct {
-    relay_t *relay;
+    fanout_t *fanout;
     uint32_t generation, time_offset;
     uint16_t id;
 } segment_t;
@@ -144,8 +144,8 @@ typedef struct {
 /* The rules of signaling/sfu/temporal.py. */
 typedef struct {
     int wanted, now, levels, rates_known;
-    uint64_t octets[LEVELS_OF_TIME], pictures[LEVELS_OF_TIME];
-    double began, shares[LEVELS_OF_TIME], rates[LEVELS_OF_TIME];
+    uint64_t octets[TEMPORAL_LEVELS], pictures[TEMPORAL_LEVELS];
+    double began, shares[TEMPORAL_LEVELS], rates[TEMPORAL_LEVELS];
 } temporal_t;
 
 /* One stream as one subscriber gets it. What every packet needs comes first and close together:
@@ -184,7 +184,7 @@ typedef struct {
     double waited; /* seconds in the kernel before it was read */
 } item_t;
 
-/* A log of what was sent, as signaling/sfu/sent.py keeps it, and one feedback about it summed up.
+/* A log of what was sent, as signaling/sfu/send_history.py keeps it, and one feedback about it summed up.
  * `latest` is the newest arrival known, on the receiver's clock made continuous. */
 typedef struct {
     uint64_t *counter;
@@ -194,12 +194,12 @@ typedef struct {
     int known, packets, lost, arrived, has_latest;
     int64_t octets;
     double quickest, last, sent, latest;
-} told_t;
+} summary_t;
 
 /* The feedback of a line on which all is well, summed up until Python asks: nothing is lost, and
  * the quickest packet of each took no longer than `ceiling`. The last one came `at`. */
-struct calm {
-    told_t told;
+struct stable {
+    summary_t summary;
     double ceiling, at, next_report;
 };
 
@@ -224,8 +224,8 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
 int media_ingest(media_t *media, transport_t *transport, const uint8_t *data, int size,
                  double now, item_t *item);
 
-/* To all who take a relay, or (`outlet` not NULL) to one alone. */
-void media_forward(media_t *media, relay_t *relay, outlet_t *outlet, int64_t seq, int marker,
+/* To all who take a fanout, or (`outlet` not NULL) to one alone. */
+void media_forward(media_t *media, fanout_t *fanout, outlet_t *outlet, int64_t seq, int marker,
                    uint32_t timestamp, const uint8_t *extensions, int extension_size,
                    const uint8_t *payload, int payload_size, double now);
 int media_pad(media_t *media, outlet_t *outlet, double now);
@@ -234,12 +234,12 @@ int media_flush(media_t *media);
 int media_handed(media_t *media, int index, int *transport, uint8_t **data);
 void media_handed_clear(media_t *media);
 
-void relay_skip(relay_t *relay, int64_t seq);
-void relay_restart(relay_t *relay);
-void outlet_enter(outlet_t *outlet, relay_t *relay, int64_t seq, uint32_t time_offset,
+void fanout_skip(fanout_t *fanout, int64_t seq);
+void fanout_restart(fanout_t *fanout);
+void outlet_enter(outlet_t *outlet, fanout_t *fanout, int64_t seq, uint32_t time_offset,
                   const uint8_t *payload, int payload_size);
 void outlet_forget(outlet_t *outlet);
 void outlet_skip(outlet_t *outlet, int64_t seq);
 int outlet_kept(outlet_t *outlet, uint16_t wire);
-int told_read(told_t *told, const uint8_t *body, int size);
+int feedback_read(summary_t *summary, const uint8_t *body, int size);
 int64_t arrivals_run(transport_t *transport, uint16_t first, uint8_t *deltas);

@@ -31,7 +31,7 @@ typedef struct {
         char space[CMSG_SPACE(sizeof(uint16_t))];
         struct cmsghdr align;
     } controls[SLOTS];
-} post_t;
+} send_batch_t;
 
 void media_segment(media_t *media, int whether) { media->segmenting = whether; }
 
@@ -97,8 +97,8 @@ void slot_send(media_t *media, transport_t *to, int head, int size, uint32_t rol
         hand_over(media, to, slot->data, size);
         return;
     }
-    if (to->seal.context)
-        size = seal_packet(&to->seal, slot->data, head, size, rollover);
+    if (to->cipher.context)
+        size = srtp_encrypt(&to->cipher, slot->data, head, size, rollover);
     else if (!to->tx || media->protect(to->tx, slot->data, &size) != SRTP_OK)
         size = 0;
     if (!size)
@@ -117,12 +117,12 @@ void slot_send(media_t *media, transport_t *to, int head, int size, uint32_t rol
 }
 
 /* Tells the kernel where to cut. */
-static void cut_every(post_t *post, struct msghdr *header, int size)
+static void cut_every(send_batch_t *batch, struct msghdr *header, int size)
 {
     uint16_t value = (uint16_t)size;
     struct cmsghdr *control;
-    header->msg_control = post->controls[post->count].space;
-    header->msg_controllen = sizeof post->controls[post->count].space;
+    header->msg_control = batch->controls[batch->count].space;
+    header->msg_controllen = sizeof batch->controls[batch->count].space;
     control = CMSG_FIRSTHDR(header);
     control->cmsg_level = IPPROTO_UDP;
     control->cmsg_type = UDP_SEGMENT;
@@ -132,20 +132,20 @@ static void cut_every(post_t *post, struct msghdr *header, int size)
 
 /* Adds a message of the slots from `at` on that can leave as one: of equal size, the last one may
  * be smaller. Returns the slot after them, or -1. */
-static int post_add(post_t *post, media_t *media, int at)
+static int batch_add(send_batch_t *batch, media_t *media, int at)
 {
     slot_t *first = &media->slots[at];
-    struct msghdr *header = &post->messages[post->count].msg_hdr;
+    struct msghdr *header = &batch->messages[batch->count].msg_hdr;
     int total = 0, count = 0, size;
-    memset(&post->messages[post->count], 0, sizeof post->messages[post->count]);
+    memset(&batch->messages[batch->count], 0, sizeof batch->messages[batch->count]);
     header->msg_name = first->address;
     header->msg_namelen =
         first->address_size == 8 ? sizeof(struct sockaddr_in) : sizeof(struct sockaddr_in6);
-    header->msg_iov = &post->parts[post->part_count];
+    header->msg_iov = &batch->parts[batch->part_count];
     do {
         size = media->slots[at].size;
-        post->parts[post->part_count].iov_base = media->slots[at].data;
-        post->parts[post->part_count++].iov_len = (size_t)size;
+        batch->parts[batch->part_count].iov_base = media->slots[at].data;
+        batch->parts[batch->part_count++].iov_len = (size_t)size;
         total += size;
         count++;
         at = media->slots[at].next;
@@ -153,8 +153,8 @@ static int post_add(post_t *post, media_t *media, int at)
              media->slots[at].size <= first->size && total + media->slots[at].size <= MAX_RUN);
     header->msg_iovlen = (size_t)count;
     if (count > 1)
-        cut_every(post, header, first->size);
-    post->count++;
+        cut_every(batch, header, first->size);
+    batch->count++;
     return at;
 }
 
@@ -172,12 +172,12 @@ static void send_parts(media_t *media, int socket, const struct msghdr *whole)
 }
 
 /* What the kernel does not take is dropped: the receiver's feedback deals with loss. */
-static void post_send(post_t *post, media_t *media, int socket)
+static void batch_send(send_batch_t *batch, media_t *media, int socket)
 {
     int index, sent;
-    for (index = 0; index < post->count;) {
-        const struct msghdr *failed = &post->messages[index].msg_hdr;
-        sent = sendmmsg(socket, post->messages + index, (unsigned)(post->count - index),
+    for (index = 0; index < batch->count;) {
+        const struct msghdr *failed = &batch->messages[index].msg_hdr;
+        sent = sendmmsg(socket, batch->messages + index, (unsigned)(batch->count - index),
                         MSG_DONTWAIT);
         if (sent > 0) {
             index += sent;
@@ -191,23 +191,23 @@ static void post_send(post_t *post, media_t *media, int socket)
             index++;
         }
     }
-    post->count = post->part_count = 0;
+    batch->count = batch->part_count = 0;
 }
 
 /* Sends what is queued. Returns how many packets wait for Python to send them. */
 int media_flush(media_t *media)
 {
-    static post_t post;
+    static send_batch_t batch;
     int index, at, socket = -1;
     for (index = 0; index < media->head_count; index++) {
         at = media->heads[index];
         if (media->slots[at].socket != socket)
-            post_send(&post, media, socket);
+            batch_send(&batch, media, socket);
         socket = media->slots[at].socket;
         while (at >= 0)
-            at = post_add(&post, media, at);
+            at = batch_add(&batch, media, at);
     }
-    post_send(&post, media, socket);
+    batch_send(&batch, media, socket);
     media->slot_count = media->head_count = 0;
     if (!++media->round)
         media->round = 1;

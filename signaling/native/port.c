@@ -21,11 +21,11 @@ typedef struct {
     uint8_t bytes[28];
     int size;
     transport_t *transport;
-} place_t;
+} address_entry_t;
 
 struct port {
     uint64_t seed;
-    place_t *places;
+    address_entry_t *entries;
     uint32_t count, room;
 };
 
@@ -71,7 +71,7 @@ port_t *port_new(uint64_t seed)
 void port_free(port_t *port)
 {
     if (port) {
-        free(port->places);
+        free(port->entries);
         free(port);
     }
 }
@@ -90,27 +90,27 @@ static uint32_t address_hash(const port_t *port, const uint8_t *bytes, int size)
     return (uint32_t)(hash ^ hash >> 32);
 }
 
-static place_t *place_of(port_t *port, const uint8_t *bytes, int size)
+static address_entry_t *entry_of(port_t *port, const uint8_t *bytes, int size)
 {
     uint32_t mask = port->room - 1, at = address_hash(port, bytes, size) & mask;
-    while (port->places[at].transport &&
-           (port->places[at].size != size || memcmp(port->places[at].bytes, bytes, (size_t)size)))
+    while (port->entries[at].transport &&
+           (port->entries[at].size != size || memcmp(port->entries[at].bytes, bytes, (size_t)size)))
         at = (at + 1) & mask;
-    return &port->places[at];
+    return &port->entries[at];
 }
 
 static int port_grow(port_t *port)
 {
-    place_t *before = port->places;
+    address_entry_t *before = port->entries;
     uint32_t room = port->room, index;
-    place_t *places = calloc(room ? room * 2 : 64, sizeof *places);
-    if (!places)
+    address_entry_t *entries = calloc(room ? room * 2 : 64, sizeof *entries);
+    if (!entries)
         return 0;
-    port->places = places;
+    port->entries = entries;
     port->room = room ? room * 2 : 64;
     for (index = 0; index < room; index++)
         if (before[index].transport)
-            *place_of(port, before[index].bytes, before[index].size) = before[index];
+            *entry_of(port, before[index].bytes, before[index].size) = before[index];
     free(before);
     return 1;
 }
@@ -119,29 +119,29 @@ static int port_grow(port_t *port)
  * transport's. Returns 0 if there is no memory. */
 int port_listen(port_t *port, const uint8_t *address, int size, transport_t *transport)
 {
-    place_t *place;
-    if (size < 0 || size > (int)sizeof place->bytes ||
+    address_entry_t *entry;
+    if (size < 0 || size > (int)sizeof entry->bytes ||
         (2 * (port->count + 1) > port->room && !port_grow(port)))
         return 0;
-    place = place_of(port, address, size);
-    port->count += !place->transport;
-    memcpy(place->bytes, address, (size_t)size);
-    place->size = size;
-    place->transport = transport;
+    entry = entry_of(port, address, size);
+    port->count += !entry->transport;
+    memcpy(entry->bytes, address, (size_t)size);
+    entry->size = size;
+    entry->transport = transport;
     return 1;
 }
 
 void port_clear(port_t *port)
 {
-    if (port->places)
-        memset(port->places, 0, port->room * sizeof *port->places);
+    if (port->entries)
+        memset(port->entries, 0, port->room * sizeof *port->entries);
     port->count = 0;
 }
 
 static transport_t *transport_at(port_t *port, const struct sockaddr_storage *from)
 {
     int size = address_size(from);
-    return port->count && size ? place_of(port, (const uint8_t *)from, size)->transport : NULL;
+    return port->count && size ? entry_of(port, (const uint8_t *)from, size)->transport : NULL;
 }
 
 /* Receiving */
@@ -153,7 +153,7 @@ static const stream_t *stream_of(const transport_t *transport, const packet_t *p
         const stream_t *stream = &transport->streams[index];
         if (stream->ssrc == packet->ssrc)
             return stream->payload_type == packet->payload_type &&
-                           stream->relay->ssrc == packet->ssrc
+                           stream->fanout->ssrc == packet->ssrc
                        ? stream
                        : NULL;
     }
@@ -162,16 +162,16 @@ static const stream_t *stream_of(const transport_t *transport, const packet_t *p
 
 /* An awaited keyframe is Python's, and so are the sender's pictures after it in this batch: else
  * the layer that is being left would run ahead of it, by as long as the batch has waited. */
-static int is_held(media_t *media, const transport_t *transport, const relay_t *relay,
+static int is_held(media_t *media, const transport_t *transport, const fanout_t *fanout,
                    const packet_t *packet)
 {
     int index;
-    if (relay->codec != VP8)
+    if (fanout->codec != VP8)
         return 0;
     for (index = 0; index < media->held_count; index++)
         if (media->held[index] == transport)
             return 1;
-    if (!awaited(relay, packet))
+    if (!awaited(fanout, packet))
         return 0;
     media->held[media->held_count++] = transport;
     return 1;
@@ -182,15 +182,15 @@ static int take(media_t *media, transport_t *transport, packet_t *packet, double
                 double waited)
 {
     const stream_t *stream = stream_of(transport, packet);
-    relay_t *relay = stream ? stream->relay : NULL;
+    fanout_t *fanout = stream ? stream->fanout : NULL;
     int reports = transport->transport_cc && packet->sizes[transport->transport_cc] == 2;
     int heard = transport->level && packet->sizes[transport->level];
-    if (!relay || is_held(media, transport, relay, packet))
+    if (!fanout || is_held(media, transport, fanout, packet))
         return 0;
     if (waited > STALE)
-        relay_give_up(relay, packet->seq);
+        fanout_give_up(fanout, packet->seq);
     if ((reports && transport->arrival_count == ARRIVALS) ||
-        (heard && relay->level_count == LEVELS) || !stream_receive(media, stream, packet, now))
+        (heard && fanout->level_count == LEVELS) || !stream_receive(media, stream, packet, now))
         return 0;
     if (reports) {
         transport->arrival_numbers[transport->arrival_count] =
@@ -198,8 +198,8 @@ static int take(media_t *media, transport_t *transport, packet_t *packet, double
         transport->arrival_times[transport->arrival_count++] = now - waited;
         transport->last_ssrc = packet->ssrc;
     }
-    if (heard && !relay->muted)
-        relay->levels[relay->level_count++] = packet->values[transport->level][0] & 0x7F;
+    if (heard && !fanout->muted)
+        fanout->levels[fanout->level_count++] = packet->values[transport->level][0] & 0x7F;
     return 1;
 }
 
@@ -222,7 +222,7 @@ static int ingest(media_t *media, transport_t *transport, uint8_t *data, int siz
         }
     }
     if (is_rtcp) {
-        if (transport->calm && calm_takes(transport->calm, data, size, now))
+        if (transport->stable && stable_absorbs(transport->stable, data, size, now))
             return 0;
     } else {
         packet = run_room(media, transport, get32(data + 8));
@@ -253,7 +253,7 @@ int media_ingest(media_t *media, transport_t *transport, const uint8_t *data, in
 }
 
 /* A datagram that is not media: checks from anybody, DTLS records from known clients only. */
-static int sort_out(media_t *media, int index, int size, transport_t *transport, double now,
+static int demultiplex(media_t *media, int index, int size, transport_t *transport, double now,
                     item_t *item)
 {
     uint8_t *data = media->incoming[index];
@@ -329,7 +329,7 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
         if (messages[index].msg_hdr.msg_flags & MSG_TRUNC)
             continue;
         items[found].waited = waited(&messages[index].msg_hdr, &read);
-        found += sort_out(media, index, (int)messages[index].msg_len,
+        found += demultiplex(media, index, (int)messages[index].msg_len,
                           transport_at(port, &media->from[index]), now, &items[found]);
     }
     run_end(media);

@@ -10,7 +10,7 @@ void run_end(media_t *media)
 {
     run_t *run = &media->run;
     if (run->count)
-        forward(media, run->relay, run->packets, run->seqs, run->count, run->now);
+        forward(media, run->fanout, run->packets, run->seqs, run->count, run->now);
     run->count = 0;
 }
 
@@ -18,79 +18,79 @@ void run_end(media_t *media)
 packet_t *run_room(media_t *media, const transport_t *from, uint32_t ssrc)
 {
     run_t *run = &media->run;
-    if (run->count && (run->from != from || run->relay->ssrc != ssrc))
+    if (run->count && (run->from != from || run->fanout->ssrc != ssrc))
         run_end(media);
     run->from = from;
     return &run->packets[run->count];
 }
 
 /* Takes over the packet that was read there. */
-static void run_add(media_t *media, relay_t *relay, int64_t seq, double now)
+static void run_add(media_t *media, fanout_t *fanout, int64_t seq, double now)
 {
     run_t *run = &media->run;
-    run->relay = relay;
+    run->fanout = fanout;
     run->now = now;
     run->seqs[run->count++] = seq;
     if (run->count == RUN)
         run_end(media);
 }
 
-static void relay_measure(relay_t *relay, const packet_t *packet, double now)
+static void fanout_measure(fanout_t *fanout, const packet_t *packet, double now)
 {
-    double transit = now * relay->clock_rate - packet->timestamp;
-    double difference = transit - relay->transit;
+    double transit = now * fanout->clock_rate - packet->timestamp;
+    double difference = transit - fanout->transit;
     if (difference < 0)
         difference = -difference;
-    if (relay->packets > 1 && difference < relay->clock_rate)
-        relay->jitter += (difference - relay->jitter) / 16;
-    relay->transit = transit;
-    if (relay->window < 0) {
-        relay->window = now;
-    } else if (now - relay->window >= RATE_WINDOW) {
-        relay->bitrate = (double)relay->octets * 8 / (now - relay->window);
-        relay->octets = 0;
-        relay->window = now;
+    if (fanout->packets > 1 && difference < fanout->clock_rate)
+        fanout->jitter += (difference - fanout->jitter) / 16;
+    fanout->transit = transit;
+    if (fanout->window < 0) {
+        fanout->window = now;
+    } else if (now - fanout->window >= RATE_WINDOW) {
+        fanout->bitrate = (double)fanout->octets * 8 / (now - fanout->window);
+        fanout->octets = 0;
+        fanout->window = now;
     }
 }
 
 /* Whether it begins a keyframe that somebody waits for. */
-int awaited(const relay_t *relay, const packet_t *packet)
+int awaited(const fanout_t *fanout, const packet_t *packet)
 {
     vp8_t vp8;
-    return relay->attention == KEYFRAMES && packet->payload_size &&
+    return fanout->intercept == KEYFRAMES && packet->payload_size &&
            vp8_parse(&vp8, packet->payload, packet->payload_size) && vp8.start &&
            !(packet->payload[vp8.size] & 1);
 }
 
 /* Not gaps and repeats, nor packets that Python wants to see. */
-static int is_next(const relay_t *relay, const packet_t *packet)
+static int is_next(const fanout_t *fanout, const packet_t *packet)
 {
-    return relay->started && relay->attention != EVERYTHING &&
-           packet->seq == (uint16_t)(relay->highest + 1);
+    return fanout->started && fanout->intercept != EVERYTHING &&
+           packet->seq == (uint16_t)(fanout->highest + 1);
 }
 
 /* Of a picture that nobody takes, what is missing before `seq` will not be asked for. Not while
  * a keyframe is awaited: it may be on its way to Python, and only look missing. */
-void relay_give_up(relay_t *relay, uint16_t seq)
+void fanout_give_up(fanout_t *fanout, uint16_t seq)
 {
-    int16_t missing = (int16_t)(uint16_t)(seq - relay->highest - 1);
-    if (missing > 0 && relay->codec == VP8 && !relay->outlet_count && !relay->attention)
-        relay->highest += missing;
+    int16_t missing = (int16_t)(uint16_t)(seq - fanout->highest - 1);
+    if (missing > 0 && fanout->codec == VP8 && !fanout->outlet_count && !fanout->intercept)
+        fanout->highest += missing;
 }
 
-static void relay_count(relay_t *relay, const packet_t *packet, double now)
+static void fanout_count(fanout_t *fanout, const packet_t *packet, double now)
 {
-    relay->highest++;
-    relay->last_packet = now;
-    relay->packets++;
-    relay->octets += (uint64_t)packet->payload_size;
+    fanout->highest++;
+    fanout->last_packet = now;
+    fanout->packets++;
+    fanout->octets += (uint64_t)packet->payload_size;
     if (packet->payload_size)
-        relay->timestamp = packet->timestamp;
-    relay_measure(relay, packet, now);
+        fanout->timestamp = packet->timestamp;
+    fanout_measure(fanout, packet, now);
 }
 
 /* Where the new data of redundant sound begin (RFC 2198); 0 if it is malformed or has none. */
-static int after_repetitions(const uint8_t *payload, int size)
+static int red_primary_offset(const uint8_t *payload, int size)
 {
     int at = 0, repeated = 0;
     for (; at < size && payload[at] & 0x80; at += 4) {
@@ -103,12 +103,12 @@ static int after_repetitions(const uint8_t *payload, int size)
 }
 
 /* Sends redundant sound to those who take it whole, and leaves only its new data in `packet`. */
-static int split(media_t *media, relay_t *whole, packet_t *packet, double now)
+static int split(media_t *media, fanout_t *whole, packet_t *packet, double now)
 {
-    int at = after_repetitions(packet->payload, packet->payload_size);
+    int at = red_primary_offset(packet->payload, packet->payload_size);
     if (!at || !is_next(whole, packet))
         return 0;
-    relay_count(whole, packet, now);
+    fanout_count(whole, packet, now);
     if (!whole->muted)
         forward(media, whole, packet, &whole->highest, 1, now);
     packet->payload += at;
@@ -119,17 +119,17 @@ static int split(media_t *media, relay_t *whole, packet_t *packet, double now)
 /* Takes the next packet of a stream in order. Returns 0 if Python has to. */
 int stream_receive(media_t *media, const stream_t *stream, packet_t *packet, double now)
 {
-    relay_t *relay = stream->relay;
-    if (!is_next(relay, packet) || (stream->whole && !split(media, stream->whole, packet, now)))
+    fanout_t *fanout = stream->fanout;
+    if (!is_next(fanout, packet) || (stream->whole && !split(media, stream->whole, packet, now)))
         return 0;
-    relay_count(relay, packet, now);
-    if (relay->muted)
+    fanout_count(fanout, packet, now);
+    if (fanout->muted)
         return 1;
     if (!packet->payload_size) {
         run_end(media);
-        relay_skip(relay, relay->highest);
+        fanout_skip(fanout, fanout->highest);
     } else {
-        run_add(media, relay, relay->highest, now);
+        run_add(media, fanout, fanout->highest, now);
     }
     return 1;
 }

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "internal.h"
-#include "shifts.h"
+#include "offsets.h"
 
 #define WINDOW 2.0 /* seconds over which temporal rates are measured */
 #define SYNC 0x20  /* the picture needs none above the lowest level */
@@ -138,7 +138,7 @@ static void temporal_measure(temporal_t *temporal, int level, int octets, int st
     span = now - temporal->began;
     if (span < WINDOW)
         return;
-    for (index = 0; index < LEVELS_OF_TIME; index++) {
+    for (index = 0; index < TEMPORAL_LEVELS; index++) {
         total += temporal->octets[index];
         if (temporal->octets[index])
             top = index;

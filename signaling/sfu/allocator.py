@@ -8,11 +8,15 @@ from itertools import groupby
 
 from signaling.sfu.temporal import ALL
 
-GUESSED = (150_000, 500_000, 1_700_000)  # bit/s of a layer not measured yet, small to large
+DEFAULT_BITRATES = (
+    150_000,
+    500_000,
+    1_700_000,
+)  # bit/s of a layer not measured yet, small to large
 HEADERS = 1.06  # of a picture's payload: what RTP, SRTP, UDP and IP add
 # What is shown may take a little more than there is, and what is new must fit with room to spare:
 # rates vary from second to second, and a picture that changes its size all the time is worse.
-KEEP, TAKE = 0.9, 1.1
+KEEP_FACTOR, UPGRADE_FACTOR = 0.9, 1.1
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,7 +88,7 @@ def usable_layers(alive: Sequence[bool], wanted: int) -> list[int]:
 
 
 def rate(layer: LayerState, index: int) -> float:
-    return layer.bitrate or GUESSED[min(index, len(GUESSED) - 1)]
+    return layer.bitrate or DEFAULT_BITRATES[min(index, len(DEFAULT_BITRATES) - 1)]
 
 
 def allocate(
@@ -133,7 +137,7 @@ def _raise(
 def _needed(demand: Demand, index: int) -> float:
     """What must be left for an option: less to keep it than to begin with it."""
     kept = demand.current is not None and index <= demand.current
-    return demand.options[index].cost * (KEEP if kept else TAKE)
+    return demand.options[index].cost * (KEEP_FACTOR if kept else UPGRADE_FACTOR)
 
 
 def _steps(group: Sequence[Demand], chosen: dict[str, int | None]) -> Iterator[tuple[Demand, int]]:

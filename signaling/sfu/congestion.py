@@ -10,9 +10,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from signaling.sfu.gauge import Gauge, Summary, summarize
+from signaling.sfu.link_stats import FeedbackSummary, LinkStats, summarize
 from signaling.sfu.probing import Probe
-from signaling.sfu.sent import Outcome
+from signaling.sfu.send_history import PacketResult
 
 QUEUE = 0.08  # seconds of standing queue that mean congestion
 EMPTY = 0.04  # seconds of queue below which a line counts as calm again
@@ -22,25 +22,27 @@ FILL = 0.92  # of what a probe delivered that was too much
 LONG_QUEUE = 0.15  # seconds of queue that must run empty before any picture is sent again
 CUT = 0.85  # of the delivered rate, so that the queue runs empty
 HEAVY_LOSS = 0.1  # above the usual loss of the line
-HOPELESS = 0.4  # loss at which even the smallest picture is too much
+EXTREME_LOSS = 0.4  # loss at which even the smallest picture is too much
 LOSS_FLOOR = 250_000  # bit/s below which lesser loss without a queue does not lower the budget
 CLEAN = 0.01  # usual loss below which there is nothing left to learn
-LEARN = 0.01  # weight of each look (ten a second) in the usual loss
+LOSS_WEIGHT = 0.01  # weight of each look (ten a second) in the usual loss
 TRIAL = 1.5  # seconds, beyond the round trip, of sending less to see whether the loss is our doing
 STALL = 1.5  # seconds without feedback while sending: the line is gone
 SILENCE = 5.0  # seconds without feedback after which this estimate says nothing any more
 LOSSY = 0.22  # usual loss above which pictures of many packets are seldom whole in time
 FLOOR = 30_000  # bit/s
 STEP = 1.5  # factor of the first probe over the budget
-LEAP, FAR_LEAP = 2.0, 3.0  # factor of the probes after one that passed, near and FAR away
+FAST_STEP, FAR_FAST_STEP = 2.0, 3.0  # factor of the probes after one that passed, near and FAR away
 FAR = 0.5  # seconds of round trip: each probe takes more than that
 MARGIN = 1.15  # a probe goes this far above what is wished, so that wishes may vary
 FIRST_WAIT, MAX_WAIT = 1.0, 3.0  # seconds of calm before a probe
-LASTING = 10.0  # seconds without congestion after which a budget counts as good
-BUSY = 10  # packets sent without an answer that make a stall
+STABLE_AFTER = 10.0  # seconds without congestion after which a budget counts as good
+STALL_PACKETS = 10  # packets sent without an answer that make a stall
 JUMP = 0.5  # seconds in which a queue that came at once must grow, else it is a longer route
-EXCUSED = 2.0  # seconds, before and after, for which a delay of our own excuses the line
-FUTILE = 3  # cuts that did not move the queue: it is not ours, the route has become longer
+LOCAL_DELAY_WINDOW = 2.0  # seconds, before and after, for which a delay of our own excuses the line
+MAX_USELESS_CUTS = (
+    3  # cuts that did not move the queue: it is not ours, the route has become longer
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +54,7 @@ class _Trial:
     until: float
 
 
-class LineEstimator:
+class BandwidthEstimator:
     """`limit` is the budget in bit/s with all headers, None while there is no sign of a limit."""
 
     def __init__(self) -> None:
@@ -60,7 +62,7 @@ class LineEstimator:
         self.probe: Probe | None = None
         self.usual_loss = 0.0
         self.stalled = False
-        self._gauge = Gauge()
+        self._stats = LinkStats()
         self._heard: float | None = None
         self._sent_since = 0
         self._sent_at = 0.0
@@ -68,12 +70,12 @@ class LineEstimator:
         self._draining: float | None = None  # the queue at the last look, while it runs empty
         self._drains_since = 0.0
         self._full_since: float | None = None
-        self._quiet_until = self._excused_until = 0.0
-        self._calm_since = 0.0
+        self._quiet_until = self._local_delay_until = 0.0
+        self._stable_since = 0.0
         self._raised_at = self._lowered_at = float("-inf")
-        self._leaping = False
+        self._fast_probing = False
         self._unknown = False  # the last probe told nothing
-        self._futile = 0
+        self._useless_cuts = 0
         self._emptying = False  # after a cut, unlike after a probe, whose queue is its own
         self._queue = 0.0  # at the last look
         self._jump: tuple[float, float] | None = None  # when a queue came at once, how long it was
@@ -81,12 +83,12 @@ class LineEstimator:
 
     @property
     def round_trip(self) -> float:
-        return self._gauge.round_trip or 0.1
+        return self._stats.round_trip or 0.1
 
     @property
     def latest(self) -> float | None:
         """The newest arrival, on the receiver's clock."""
-        return self._gauge.latest
+        return self._stats.latest
 
     @property
     def budget(self) -> float | None:
@@ -95,14 +97,14 @@ class LineEstimator:
         Only sound is sent while nothing is heard from the client, and while a long queue runs
         empty: it would go on losing packets, those of sound as well.
         """
-        if self.stalled or (self._emptying and self._gauge.queue() > LONG_QUEUE):
+        if self.stalled or (self._emptying and self._stats.queue() > LONG_QUEUE):
             return 0.0
         return self.limit
 
     @property
     def loss(self) -> float:
         """The part lost lately."""
-        return self._gauge.loss() or 0.0
+        return self._stats.loss() or 0.0
 
     @property
     def lossy(self) -> bool:
@@ -113,37 +115,37 @@ class LineEstimator:
         """Whether the client sends this kind of feedback."""
         return self._heard is not None and (self.stalled or now - self._heard < SILENCE)
 
-    def calm_below(self, now: float) -> float | None:
+    def stable_below(self, now: float) -> float | None:
         """The delay up to which feedback without loss changes nothing; None while any may."""
         wide = self.limit is None and not self.stalled and self.trusted(now)
-        clean = self._queue <= EMPTY and self.usual_loss < CLEAN and not self._gauge.loss()
-        least = self._gauge.least
+        clean = self._queue <= EMPTY and self.usual_loss < CLEAN and not self._stats.loss()
+        least = self._stats.least
         return least + EMPTY if wide and clean and least != float("inf") else None
 
-    def on_outcomes(self, outcomes: Sequence[Outcome], now: float) -> None:
+    def on_outcomes(self, outcomes: Sequence[PacketResult], now: float) -> None:
         """Takes what one feedback packet told."""
         if self.probe is not None:
             self.probe.add(outcomes)
-        self.on_summary(summarize(outcomes, self._gauge.latest), now)
+        self.on_summary(summarize(outcomes, self._stats.latest), now)
 
-    def on_summary(self, told: Summary, now: float) -> None:
+    def on_summary(self, summary: FeedbackSummary, now: float) -> None:
         """The same, summed up; enough while there is no probe."""
-        if not told.known:
+        if not summary.known:
             return
         self._heard, self._sent_since = now, 0
-        self._gauge.add(told, now)
+        self._stats.add(summary, now)
         if self.stalled:
             self.stalled = False
             # What waited in queues during the stall says nothing about the line after it.
-            self._calm_since, self._quiet_until = now, now + 1.0
-            self._gauge.forget_loss()
+            self._stable_since, self._quiet_until = now, now + 1.0
+            self._stats.forget_loss()
         if self.probe is not None:
             self._judge_probe(now)
         if now >= self._quiet_until and self.probe is None:
-            self._look(now)
+            self._check_queue(now)
 
-    def _look(self, now: float) -> None:
-        before, self._queue = self._queue, self._gauge.queue()
+    def _check_queue(self, now: float) -> None:
+        before, self._queue = self._queue, self._stats.queue()
         queue = self._queue
         if queue <= LONG_QUEUE:
             self._emptying = False
@@ -156,62 +158,62 @@ class LineEstimator:
             return
         if queue <= EMPTY:
             self._drained(now)
-            self._look_at_loss(now)
+            self._check_loss(now)
         elif self._draining is not None and queue < 0.9 * self._draining:
             self._draining = queue
             self._quiet_until = now + 0.4
         elif queue > QUEUE:
-            if self._stands(queue, now) and not self._longer_route(queue, now):
+            if self._is_standing(queue, now) and not self._longer_route(queue, now):
                 self._congested(queue, now)
         elif now - self._drains_since > DRAINED + self.round_trip:
             self._drained(now)
 
-    def _stands(self, queue: float, now: float) -> bool:
+    def _is_standing(self, queue: float, now: float) -> bool:
         """Whether a queue is more than a moment's jitter."""
         since = self._full_since
         return queue > LONG_QUEUE or (since is not None and now - since >= PERSIST)
 
-    def excuse(self, now: float) -> None:
+    def note_local_delay(self, now: float) -> None:
         """Whatever has waited lately did so at our side: it says nothing about the line. Nor
         does silence, for feedback is what a full machine leaves unread."""
-        self._excused_until, self._sent_since = now + EXCUSED, 0
-        self._quiet_until = max(self._quiet_until, now + EXCUSED)
-        if self.limit is not None and now - self._lowered_at < EXCUSED:
+        self._local_delay_until, self._sent_since = now + LOCAL_DELAY_WINDOW, 0
+        self._quiet_until = max(self._quiet_until, now + LOCAL_DELAY_WINDOW)
+        if self.limit is not None and now - self._lowered_at < LOCAL_DELAY_WINDOW:
             self.limit = self._trial = self._draining = None
             self._emptying = False
 
     def _drained(self, now: float) -> None:
         if self._draining is not None:
             self._draining = None
-            self._calm_since = now
-            self._gauge.forget_loss()  # the queue's, which ran over
+            self._stable_since = now
+            self._stats.forget_loss()  # the queue's, which ran over
 
     def _longer_route(self, queue: float, now: float) -> bool:
         """Whether a delay that came from one look to the next may be no queue: it does not grow."""
         if self._jump is None:
             return False
         at, begun = self._jump
-        if queue > begun + 0.25 * QUEUE or (self._gauge.loss() or 0.0) > self.usual_loss + 0.05:
+        if queue > begun + 0.25 * QUEUE or (self._stats.loss() or 0.0) > self.usual_loss + 0.05:
             self._jump = None
             return False
         if now - at >= JUMP:
             self._jump = None
-            self._gauge.rebase()
+            self._stats.rebase()
         return True
 
     def _congested(self, queue: float, now: float) -> None:
-        delivered = self._gauge.delivered()
+        delivered = self._stats.delivered()
         if delivered is None:
             return
         before = self._draining
-        if before is not None and queue < 1.1 * before and (self._gauge.loss() or 0.0) < 0.05:
-            self._futile += 1
-            if self._futile >= FUTILE:
-                self._futile, self._draining, self._emptying = 0, None, False
-                self._gauge.rebase()
+        if before is not None and queue < 1.1 * before and (self._stats.loss() or 0.0) < 0.05:
+            self._useless_cuts += 1
+            if self._useless_cuts >= MAX_USELESS_CUTS:
+                self._useless_cuts, self._draining, self._emptying = 0, None, False
+                self._stats.rebase()
                 return
         else:
-            self._futile = 0
+            self._useless_cuts = 0
         self._trial = None
         self._draining = queue
         self._drains_since = now
@@ -223,36 +225,36 @@ class LineEstimator:
         self._quiet_until = now + min(3.0, self.round_trip + queue + 0.5)
 
     def _lower(self, limit: float, now: float) -> None:
-        if now - self._raised_at < LASTING:
+        if now - self._raised_at < STABLE_AFTER:
             self._wait = min(MAX_WAIT, self._wait * 2)  # the last rise was too much
             self._raised_at = float("-inf")
         self.limit = max(FLOOR, limit if self.limit is None else min(limit, self.limit))
-        self._calm_since = self._lowered_at = now
-        self._leaping = False
-        self._gauge.forget_loss()
+        self._stable_since = self._lowered_at = now
+        self._fast_probing = False
+        self._stats.forget_loss()
 
-    def _look_at_loss(self, now: float) -> None:
-        loss = self._gauge.loss()
+    def _check_loss(self, now: float) -> None:
+        loss = self._stats.loss()
         if loss is None:
             return
         trial = self._trial
         if trial is not None:
             if now >= trial.until:
                 self._trial = None
-                self._calm_since = now
+                self._stable_since = now
                 if loss > 0.6 * trial.loss:  # sending less did not help: radio, not congestion
                     self.usual_loss = max(loss, self.usual_loss)
                     self.limit = trial.before
             return
         if loss <= self.usual_loss * 1.5 + HEAVY_LOSS:
-            self.usual_loss += (loss - self.usual_loss) * LEARN
+            self.usual_loss += (loss - self.usual_loss) * LOSS_WEIGHT
         else:
-            delivered = self._gauge.delivered()
+            delivered = self._stats.delivered()
             if delivered is not None:
                 before = self.limit
                 # Bursts of a radio line look like congestion now and then: that alone starves
                 # nobody, unless hardly anything passes.
-                least = LOSS_FLOOR if loss < HOPELESS else FLOOR
+                least = LOSS_FLOOR if loss < EXTREME_LOSS else FLOOR
                 self._lower(max(least, CUT * delivered), now)
                 self._trial = _Trial(loss, before, now + self.round_trip + TRIAL)
                 self._quiet_until = now + self.round_trip + 0.3
@@ -266,13 +268,18 @@ class LineEstimator:
             # Nobody speaks, and without a packet no answer can come: pictures have to ask.
             self.stalled, self._heard, self._sent_since = False, now, 0
         silent = self._heard is not None and now - self._heard > STALL + self.round_trip
-        if silent and self._sent_since >= BUSY and not self.stalled and now >= self._excused_until:
+        if (
+            silent
+            and self._sent_since >= STALL_PACKETS
+            and not self.stalled
+            and now >= self._local_delay_until
+        ):
             self.stalled = True
             self.probe = None
             self._trial = None
         if self.probe is not None:
             self._judge_probe(now)
-        if now - max(self._calm_since, self._raised_at) > LASTING:
+        if now - max(self._stable_since, self._raised_at) > STABLE_AFTER:
             self._wait = FIRST_WAIT
 
     # Probes
@@ -289,10 +296,10 @@ class LineEstimator:
         if self.limit >= need * MARGIN:
             self.limit = None
             return None
-        if now - self._calm_since < self._wait:
+        if now - self._stable_since < self._wait:
             return None
-        leap = FAR_LEAP if self.round_trip > FAR else LEAP
-        factor = leap if self._leaping else STEP
+        leap = FAR_FAST_STEP if self.round_trip > FAR else FAST_STEP
+        factor = leap if self._fast_probing else STEP
         return min(self.limit * factor, need * MARGIN * 1.05)
 
     def begin_probe(self, target: float, first: int, now: float) -> Probe:
@@ -313,14 +320,14 @@ class LineEstimator:
             self._quiet_until = now + self.round_trip
             return
         self._unknown = False
-        self._leaping = verdict.passed
+        self._fast_probing = verdict.passed
         if verdict.passed:
             self.limit = max(self.limit, min(verdict.rate, probe.target))
             self._raised_at = now
             self._wait = FIRST_WAIT  # it has become wider: should the next one fail by chance
             self._quiet_until = now + 0.1
             return  # calm as before: the next one at once
-        self._calm_since = now
+        self._stable_since = now
         self._draining = float("inf")
         self._drains_since = now
         self._wait = min(MAX_WAIT, self._wait * 1.5)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import secrets
 from collections.abc import Callable, Set
 
+from signaling.load_shedding import ShedLevel
 from signaling.sfu import media_path, twcc
 from signaling.sfu.allocator import (
     LayerState,
@@ -12,29 +13,28 @@ from signaling.sfu.allocator import (
     allocate,
     rate,
 )
-from signaling.sfu.bandwidth import Estimator
-from signaling.sfu.congestion import LineEstimator
+from signaling.sfu.congestion import BandwidthEstimator
 from signaling.sfu.downtrack import DownTrack
 from signaling.sfu.pacing import Pacer
-from signaling.sfu.red import Repeating
-from signaling.sfu.sent import SentLog
-from signaling.sfu.taken import Taken
+from signaling.sfu.preferences import OFF, VideoPreference
+from signaling.sfu.red import RedPolicy
+from signaling.sfu.remb import RembEstimator
+from signaling.sfu.send_history import SendHistory
+from signaling.sfu.subscription import Subscription
 from signaling.sfu.tracks import UpTrack
-from signaling.sfu.wishes import OFF, Wish
-from signaling.strain import Yield
 from signaling.wire import rtcp
 
 CHOOSE_INTERVAL = 0.1  # seconds between looks at liveness and bandwidth
-REST = 0.5  # seconds without upkeep on a wide line on which nothing changes
-LONG_REST = 1.5  # the same while pictures give way
-AGAIN = 0.5  # seconds after which frames a second and what they cost count anew
+IDLE = 0.5  # seconds without upkeep on a wide line on which nothing changes
+LONG_IDLE = 1.5  # the same while pictures give way
+REALLOCATE_INTERVAL = 0.5  # seconds after which frames a second and what they cost count anew
 REPORT_INTERVAL = 0.2  # seconds in which the publishers' clocks are gathered, to leave together
 REPORTS = 40  # sender reports in one packet
-TOO_MUCH = 1.3  # times the budget, above which a layer is stopped before the smaller one has come
+OVERSHOOT = 1.3  # times the budget, above which a layer is stopped before the smaller one has come
 LONG_ROUTE = 0.1  # seconds of round trip from which a first picture must not wait for a repair
-FIRST_LOOK = 0.4  # seconds, beyond a round trip, that a picture on a long route stays small
-LINGERS = 5.0  # seconds of others' speech until somebody counts as a listener again
-TELL_PAUSED = 1.0  # seconds a picture must be paused before the client is told
+SMALL_START = 0.4  # seconds, beyond a round trip, that a picture on a long route stays small
+SPEAKER_HOLD = 5.0  # seconds of others' speech until somebody counts as a listener again
+PAUSE_NOTICE_DELAY = 1.0  # seconds a picture must be paused before the client is told
 
 
 class Downlink:
@@ -49,21 +49,21 @@ class Downlink:
     def __init__(self, send: Callable[[bytes], None], send_rtcp: Callable[[bytes], None]) -> None:
         self._send = send
         self._send_rtcp = send_rtcp
-        self._entries: dict[str, Taken] = {}
+        self._entries: dict[str, Subscription] = {}
         self._by_ssrc: dict[int, DownTrack] = {}
         self._ssrcs: set[int] = set()
-        self._log = SentLog()
+        self._log = SendHistory()
         self._reader = media_path.feedback(self._log, send)
-        self._line = LineEstimator()
-        self._reported = Estimator()  # for clients without transport-wide feedback
+        self._estimator = BandwidthEstimator()
+        self._remb = RembEstimator()  # for clients without transport-wide feedback
         self._pacer = Pacer()
-        self._repeating = Repeating()
+        self._red_policy = RedPolicy()
         self._speaking: Set[str] = frozenset()
         self._heard: dict[str, float] = {}  # when those who speak were last heard
         self._spoke: Set[str] = frozenset()  # of them, who is not to give way
-        self._yields = Yield.NOTHING
+        self._yields = ShedLevel.NONE
         self._next_choice = self._next_report = 0.0
-        self._told: list[DownTrack] = []  # whose publishers' clocks are to be passed on
+        self._pending_reports: list[DownTrack] = []  # whose publishers' clocks are to be passed on
         self._octets = 0
         self._octets_at = 0.0
         self._sending = 0.0
@@ -75,7 +75,7 @@ class Downlink:
         self._settled: tuple[object, ...] | None = None  # what the choice that holds was made from
         self._settled_at = 0.0
         self._by_frames = False  # a wish depends on how many frames a second there are
-        self.rests_until = 0.0  # before which `tick` has nothing to do
+        self.idle_until = 0.0  # before which `tick` has nothing to do
         self.unlimited = False
         self.ready = False
         self.late = False  # media wait for a processor
@@ -93,11 +93,11 @@ class Downlink:
         ssrc = self._fresh_ssrc()
         rtx_ssrc = self._fresh_ssrc() if source.kind == "video" else 0
         down = DownTrack(source, ssrc, self._send, self._log, rtx_ssrc)
-        down.repeats = self._repeating.on
-        down.on_told = self._told.append
-        self._entries[source.sid] = entry = Taken(down, Wish(), sizes)
-        entry.wanted = entry.wish.layer(len(entry.down.source.layers), entry.sizes)
-        source.watch(self._unsettle)
+        down.send_red = self._red_policy.on
+        down.on_report_pending = self._pending_reports.append
+        self._entries[source.sid] = entry = Subscription(down, VideoPreference(), sizes)
+        entry.wanted = entry.preference.layer(len(entry.down.source.layers), entry.sizes)
+        source.watch(self._invalidate)
         self._by_ssrc[ssrc] = down
         return down
 
@@ -118,7 +118,7 @@ class Downlink:
         entry = self._entries.pop(track_sid, None)
         if entry is not None:
             self._by_ssrc.pop(entry.down.ssrc, None)
-            entry.down.source.ignore(self._unsettle)
+            entry.down.source.ignore(self._invalidate)
             entry.down.close()
 
     def bind(
@@ -133,37 +133,37 @@ class Downlink:
         entry = self._entries.get(track_sid)
         if entry is not None and not entry.down.bound:
             entry.down.bind(payload_type, extensions, redundant, rtx)
-            self._unsettle()
+            self._invalidate()
             self._next_choice = 0.0
 
-    def wish(self, track_sid: str, wish: Wish) -> None:
+    def set_preference(self, track_sid: str, preference: VideoPreference) -> None:
         entry = self._entries.get(track_sid)
         if entry is not None:
-            entry.wish = wish
-            entry.wanted = entry.wish.layer(len(entry.down.source.layers), entry.sizes)
-            self._by_frames = any(entry.wish.frames for entry in self._entries.values())
-            self._unsettle()
+            entry.preference = preference
+            entry.wanted = entry.preference.layer(len(entry.down.source.layers), entry.sizes)
+            self._by_frames = any(entry.preference.frames for entry in self._entries.values())
+            self._invalidate()
             self._next_choice = 0.0
 
-    def _unsettle(self) -> None:
+    def _invalidate(self) -> None:
         """Something that the choice depends on has changed."""
         self._settled = None
-        self.rests_until = 0.0
+        self.idle_until = 0.0
 
     def speaking(self, track_sids: Set[str]) -> None:
         """The tracks of those who speak: served before the others when bandwidth is short."""
         if self._yields and track_sids != self._speaking:
-            self.rests_until = 0.0
+            self.idle_until = 0.0
         self._speaking = track_sids
 
-    def give_way(self, yields: Yield, late: bool, now: float) -> None:
+    def set_load(self, shed_level: ShedLevel, late: bool, now: float) -> None:
         """What the machine cannot do; `late`: what the line seems to delay may have waited here."""
         self.late = late
-        if late and yields:
-            self._line.excuse(now)
-        if yields != self._yields:
-            self._yields = yields
-            self._unsettle()
+        if late and shed_level:
+            self._estimator.note_local_delay(now)
+        if shed_level != self._yields:
+            self._yields = shed_level
+            self._invalidate()
             self._next_choice = 0.0
 
     def wanted(self, track_sid: str) -> int:
@@ -185,8 +185,8 @@ class Downlink:
                 down = self._by_ssrc.get(item.ssrc)
                 if down is not None:
                     down.on_report(item, now)
-                    if down.source.kind == "video" and not self._line.trusted(now):
-                        self._reported.on_loss(item.lost, self._sending, now)
+                    if down.source.kind == "video" and not self._estimator.trusted(now):
+                        self._remb.on_loss(item.lost, self._sending, now)
             case rtcp.Nack():
                 down = self._by_ssrc.get(item.ssrc)
                 # Pictures repeated to everybody would keep us behind; they are asked for again.
@@ -197,71 +197,71 @@ class Downlink:
                 down = self._by_ssrc.get(item.ssrc)
                 if down is not None:
                     down.on_keyframe_request()
-                    down.source.kick(now)
+                    down.source.request_keyframes(now)
             case rtcp.Estimate():
-                self._reported.on_estimate(item.bitrate, self._sending, now)
+                self._remb.on_estimate(item.bitrate, self._sending, now)
             case rtcp.SenderReport():
                 pass
             case _:
                 raise AssertionError(f"unknown feedback {item!r}")
-        if self._line.limit is not None or self._reported.limit is not None:
-            self.rests_until = 0.0
+        if self._estimator.limit is not None or self._remb.limit is not None:
+            self.idle_until = 0.0
 
     def _catch_up(self) -> None:
         """With the feedback that stayed in native code while the line was calm."""
         if self._reader is not None and (gathered := self._reader.take()) is not None:
-            self._line.on_summary(*gathered)
+            self._estimator.on_summary(*gathered)
 
-    def _rest(self, now: float) -> None:
-        self.rests_until = now + (LONG_REST if self._yields and not self.unlimited else REST)
-        ceiling = None if self.worst_loss else self._line.calm_below(now)
+    def _go_idle(self, now: float) -> None:
+        self.idle_until = now + (LONG_IDLE if self._yields and not self.unlimited else IDLE)
+        ceiling = None if self.worst_loss else self._estimator.stable_below(now)
         if self._reader is not None and ceiling is not None:
-            self._reader.gather(ceiling, self._line.latest)
+            self._reader.gather(ceiling, self._estimator.latest)
 
     def _on_feedback(self, body: bytes, now: float) -> None:
         self._catch_up()
-        line = self._line
-        if self._reader is not None and line.probe is None:
-            told = self._reader.read(body, line.latest)
+        estimator = self._estimator
+        if self._reader is not None and estimator.probe is None:
+            told = self._reader.read(body, estimator.latest)
             if told is not None:
-                line.on_summary(told, now)
+                estimator.on_summary(told, now)
                 return
         feedback = twcc.decode(body)
         if feedback is not None:
-            line.on_outcomes(self._log.outcomes(feedback), now)
+            estimator.on_outcomes(self._log.outcomes(feedback), now)
 
     def tick(self, now: float) -> None:
         """Every 50 ms."""
-        if now < self.rests_until:
+        if now < self.idle_until:
             return
         self._catch_up()
         if now - self._octets_at >= 1.0:
-            self._take_stock(now)
+            self._update_stats(now)
         if self._long_route:
             for entry in self._entries.values():
                 entry.down.double(now)
         self._pacer.run(now)
         following = self._log.counter[0]
-        self._line.tick(following - self._counted, now)
+        self._estimator.tick(following - self._counted, now)
         self._counted = following
         if self.ready and not self.unlimited:
-            self._try_for_more(now)
+            self._probe(now)
         if now >= self._next_report:
             self._next_report = now + REPORT_INTERVAL
-            self._pass_clocks_on(now)
+            self._send_sender_reports(now)
         if now >= self._next_choice:
             self._next_choice = now + CHOOSE_INTERVAL
-            self._reported.tick(now)
+            self._remb.tick(now)
             self.choose(now)
             if self._settled is not None and self._pacer.rate is None:
-                self._rest(now)
+                self._go_idle(now)
 
-    def _take_stock(self, now: float) -> None:
+    def _update_stats(self, now: float) -> None:
         """Each second."""
         octets, loss, round_trip = 0, 0.0, 0.0
         for down in self._by_ssrc.values():
             octets += down.octets
-            down.hope_for_less()
+            down.standby_on_lower()
             if down.loss > loss:
                 loss = down.loss
             if down.round_trip > round_trip:
@@ -270,22 +270,22 @@ class Downlink:
         self._octets, self._octets_at = octets, now
         self.worst_loss, self.round_trip = loss, round_trip or self.round_trip
 
-    def _pass_clocks_on(self, now: float) -> None:
-        told = (down.take_report(now) for down in self._told)
+    def _send_sender_reports(self, now: float) -> None:
+        told = (down.take_report(now) for down in self._pending_reports)
         reports = [report for report in told if report is not None]
-        self._told.clear()
+        self._pending_reports.clear()
         for at in range(0, len(reports), REPORTS):
             self._send_rtcp(b"".join(reports[at : at + REPORTS]))
 
-    def _try_for_more(self, now: float) -> None:
+    def _probe(self, now: float) -> None:
         """Runs the probe of the line, if one is due."""
-        line, log = self._line, self._log
-        if line.probe is None:
-            target = line.probe_due(self._need, now)
+        estimator, log = self._estimator, self._log
+        if estimator.probe is None:
+            target = estimator.probe_due(self._need, now)
             if target is None:
                 return
-            line.begin_probe(target, log.counter[0], now)
-        probe = line.probe
+            estimator.begin_probe(target, log.counter[0], now)
+        probe = estimator.probe
         if probe is None or probe.finish(log.counter[0], now):
             return
         missing = probe.due(log.octets_since(probe.first), now)
@@ -297,32 +297,34 @@ class Downlink:
         """bit/s to divide, None if nothing says that the line is narrow."""
         if self.unlimited:
             return None
-        return self._line.budget if self._line.trusted(now) else self._reported.limit
+        return self._estimator.budget if self._estimator.trusted(now) else self._remb.limit
 
     def choose(self, now: float) -> None:
         """Aims every bound track at the layer it should now have."""
         if not self.ready:
             return
         budget = self.budget(now)
-        loss = self._line.loss if self._line.trusted(now) else self.worst_loss
-        if self._repeating.on != self._repeating.look(loss, budget, now):
+        loss = self._estimator.loss if self._estimator.trusted(now) else self.worst_loss
+        if self._red_policy.on != self._red_policy.update(loss, budget, now):
             self._settled = None
             for entry in self._entries.values():
-                entry.down.repeats = self._repeating.on
+                entry.down.send_red = self._red_policy.on
         self._pacer.rate = budget
         speaking = self._speaking if budget is not None else None
         if self._yields:
             self._note_speakers(now)
-        basis = (budget, self._line.lossy, speaking, self._yields and self._spoke)
+        basis = (budget, self._estimator.lossy, speaking, self._yields and self._spoke)
         measured = budget is not None or self._by_frames
-        if basis == self._settled and not (measured and now - self._settled_at >= AGAIN):
+        if basis == self._settled and not (
+            measured and now - self._settled_at >= REALLOCATE_INTERVAL
+        ):
             return  # most of the time nothing has changed
         entries = self._entries.values()
         before = [entry.shown for entry in entries]
         if budget is None:
-            self._choose_freely(now)
+            self._choose_unlimited(now)
         else:
-            self._divide(budget, now)
+            self._allocate(budget, now)
         # What is shown weighs in the next choice, and a pause is told after a while.
         settled = budget is None or all(map(_same, before, (entry.shown for entry in entries)))
         settled = settled and all(e.paused or e.short_since is None for e in entries)
@@ -335,9 +337,9 @@ class Downlink:
         """Two who talk with each other both stay in sight, and who spoke last does in a silence."""
         self._heard |= dict.fromkeys(self._speaking, now)
         last = max(self._heard.values(), default=now)
-        self._spoke = frozenset(sid for sid, at in self._heard.items() if last - at < LINGERS)
+        self._spoke = frozenset(sid for sid, at in self._heard.items() if last - at < SPEAKER_HOLD)
 
-    def _wishes(self, now: float) -> list[tuple[str, Taken, int]]:
+    def _requested_layers(self, now: float) -> list[tuple[str, Subscription, int]]:
         """Aims all sound, ends the pictures that are not wished for, and returns the others, each
         with the layer wished for: on a line that loses much always the smallest, on a long
         one the smallest first; less where the machine cannot keep up."""
@@ -348,48 +350,48 @@ class Downlink:
                 continue
             heard = track_sid in self._spoke or down.source.screen
             if down.source.kind == "audio":
-                down.aim(None if entry.wish.disabled else down.sound)
+                down.set_target(None if entry.preference.disabled else down.audio_layer)
             elif entry.wanted == OFF:
                 self._show(track_sid, entry, None, None, now)
             elif self.unlimited:
                 found.append((track_sid, entry, self._yields.cap(entry.wanted)))
-            elif self._yields >= Yield.PICTURES and not heard:
+            elif self._yields >= ShedLevel.SPEAKERS_ONLY and not heard:
                 self._note_paused(track_sid, entry, True, now)
                 self._show(track_sid, entry, None, None, now)
             else:
-                yields = self._yields > (Yield.LISTENERS if heard else Yield.NOTHING)
-                small = self._line.lossy or yields or self._opening(entry, now)
+                shed_level = self._yields > (ShedLevel.SMALL_LISTENERS if heard else ShedLevel.NONE)
+                small = self._estimator.lossy or shed_level or self._opening(entry, now)
                 small = small and not down.source.muted
                 found.append((track_sid, entry, 0 if small else entry.wanted))
         return found
 
-    def _choose_freely(self, now: float) -> None:
+    def _choose_unlimited(self, now: float) -> None:
         """Everything as wished."""
         self._need = float("inf")  # what a budget will have to suffice for is not known yet
         self._pacer.run(now)  # before anything newer goes out
-        for track_sid, entry, wanted in self._wishes(now):
+        for track_sid, entry, wanted in self._requested_layers(now):
             if entry.short_since is not None or entry.paused:
                 self._note_paused(track_sid, entry, False, now)
             self._show(track_sid, entry, Option(*entry.best(wanted, now), 0.0), None, now)
-            entry.down.hope(wanted)
+            entry.down.standby(wanted)
 
-    def _grows(self, entry: Taken, now: float) -> bool:
+    def _grows(self, entry: Subscription, now: float) -> bool:
         source = entry.down.source
         return entry.shown is not None and not source.muted and self._opening(entry, now)
 
-    def _opening(self, entry: Taken, now: float) -> bool:
+    def _opening(self, entry: Subscription, now: float) -> bool:
         """Whether a picture is only about to be seen, over a route on which repairs take long."""
         began = entry.down.began
-        waits = FIRST_LOOK + self.round_trip
+        waits = SMALL_START + self.round_trip
         return self._long_route and (began is None or now - began < waits)
 
-    def _divide(self, budget: float, now: float) -> None:
+    def _allocate(self, budget: float, now: float) -> None:
         """As much as fits."""
         demands = [
             entry.demand(wanted, track_sid in self._speaking, now)
-            for track_sid, entry, wanted in self._wishes(now)
+            for track_sid, entry, wanted in self._requested_layers(now)
         ]
-        audio = sum(entry.sound_rate(now) for entry in self._entries.values())
+        audio = sum(entry.audio_rate(now) for entry in self._entries.values())
         self._need = audio + sum(demand.options[-1].cost for demand in demands)
         chosen = allocate(demands, budget, audio)
         for demand in demands:
@@ -399,13 +401,13 @@ class Downlink:
             option = None if index is None else demand.options[index]
             self._show(demand.track_sid, entry, option, budget, now)
 
-    def _note_paused(self, track_sid: str, entry: Taken, short: bool, now: float) -> None:
+    def _note_paused(self, track_sid: str, entry: Subscription, short: bool, now: float) -> None:
         if not short:
             entry.short_since = None
         elif entry.short_since is None:
             entry.short_since = now
         since = entry.short_since
-        paused = since is not None and now - since >= TELL_PAUSED
+        paused = since is not None and now - since >= PAUSE_NOTICE_DELAY
         if paused != entry.paused:
             entry.paused = paused
             self.on_paused(track_sid, paused)
@@ -413,21 +415,21 @@ class Downlink:
     def _show(
         self,
         track_sid: str,
-        entry: Taken,
+        entry: Subscription,
         option: Option | None,
         budget: float | None,
         now: float,
     ) -> None:
         down = entry.down
-        if option is None and entry.wish.disabled:
+        if option is None and entry.preference.disabled:
             self._note_paused(track_sid, entry, False, now)
         entry.shown = option
         before = down.target
         down.pacer = self._pacer if budget is not None else None
         if budget is not None:
-            down.hope(OFF)
+            down.standby(OFF)
         if option is None:
-            down.aim(None)
+            down.set_target(None)
             return
         down.temporal.wanted = option.temporal
         layer = down.source.layers[option.layer]
@@ -436,11 +438,11 @@ class Downlink:
             budget is not None
             and current is not None
             and current.index > option.layer
-            and rate(LayerState(True, current.bitrate), current.index) > TOO_MUCH * budget
+            and rate(LayerState(True, current.bitrate), current.index) > OVERSHOOT * budget
         )
-        down.aim(layer, at_once)
+        down.set_target(layer, at_once)
         if down.target is not None and down.target is not before:
-            down.source.kick(now)
+            down.source.request_keyframes(now)
 
     def close(self) -> None:
         for track_sid in list(self._entries):

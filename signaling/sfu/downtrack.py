@@ -6,23 +6,25 @@ from collections.abc import Callable
 
 from signaling.sfu import media_path
 from signaling.sfu.codecs import Vp8Descriptor
+from signaling.sfu.fanout import HEAD, PADDING
 from signaling.sfu.pacing import Pacer
-from signaling.sfu.relay import HEAD, PADDING
-from signaling.sfu.repeats import HOPELESS, TWICE, Requests
-from signaling.sfu.sent import OVERHEAD, SentLog
+from signaling.sfu.preferences import OFF
+from signaling.sfu.retransmission import DUPLICATE_AFTER, KEYFRAME_AFTER, RetransmissionLimiter
+from signaling.sfu.send_history import OVERHEAD, SendHistory
 from signaling.sfu.tracks import RING, STALE, Layer, SenderClock, UpTrack
-from signaling.sfu.wishes import OFF
 from signaling.wire import rtcp, rtp
 from signaling.wire.rtp import Packet
 
 SOUND_INTERVAL = 0.02  # seconds of sound in a packet
 # Packets of sound, and as many as a round trip holds, that are repeated. What a longer silence lost
 # would be played before all that follows, which then is late for seconds.
-FRESH = 10
+MAX_AUDIO_AGE = 10
 # Streams begin in the lower half of the numbers. A receiver takes the first that it gets for one
 # before any wrap (RFC 3711 §3.3.1); if those before a wrap are lost, it decrypts nothing more.
 MAX_FIRST = 0x7FFF
-DOUBLED = 0.15  # seconds from the first packet on: the first picture and what leads on from it
+DUPLICATE_WINDOW = (
+    0.15  # seconds from the first packet on: the first picture and what leads on from it
+)
 PASSED_ON = (rtp.AUDIO_LEVEL, rtp.ABS_CAPTURE_TIME, rtp.DEPENDENCY)
 
 
@@ -39,7 +41,7 @@ class DownTrack:
         source: UpTrack,
         ssrc: int,
         send: Callable[[bytes], None],
-        log: SentLog,
+        log: SendHistory,
         rtx_ssrc: int = 0,
     ) -> None:
         self.source = source
@@ -48,7 +50,7 @@ class DownTrack:
         self.payload_type = 0
         self.current: Layer | None = None
         self.target: Layer | None = None
-        self._hoped: list[Layer] = []
+        self._standby_layers: list[Layer] = []
         self._overdue: Layer | None = None
         self.loss = 0.0
         self.round_trip = 0.0
@@ -61,17 +63,19 @@ class DownTrack:
         self.temporal = self.outlet.temporal
         self._state = self.outlet.state
         self._pacer: Pacer | None = None
-        self._requests = Requests(RING[source.kind])
+        self._limiter = RetransmissionLimiter(RING[source.kind])
         self._waiting: set[int] = set()  # numbers whose retransmission waits for the pacer
         self._log = log
         self._transport_cc = self._send_time = 0
         self._passed: list[tuple[int, int]] = []
         self._redundant = 0  # the payload type of repetitions, if it takes them
-        self.repeats = False
+        self.send_red = False
         self._clock: SenderClock | None = None
         self._source_ssrc: int | None = None
-        self._told: tuple[int, int] | None = None  # the publisher's clock, not passed on yet
-        self.on_told: Callable[[DownTrack], None] = lambda down: None
+        self._pending_report: tuple[int, int] | None = (
+            None  # the publisher's clock, not passed on yet
+        )
+        self.on_report_pending: Callable[[DownTrack], None] = lambda down: None
         self._reports: dict[int, float] = {}
 
     @property
@@ -92,7 +96,7 @@ class DownTrack:
         if pacer is not self._pacer:
             self._pacer = pacer
             if self.current is not None:
-                self.current.sort(self)
+                self.current.reroute(self)
 
     def bind(
         self,
@@ -126,7 +130,7 @@ class DownTrack:
         self._send_time = 0 if self._transport_cc else ours.get(rtp.ABS_SEND_TIME, 0)
         self._configure(payload_type)
         if rtx is not None and 0 <= rtx < 128 and self.rtx_ssrc:
-            self.outlet.repeat_by(self.rtx_ssrc, rtx, self.rtx_ssrc & MAX_FIRST)
+            self.outlet.enable_rtx(self.rtx_ssrc, rtx, self.rtx_ssrc & MAX_FIRST)
             self._by_rtx = True
         self.bound = True
 
@@ -135,13 +139,13 @@ class DownTrack:
         self.outlet.configure(payload_type, self._passed, self._send_time, self._transport_cc)
 
     @property
-    def sound(self) -> Layer:
+    def audio_layer(self) -> Layer:
         """Of an audio track: the form of its stream that this subscriber is to get."""
         red = self.source.red
-        whole = self._redundant and self.repeats and red is not None
+        whole = self._redundant and self.send_red and red is not None
         return red.whole if whole and red is not None else self.source.layers[0]
 
-    def aim(self, layer: Layer | None, at_once: bool = False) -> None:
+    def set_target(self, layer: Layer | None, at_once: bool = False) -> None:
         """Takes `layer` from its next keyframe on; None stops at once.
 
         `at_once` stops the present layer too: it is more than the line can take.
@@ -154,47 +158,49 @@ class DownTrack:
             self.target.detach(self)
         self.target = layer
         if layer is None:
-            self.hope(OFF)
+            self.standby(OFF)
             self._stop()
         elif layer is not self.current:
-            if layer in self._hoped:
-                self._hoped.remove(layer)
+            if layer in self._standby_layers:
+                self._standby_layers.remove(layer)
                 layer.detach(self)
             layer.attach(self)
 
-    def hope(self, wanted: int) -> None:
+    def standby(self, wanted: int) -> None:
         """Takes a layer above the target, up to `wanted`, from its first keyframe on: one that
         begins only because it was asked for would else be waited for twice."""
         above = self.target.index + 1 if self.target is not None else 0
-        self._hope(self.source.layers[above : wanted + 1])
+        self._set_standby(self.source.layers[above : wanted + 1])
 
-    def hope_for_less(self) -> None:
+    def standby_on_lower(self) -> None:
         """To be called each second. Not every publisher sends keyframes when asked: once the target
         has kept us waiting, any layer better than the present one will do meanwhile."""
         awaited = self.target if self.target is not self.current else None
         if awaited is not None and awaited is self._overdue and self._pacer is None:
             below = self.current.index + 1 if self.current is not None else 0
-            above = [layer for layer in self._hoped if layer.index > awaited.index]
-            self._hope([*self.source.layers[below : awaited.index], *above])
+            above = [layer for layer in self._standby_layers if layer.index > awaited.index]
+            self._set_standby([*self.source.layers[below : awaited.index], *above])
         self._overdue = awaited
 
-    def _hope(self, layers: list[Layer]) -> None:
+    def _set_standby(self, layers: list[Layer]) -> None:
         """The present layer needs none: it goes on by itself when its packets come again."""
         layers = [layer for layer in layers if layer is not self.current]
-        for layer in self._hoped:
+        for layer in self._standby_layers:
             if layer not in layers:
                 layer.detach(self)
         for layer in layers:
-            if layer not in self._hoped:
-                layer.hope(self)
-        self._hoped = layers
+            if layer not in self._standby_layers:
+                layer.standby(self)
+        self._standby_layers = layers
 
-    def _come_to(self, layer: Layer) -> None:
+    def _switched_to(self, layer: Layer) -> None:
         """A keyframe of the target or of a layer hoped for has come; better ones still may."""
-        for other in self._hoped:
+        for other in self._standby_layers:
             if other.index < layer.index:
                 other.detach(self)
-        self._hoped = [other for other in self._hoped if other.index > layer.index]
+        self._standby_layers = [
+            other for other in self._standby_layers if other.index > layer.index
+        ]
         target = self.target
         if target is not None and target.index < layer.index:
             target.detach(self)
@@ -225,7 +231,7 @@ class DownTrack:
         self, layer: Layer, packet: Packet, seq: int, vp8: Vp8Descriptor | None, now: float
     ) -> None:
         self._forget_waiting()
-        self._come_to(layer)
+        self._switched_to(layer)
         clock = self.current.clock if self.current is not None else self._clock
         if self.current is not None and self.current is not layer:
             self.current.detach(self)
@@ -238,12 +244,12 @@ class DownTrack:
         elif layer.ssrc != self._source_ssrc:
             offset = self._map_time(layer, clock, packet.timestamp, now)
         if self._redundant:
-            self._change_form(layer)
+            self._switch_red(layer)
         self.current = layer
         self._source_ssrc = layer.ssrc
-        self.outlet.enter(layer.relay, packet, seq, offset, vp8)
+        self.outlet.enter(layer.fanout, packet, seq, offset, vp8)
 
-    def _change_form(self, layer: Layer) -> None:
+    def _switch_red(self, layer: Layer) -> None:
         """Repetitions and plain sound have different payload types."""
         red = self.source.red
         if red is not None:
@@ -295,16 +301,16 @@ class DownTrack:
 
     def report(self, ntp: int, timestamp: int) -> None:
         """Notes the publisher's clock, in this stream's timestamps."""
-        if self._told is None:
-            self.on_told(self)
-        self._told = ntp, timestamp + self._state.time_offset & 0xFFFFFFFF
+        if self._pending_report is None:
+            self.on_report_pending(self)
+        self._pending_report = ntp, timestamp + self._state.time_offset & 0xFFFFFFFF
 
     def take_report(self, now: float) -> bytes | None:
         """The sender report that passes the publisher's clock on, if it has told any since."""
-        told, self._told = self._told, None
-        if told is None or not self.packets:
+        pending, self._pending_report = self._pending_report, None
+        if pending is None or not self.packets:
             return None
-        ntp, stamp = told
+        ntp, stamp = pending
         self._reports[ntp >> 16 & 0xFFFFFFFF] = now
         while len(self._reports) > 4:
             del self._reports[next(iter(self._reports))]
@@ -318,20 +324,20 @@ class DownTrack:
 
     def on_nack(self, seqs: tuple[int, ...], now: float) -> None:
         sound, newest = self.source.kind == "audio", self._state.last_seq
-        useful = min(STALE, FRESH + round(self.round_trip / SOUND_INTERVAL))
+        useful = min(STALE, MAX_AUDIO_AGE + round(self.round_trip / SOUND_INTERVAL))
         for seq in seqs:
             if sound and newest - seq & 0xFFFF > useful:
                 continue
             size = self.outlet.kept(seq)
-            times = self._requests.ask(seq, now, self.round_trip) if size >= 0 else 0
+            times = self._limiter.ask(seq, now, self.round_trip) if size >= 0 else 0
             if times and seq not in self._waiting:
                 self._waiting.add(seq)
                 # A narrow line needs its room for other things.
-                for _ in range(2 if times >= TWICE and self._pacer is None else 1):
+                for _ in range(2 if times >= DUPLICATE_AFTER and self._pacer is None else 1):
                     self._pace(size, lambda at, seq=seq: self._resend(seq, at), now)  # type: ignore[misc]
-            if times == HOPELESS and not sound:
+            if times == KEYFRAME_AFTER and not sound:
                 self.on_keyframe_request()
-                self.source.kick(now)
+                self.source.request_keyframes(now)
 
     def _resend(self, seq: int, now: float) -> None:
         self._waiting.discard(seq)
@@ -343,7 +349,7 @@ class DownTrack:
 
     def double(self, now: float) -> None:
         """Sends what a picture began with once more, before anybody could have missed it."""
-        if self.source.kind != "video" or self.began is None or now - self.began > DOUBLED:
+        if self.source.kind != "video" or self.began is None or now - self.began > DUPLICATE_WINDOW:
             return
         # A narrow line needs its room for other things. Under its own number a copy would look to
         # the client's feedback like a packet that came out of order.
@@ -351,7 +357,7 @@ class DownTrack:
             return
         following = self._state.last_seq + 1
         for number in range(self._doubled, following):
-            self._requests.sent_early(number & 0xFFFF, now)
+            self._limiter.sent_early(number & 0xFFFF, now)
             self._resend(number & 0xFFFF, now)
         self._doubled = following
 
@@ -362,9 +368,9 @@ class DownTrack:
             layer.needs_keyframe = True
 
     def close(self) -> None:
-        self.hope(OFF)
+        self.standby(OFF)
         if self.target is not None:
             self.target.detach(self)
         if self.current is not None:
             self.current.detach(self)
-        self.current = self.target = self._told = None
+        self.current = self.target = self._pending_report = None

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Protocol
 
-from signaling.dtls import Records
+from signaling.dtls import RecordChannel
 from signaling.sfu.native import NativeTransport
 from signaling.sfu.stun import Request
 
@@ -29,7 +29,7 @@ class Path(Protocol):
 
 
 @dataclass(slots=True)
-class Way:
+class CandidatePair:
     """A path with what its checks said; `nominated` is the last one with USE-CANDIDATE."""
 
     path: Path
@@ -51,14 +51,14 @@ class IceLite:
         self.credentials: dict[str, str] = {}
         self.ufrag = self.password = ""
         self.path: Path | None = None
-        self.addresses: dict[object, Way] = {}
-        self._way: Way | None = None  # of `path`, while it lives
+        self.addresses: dict[object, CandidatePair] = {}
+        self._pair: CandidatePair | None = None  # of `path`, while it lives
         self._relayed: dict[tuple[str, int], None] = {}
         self.last_check: float | None = None
         self.on_media: Callable[[bytes, float], None] | None = None
         self.on_path: Callable[[Path], None] = lambda path: None
         self.native: NativeTransport | None = None  # takes media straight from the port
-        self.records = Records(self._send)
+        self.records = RecordChannel(self._send)
         self.reachable = asyncio.Event()
         self._forget = forget
         self._closed = False
@@ -76,8 +76,8 @@ class IceLite:
         self._relayed[host, port] = None
         if len(self._relayed) > MAX_RELAYED:
             del self._relayed[next(iter(self._relayed))]
-        for key, way in self.addresses.items():
-            way.relayed = way.relayed or _place(key) == (host, port)
+        for key, pair in self.addresses.items():
+            pair.relayed = pair.relayed or _place(key) == (host, port)
 
     def checked(self, key: object, path: Path, check: Request, now: float) -> None:
         """Notes an authenticated check from the address `key`.
@@ -86,45 +86,45 @@ class IceLite:
         (RFC 8445 §8.1.1). Others nominate the one they use, again and again: a second nomination
         is a decision, whatever the priorities.
         """
-        way = self.addresses.get(key)
-        if way is None:
-            way = self.addresses[key] = Way(path, _place(key) in self._relayed)
-        way.heard = self.last_check = now
-        used, before = self._way, way.nominated
+        pair = self.addresses.get(key)
+        if pair is None:
+            pair = self.addresses[key] = CandidatePair(path, _place(key) in self._relayed)
+        pair.heard = self.last_check = now
+        used, before = self._pair, pair.nominated
         if check.nominates:
-            way.nominated = check
+            pair.nominated = check
         if used is None or now - used.heard > QUIET:
-            self._use(way)
-        elif check.nominates and used is not way:
+            self._use(pair)
+        elif check.nominates and used is not pair:
             decided = (
                 before is not None
                 and before.local_ufrag == check.local_ufrag
                 and before.transaction != check.transaction
             )
-            if decided or self._rank(way) >= self._rank(used):
-                self._use(way)
+            if decided or self._rank(pair) >= self._rank(used):
+                self._use(pair)
         self.reachable.set()
 
-    def _rank(self, way: Way) -> tuple[bool, int, int]:
+    def _rank(self, pair: CandidatePair) -> tuple[bool, int, int]:
         """What was nominated since the last restart comes first, then UDP, TCP, relays."""
-        check = way.nominated
+        check = pair.nominated
         if check is None:
             return False, 0, 0
-        preference = 0 if way.relayed else way.path.preference
+        preference = 0 if pair.relayed else pair.path.preference
         return check.local_ufrag == self.ufrag, preference, check.priority
 
-    def _use(self, way: Way) -> None:
-        self._way = way
-        if way.path is not self.path:
-            self.path = way.path
-            self.on_path(way.path)
+    def _use(self, pair: CandidatePair) -> None:
+        self._pair = pair
+        if pair.path is not self.path:
+            self.path = pair.path
+            self.on_path(pair.path)
 
     def lose(self, key: object) -> None:
         """An address is the client's no more; if it was in use, the best of the others is."""
-        way = self.addresses.pop(key, None)
-        if way is None or way is not self._way:
+        pair = self.addresses.pop(key, None)
+        if pair is None or pair is not self._pair:
             return
-        self._way = None
+        self._pair = None
         newest = self.last_check or 0.0
         living = [w for w in self.addresses.values() if newest - w.heard <= CONSENT]
         if living:
@@ -132,7 +132,7 @@ class IceLite:
 
     def spare(self) -> object:
         """The address, not in use, that has been silent for longest."""
-        others = [item for item in self.addresses.items() if item[1] is not self._way]
+        others = [item for item in self.addresses.items() if item[1] is not self._pair]
         return min(others, key=lambda item: item[1].heard)[0]
 
     def on_record(self, data: bytes) -> None:

@@ -9,16 +9,16 @@ from typing import Any, Protocol
 
 from signaling import native
 from signaling.sfu.codecs import Vp8Descriptor
-from signaling.sfu.native import NativeMedia, NativeOutlet, NativeRelay
+from signaling.sfu.fanout import PythonFanout, PythonOutlet
+from signaling.sfu.native import NativeFanout, NativeMedia, NativeOutlet
 from signaling.sfu.native_feedback import NativeFeedback
-from signaling.sfu.relay import PythonOutlet, PythonRelay
-from signaling.sfu.sent import SentLog
+from signaling.sfu.send_history import SendHistory
 from signaling.wire.rtp import Packet
 
 SETTING = "CHIBO_MEDIA_NATIVE"  # "0" forces the Python path
 
 
-class Relay(Protocol):
+class Fanout(Protocol):
     """The outgoing side of one incoming stream; its figures are attributes of `state`."""
 
     @property
@@ -31,7 +31,7 @@ class Relay(Protocol):
     def take_levels(self) -> list[int]: ...
 
 
-class Levels(Protocol):
+class TemporalSelector(Protocol):
     """Which temporal layers pass, as `Temporal` does it."""
 
     wanted: int
@@ -47,7 +47,7 @@ class Outlet(Protocol):
     @property
     def state(self) -> Any: ...
     @property
-    def temporal(self) -> Levels: ...
+    def temporal(self) -> TemporalSelector: ...
     def configure(
         self,
         payload_type: int,
@@ -55,10 +55,10 @@ class Outlet(Protocol):
         abs_send_time: int,
         transport_cc: int,
     ) -> None: ...
-    def repeat_by(self, ssrc: int, payload_type: int, first: int) -> None: ...
+    def enable_rtx(self, ssrc: int, payload_type: int, first: int) -> None: ...
     def enter(
         self,
-        relay: Any,
+        fanout: Any,
         packet: Packet,
         seq: int,
         time_offset: int,
@@ -83,21 +83,21 @@ def _native() -> NativeMedia | None:
     return NativeMedia(module) if module is not None else None
 
 
-def relay(codec: str, clock_rate: int, size: int) -> Relay:
+def fanout(codec: str, clock_rate: int, size: int) -> Fanout:
     found = media()
     if found is None:
-        return PythonRelay(codec, clock_rate, size)
-    return NativeRelay(found, codec, clock_rate, size)
+        return PythonFanout(codec, clock_rate, size)
+    return NativeFanout(found, codec, clock_rate, size)
 
 
-def outlet(ssrc: int, size: int, send: Callable[[bytes], None], log: SentLog) -> Outlet:
+def outlet(ssrc: int, size: int, send: Callable[[bytes], None], log: SendHistory) -> Outlet:
     found = media()
     if found is None:
         return PythonOutlet(ssrc, size, send, log)
     return NativeOutlet(found, ssrc, size, send, log)
 
 
-def feedback(log: SentLog, transport: object = None) -> NativeFeedback | None:
+def feedback(log: SendHistory, transport: object = None) -> NativeFeedback | None:
     """A quick reader of feedback about `log`; None where Python reads it."""
     found = media()
     return None if found is None else NativeFeedback(found, log, transport)

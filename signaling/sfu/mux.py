@@ -8,12 +8,12 @@ import socket
 from collections.abc import Callable
 from typing import Any
 
-from signaling.config import BUFFER
+from signaling.config import SOCKET_BUFFER
 from signaling.sfu import media_path, stun
 from signaling.sfu.addresses import HOST_UDP
 from signaling.sfu.ice import MAX_ADDRESSES, IceLite, Path
-from signaling.sfu.looks import WITHIN, Looks
 from signaling.sfu.native import NativePort, address_of, sockaddr
+from signaling.sfu.polling import MAX_LATENCY, PollScheduler
 
 log = logging.getLogger(__name__)
 
@@ -24,7 +24,7 @@ MAX_DATAGRAM = 2048
 BUSY, EMPTY = 0.004, 4
 # Batches read before anything else has its turn. With one, upkeep and signalling would get most of
 # a full machine, the port would run over, and repairing that is more upkeep still.
-IN_A_ROW = 16
+MAX_BATCHES = 16
 SO_TIMESTAMPNS = 35  # Linux; Python has no name for it
 
 
@@ -54,7 +54,7 @@ class Mux:
         self._sock: socket.socket | None = None
         self._woken = float("-inf")
         self._empty = 0
-        self.looks = Looks()
+        self.polling = PollScheduler()
         self._due = 0.0  # when the look under way was to begin
         self._emptied = clock()
         self._full = False  # the last look found a whole batch
@@ -73,7 +73,7 @@ class Mux:
         if family == socket.AF_INET6:
             sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
         for option in (socket.SO_RCVBUF, socket.SO_SNDBUF):
-            sock.setsockopt(socket.SOL_SOCKET, option, BUFFER)
+            sock.setsockopt(socket.SOL_SOCKET, option, SOCKET_BUFFER)
         if self._native is not None:
             sock.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMPNS, 1)
         try:
@@ -99,9 +99,9 @@ class Mux:
         else:
             asyncio.get_running_loop().remove_reader(sock)
             self._empty, self._due = 0, now
-            self._look()
+            self._poll()
 
-    def _look(self) -> None:
+    def _poll(self) -> None:
         """Reads what has come since the last look, and looks again while there is something."""
         sock, count = self._sock, 1
         if sock is None:
@@ -117,18 +117,20 @@ class Mux:
         if self._sock is None:
             return
         if count == BATCH:
-            loop.call_soon(self._look)
+            loop.call_soon(self._poll)
         elif self._empty < EMPTY:
             now = self._clock()
             # Only native code knows when a datagram came: senders would take a pause for jitter.
-            pause = self.looks.pause(WITHIN if self._native is None else now - self._due, now)
+            pause = self.polling.next_delay(
+                MAX_LATENCY if self._native is None else now - self._due, now
+            )
             self._due = now + pause
-            loop.call_later(pause, self._look)
+            loop.call_later(pause, self._poll)
         else:
             loop.add_reader(self._sock, self._wake)
 
     def new_agent(self) -> IceLite:
-        self.looks.hurry(self._clock())
+        self.polling.expect_handshake(self._clock())
         agent = IceLite(self._forget)
         self.listen(agent)
         return agent
@@ -144,9 +146,9 @@ class Mux:
             self._by_ufrag.pop(ufrag, None)
         for address in agent.addresses:
             self._by_address.pop(address, None)
-        self._tell_native()
+        self._sync_native()
 
-    def _tell_native(self) -> None:
+    def _sync_native(self) -> None:
         """After an address has gone: native code learns the remaining ones anew."""
         if self._native is not None:
             self._native.listen(
@@ -166,7 +168,7 @@ class Mux:
         if self._native is None:
             return self._drain(sock, self._clock())
         with self._native.media:
-            for _ in range(IN_A_ROW):
+            for _ in range(MAX_BATCHES):
                 if (count := self._drain(sock, self._clock())) < BATCH:
                     break
         return count
@@ -236,7 +238,7 @@ class Mux:
             if len(agent.addresses) > MAX_ADDRESSES:
                 self._by_address.pop(old := agent.spare(), None)
                 agent.lose(old)
-                self._tell_native()
+                self._sync_native()
             elif self._native is not None and agent.native is not None and isinstance(key, tuple):
                 self._native.add(sockaddr(key), agent.native)
         path.send(stun.success(request, host, port, password))
@@ -247,7 +249,7 @@ class Mux:
         agent = self._by_address.pop(key, None)
         if agent is not None:
             agent.lose(key)
-        self._tell_native()
+        self._sync_native()
 
     def close(self) -> None:
         if self._sock is not None:

@@ -8,7 +8,7 @@ MAX_MISSING = 250  # beyond this a keyframe is cheaper than repair
 MAX_GAP = 1000  # a jump this wide is a restart of the sender
 
 
-class Missing:
+class NackTracker:
     """Tracks gaps in extended sequence numbers; `due` says what to request now."""
 
     __slots__ = ("_tries", "highest")

@@ -1,6 +1,6 @@
 """The native media path as Python sees it: sockets, transports, relays and outlets in C.
 
-Same interfaces and same bytes as signaling/sfu/relay.py.
+Same interfaces and same bytes as signaling/sfu/fanout.py.
 """
 
 from __future__ import annotations
@@ -13,22 +13,22 @@ from types import ModuleType
 from typing import Any, NamedTuple
 from weakref import WeakValueDictionary
 
-from signaling.sfu import seal
+from signaling.sfu import srtp_encrypt
 from signaling.sfu.codecs import Vp8Descriptor
-from signaling.sfu.relay import HEAD, KEEP, MAX_PASSED
-from signaling.sfu.sent import OVERHEAD, SIZE, SentLog
+from signaling.sfu.fanout import HEAD, KEEP, MAX_PASSED
+from signaling.sfu.send_history import OVERHEAD, SIZE, SendHistory
 from signaling.sfu.temporal import ALL, level_for
 from signaling.wire.rtp import Packet
 
 Plain = Callable[[bytes, float], None]
 
 
-class Expected(NamedTuple):
+class KnownStream(NamedTuple):
     """An incoming stream and its NativeRelay; of redundant sound also the one of the whole form."""
 
     ssrc: int
     payload_type: int
-    relay: Any
+    fanout: Any
     whole: Any = None
 
 
@@ -90,7 +90,7 @@ class NativeMedia:
             index += 1
 
     def forward(
-        self, relay: NativeRelay, outlet: Any, packet: Packet, seq: int, now: float
+        self, fanout: NativeFanout, outlet: Any, packet: Packet, seq: int, now: float
     ) -> None:
         """A packet that Python has looked at, to one outlet or (NULL) to all of the relay."""
         extensions = b"".join(
@@ -101,7 +101,7 @@ class NativeMedia:
         payload = packet.payload
         self.lib.media_forward(
             self.handle,
-            relay.state,
+            fanout.state,
             outlet,
             seq,
             packet.marker,
@@ -146,9 +146,9 @@ class NativeTransport:
         self.on_rtcp: Plain = lambda data, now: None
         self.waited = 0.0  # seconds that the packet given to `on_rtp` lay in the kernel
         self.feedback: object = None  # what `state.calm` points into
-        self._seal: object = None  # what `state.seal` points into
+        self._cipher: object = None  # what `state.cipher` points into
         self._streams: Any = None
-        self._expected: list[Expected] = []  # what `_streams` points into
+        self._expected: list[KnownStream] = []  # what `_streams` points into
 
     def __call__(self, packet: bytes) -> None:
         self.send(packet)
@@ -161,7 +161,7 @@ class NativeTransport:
         """Begins with libsrtp's sessions, given by address; their owner keeps them alive.
         `gcm` is as in `Srtp`."""
         if gcm:
-            self._seal = seal.prepare(self.media.ffi, self.state.seal, gcm)
+            self._cipher = srtp_encrypt.prepare(self.media.ffi, self.state.cipher, gcm)
         cast = self.media.ffi.cast
         self.state.tx, self.state.rx = cast("void *", tx), cast("void *", rx)
         self.state.open = 1
@@ -181,14 +181,14 @@ class NativeTransport:
             self.waited = item.waited
             self.on_rtp(data, now)
 
-    def expect(self, streams: list[Expected], transport_cc: int, level: int) -> None:
+    def expect(self, streams: list[KnownStream], transport_cc: int, level: int) -> None:
         """The streams that may be handled without Python."""
         self._expected = streams
         self.state.stream_count = 0
         self._streams = self.media.ffi.new("stream_t[]", len(streams) or 1)
-        for index, (ssrc, payload_type, relay, whole) in enumerate(streams):
+        for index, (ssrc, payload_type, fanout, whole) in enumerate(streams):
             stream = self._streams[index]
-            stream.ssrc, stream.payload_type, stream.relay = ssrc, payload_type, relay.state
+            stream.ssrc, stream.payload_type, stream.fanout = ssrc, payload_type, fanout.state
             if whole is not None:
                 stream.whole = whole.state
         self.state.streams, self.state.stream_count = self._streams, len(streams)
@@ -247,7 +247,7 @@ class NativePort:
         return int(self._count[0])
 
 
-class NativeRelay:
+class NativeFanout:
     """The outgoing side of one incoming stream, and its figures."""
 
     def __init__(self, media: NativeMedia, codec: str, clock_rate: int, size: int) -> None:
@@ -257,17 +257,17 @@ class NativeRelay:
         self._ring = ffi.new("kept_t[]", size)
         self._outlets: list[NativeOutlet] = []
         self._pointers: Any = ffi.NULL
-        state = ffi.new("relay_t *")
+        state = ffi.new("fanout_t *")
         state.codec = self._lib.VP8 if codec == "vp8" else self._lib.OPAQUE
         state.clock_rate = clock_rate
         state.highest = state.first = 1 << 16
         state.last_packet = state.window = -1.0
         state.mask, state.ring, state.keep = size - 1, self._ring, KEEP
         # What is kept was allocated by C; the ring has to outlive the state for this.
-        ring, restart = self._ring, self._lib.relay_restart
+        ring, restart = self._ring, self._lib.fanout_restart
 
-        def free(relay: Any, ring: Any = ring) -> None:
-            restart(relay)
+        def free(fanout: Any, ring: Any = ring) -> None:
+            restart(fanout)
 
         self.state = ffi.gc(state, free)
 
@@ -285,13 +285,13 @@ class NativeRelay:
         self.state.outlet_count = len(outlets)
 
     def restart(self) -> None:
-        self._lib.relay_restart(self.state)
+        self._lib.fanout_restart(self.state)
 
     def forward(self, packet: Packet, seq: int, vp8: Vp8Descriptor | None, now: float) -> None:
         self._media.forward(self, self._media.ffi.NULL, packet, seq, now)
 
     def skip(self, seq: int) -> None:
-        self._lib.relay_skip(self.state, seq)
+        self._lib.fanout_skip(self.state, seq)
 
     def take_levels(self) -> list[int]:
         """Audio levels of what C has received since the last call."""
@@ -328,7 +328,7 @@ class NativeTemporal:
         return level_for(rates, frames)
 
 
-def shared(ffi: Any, log: SentLog) -> tuple[Any, Any, Any]:
+def shared(ffi: Any, log: SendHistory) -> tuple[Any, Any, Any]:
     """The log's counter, times and sizes as C sees them."""
     return (
         ffi.from_buffer("uint64_t[]", log.counter),
@@ -346,12 +346,12 @@ class NativeOutlet:
         ssrc: int,
         size: int,
         send: Callable[[bytes], None],
-        log: SentLog,
+        log: SendHistory,
     ) -> None:
         self._media = media
         self._lib = media.lib
-        self._relay: NativeRelay | None = None
-        self._relays: list[NativeRelay] = []
+        self._fanout: NativeFanout | None = None
+        self._fanouts: list[NativeFanout] = []
         ffi = media.ffi
         # Anything but a transport of ours takes plain packets.
         to = send if isinstance(send, NativeTransport) else NativeTransport(media, send, send, True)
@@ -382,30 +382,30 @@ class NativeOutlet:
             state.passed[index].number, state.passed[index].own = number, own
             state.passed_count = index + 1
 
-    def repeat_by(self, ssrc: int, payload_type: int, first: int) -> None:
+    def enable_rtx(self, ssrc: int, payload_type: int, first: int) -> None:
         state = self.state
         state.rtx_ssrc, state.rtx_payload_type, state.rtx_seq = ssrc, payload_type, first
 
     def enter(
         self,
-        relay: NativeRelay,
+        fanout: NativeFanout,
         packet: Packet,
         seq: int,
         time_offset: int,
         vp8: Vp8Descriptor | None,
     ) -> None:
-        if relay not in self._relays:
-            self._relays.append(relay)  # C goes on pointing to it
-        self._relay = relay
+        if fanout not in self._fanouts:
+            self._fanouts.append(fanout)  # C goes on pointing to it
+        self._fanout = fanout
         payload = packet.payload
-        self._lib.outlet_enter(self.state, relay.state, seq, time_offset, payload, len(payload))
+        self._lib.outlet_enter(self.state, fanout.state, seq, time_offset, payload, len(payload))
 
     def forget(self) -> None:
         self._lib.outlet_forget(self.state)
 
     def forward(self, packet: Packet, seq: int, vp8: Vp8Descriptor | None, now: float) -> None:
-        if self._relay is not None:
-            self._media.forward(self._relay, self.state, packet, seq, now)
+        if self._fanout is not None:
+            self._media.forward(self._fanout, self.state, packet, seq, now)
 
     def skip(self, seq: int) -> None:
         self._lib.outlet_skip(self.state, seq)

@@ -119,7 +119,7 @@ class Peer:
         try:
             async with asyncio.timeout(CONNECT_TIMEOUT):
                 await self.ice.reachable.wait()
-                srtp = await self._handshake.shake(fingerprints, client, self.only_gcm)
+                srtp = await self._handshake.connect(fingerprints, client, self.only_gcm)
         except (TimeoutError, ConnectionError, ValueError):
             self._fail()
             return

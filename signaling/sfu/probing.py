@@ -5,17 +5,17 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from signaling.sfu.sent import Outcome
+from signaling.sfu.send_history import PacketResult
 
 DURATION = 0.2  # seconds of sending at the higher rate
-PATIENCE = 1.0  # seconds, beyond the round trip, until the feedback must have come
+FEEDBACK_TIMEOUT = 1.0  # seconds, beyond the round trip, until the feedback must have come
 KNOWN = 0.6  # share of the packets whose fate must be known to judge
 MIN_PACKETS = 5
 GROWTH = 0.03  # seconds the queue may have grown by the end
 
 
 @dataclass(frozen=True, slots=True)
-class Verdict:
+class ProbeResult:
     """`rate` is what arrived, in bit/s; `passed` says that the line took it without a queue.
 
     Not `known`: some feedback came, but what tells of most packets was itself lost.
@@ -35,7 +35,7 @@ class Probe:
         self.began = now
         self.last: int | None = None  # number of its last packet, once all are sent
         self._ended = 0.0
-        self._seen: dict[int, Outcome] = {}
+        self._seen: dict[int, PacketResult] = {}
 
     def due(self, sent: int, now: float) -> int:
         """Bytes of padding to send now, when `sent` bytes have gone out since it began."""
@@ -51,24 +51,24 @@ class Probe:
             self._ended = now
         return self.last is not None
 
-    def add(self, outcomes: Sequence[Outcome]) -> None:
+    def add(self, outcomes: Sequence[PacketResult]) -> None:
         for outcome in outcomes:
             if outcome.number >= self.first and (self.last is None or outcome.number <= self.last):
                 self._seen[outcome.number] = outcome
 
-    def verdict(self, now: float, round_trip: float, usual_loss: float) -> Verdict | None:
+    def verdict(self, now: float, round_trip: float, usual_loss: float) -> ProbeResult | None:
         """The outcome; None while it is awaited. Silence means failure."""
         if self.last is None:
             return None
         packets = self.last - self.first + 1
-        late = now - self._ended > round_trip + PATIENCE
+        late = now - self._ended > round_trip + FEEDBACK_TIMEOUT
         if self.last not in self._seen and not late and len(self._seen) < packets:
             return None
         arrived = [o for o in self._seen.values() if o.arrived is not None and not o.repeated]
         if len(self._seen) < KNOWN * packets:
-            return Verdict(False, 0.0, known=not self._seen)
+            return ProbeResult(False, 0.0, known=not self._seen)
         if len(arrived) < MIN_PACKETS:
-            return Verdict(False, 0.0)
+            return ProbeResult(False, 0.0)
         arrived.sort(key=lambda outcome: outcome.number)
         times = [o.arrived for o in arrived if o.arrived is not None]
         span = max(max(times) - min(times), 0.001)
@@ -80,4 +80,4 @@ class Probe:
         growth = min(delays[-third:]) - min(delays[:third])
         lost = 1 - len(arrived) / len(self._seen)
         passed = growth < GROWTH and lost < usual_loss * 1.5 + 0.07 and rate > 0.7 * self.target
-        return Verdict(passed, rate)
+        return ProbeResult(passed, rate)

@@ -13,8 +13,8 @@ from signaling.wire.rtp import Packet, unwrap
 
 MAX_BLOCKS = 8  # repetitions in one packet; browsers send one or two
 LOSSY, CLEAN = 0.03, 0.01  # parts lost from where repetitions begin and below which they end
-PATIENCE = 10.0  # seconds that a line must have been clean
-NARROW = 150_000  # bit/s below which sound without repetitions has to suffice
+CLEAN_DURATION = 10.0  # seconds that a line must have been clean
+MIN_BANDWIDTH = 150_000  # bit/s below which sound without repetitions has to suffice
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,22 +54,22 @@ def pack(payload_type: int, data: bytes) -> bytes:
     return bytes((payload_type & 0x7F,)) + data
 
 
-class Repeating:
+class RedPolicy:
     """Whether a subscriber is to get repetitions: its line loses packets and has room for more."""
 
     def __init__(self) -> None:
         self.on = False
         self._lost_at = 0.0
 
-    def look(self, loss: float, budget: float | None, now: float) -> bool:
+    def update(self, loss: float, budget: float | None, now: float) -> bool:
         """Takes the part lost lately and the line's budget in bit/s, None if it is wide."""
         if loss > CLEAN:
             self._lost_at = now
-        if budget is not None and budget < NARROW:
+        if budget is not None and budget < MIN_BANDWIDTH:
             self.on = False
         elif loss > LOSSY:
             self.on = True
-        elif now - self._lost_at > PATIENCE:
+        elif now - self._lost_at > CLEAN_DURATION:
             self.on = False
         return self.on
 
@@ -89,7 +89,7 @@ class Stream(Protocol):
 S = TypeVar("S", bound=Stream)
 
 
-class Redundant(Generic[S]):
+class RedStream(Generic[S]):
     """The two forms of one audio stream: `whole` as it comes, and `plain`.
 
     `payload_type` is that of the redundant packets, `inner` that of the data in them.

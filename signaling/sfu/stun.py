@@ -96,10 +96,10 @@ def success(request: Request, host: str, port: int, password: str) -> bytes:
     family = 1 if size == 4 else 2
     mapped = struct.pack("!BBH", 0, family, port ^ (COOKIE >> 16)) + packed
     body = struct.pack("!HH", XOR_MAPPED_ADDRESS, len(mapped)) + mapped
-    return _seal(BINDING_SUCCESS, request.transaction, body, password)
+    return _sign(BINDING_SUCCESS, request.transaction, body, password)
 
 
-def _seal(kind: int, transaction: bytes, body: bytes, password: str) -> bytes:
+def _sign(kind: int, transaction: bytes, body: bytes, password: str) -> bytes:
     signed = HEADER.pack(kind, len(body) + 24, COOKIE, transaction) + body
     body += struct.pack("!HH", MESSAGE_INTEGRITY, 20)
     body += hmac.digest(password.encode(), signed, "sha1")
@@ -118,4 +118,4 @@ def request(
         body += struct.pack("!HHI", PRIORITY, 4, priority)
     if nominate:
         body += struct.pack("!HH", USE_CANDIDATE, 0)
-    return _seal(BINDING_REQUEST, transaction, body, password)
+    return _sign(BINDING_REQUEST, transaction, body, password)

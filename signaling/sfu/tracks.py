@@ -8,18 +8,18 @@ from typing import Protocol
 
 from signaling.sfu import media_path
 from signaling.sfu.codecs import Vp8Descriptor, is_keyframe, parse_vp8
+from signaling.sfu.fanout import EVERYTHING, KEYFRAMES, RATE_WINDOW
 from signaling.sfu.media_path import Outlet
-from signaling.sfu.nack import Missing
+from signaling.sfu.nack import NackTracker
 from signaling.sfu.pacing import Pacer
-from signaling.sfu.red import Redundant
-from signaling.sfu.relay import EVERYTHING, KEYFRAMES, RATE_WINDOW
+from signaling.sfu.red import RedStream
 from signaling.wire import rtcp
 from signaling.wire.rtp import Packet, unwrap
 
 SILENT = 0.8  # seconds without a packet after which a layer counts as stopped
 # A layer's rate is looked at this often (seconds), with this weight of the newest figure. A camera
 # that hesitates for a moment must not make its large layer look cheap.
-LOOK, RISE, FALL = 0.09, 0.3, 0.02
+RATE_INTERVAL, RISE, FALL = 0.09, 0.3, 0.02
 KEYFRAME_INTERVAL = 0.5  # seconds between keyframe requests for one layer
 STALE = 30  # packets of sound, 0.6 s, behind the newest: repeating them would only add delay
 RING = {"video": 512, "audio": 128}  # packets kept for retransmission: over a second of each
@@ -65,18 +65,18 @@ class Layer:
         self.index = index
         self.ssrc: int | None = None
         self.clock: SenderClock | None = None
-        self.relay = media_path.relay(track.codec, track.clock_rate, RING[track.kind])
-        self.missing = Missing()
-        self._state = self.relay.state
+        self.fanout = media_path.fanout(track.codec, track.clock_rate, RING[track.kind])
+        self.missing = NackTracker()
+        self._state = self.fanout.state
         self._sinks: list[Sink] = []
         self._paced: list[Sink] = []
         self._waiting: list[Sink] = []
-        self._hoping: list[Sink] = []
+        self._standby_sinks: list[Sink] = []
         self._needs_keyframe = False
         self._reported = (0, 0)
         self._last_request: float | None = None
         self._steady_rate = 0.0
-        self._looked = float("-inf")
+        self._rate_at = float("-inf")
 
     @property
     def last_packet(self) -> float | None:
@@ -96,9 +96,9 @@ class Layer:
 
     def steady_rate(self, now: float) -> float:
         """The bitrate without its ups and downs, however often it is asked for."""
-        since = now - self._looked
-        if since >= LOOK:
-            self._looked = now
+        since = now - self._rate_at
+        if since >= RATE_INTERVAL:
+            self._rate_at = now
             old, new = self._steady_rate, self.bitrate
             kept = (1 - (RISE if new > old else FALL)) ** max(1, round(min(since, 10.0) / 0.1))
             self._steady_rate = new + kept * (old - new) if old and new else new
@@ -112,26 +112,26 @@ class Layer:
     @needs_keyframe.setter
     def needs_keyframe(self, needed: bool) -> None:
         self._needs_keyframe = needed
-        self._attend()
+        self._update_intercept()
 
-    def _attend(self) -> None:
+    def _update_intercept(self) -> None:
         """Native code leaves the packets to us while one of them may change something."""
-        waited = bool(self._waiting or self._hoping) or self._needs_keyframe
+        waited = bool(self._waiting or self._standby_sinks) or self._needs_keyframe
         whole = bool(self._paced) or (waited and self.track.codec != "vp8")
-        self._state.attention = EVERYTHING if whole else KEYFRAMES if waited else 0
+        self._state.intercept = EVERYTHING if whole else KEYFRAMES if waited else 0
 
-    def sort(self, sink: Sink) -> None:
+    def reroute(self, sink: Sink) -> None:
         """Puts a taker where it belongs: with the relay, or with those whose pictures wait."""
         if sink in self._sinks:
-            self.relay.remove(sink.outlet)
+            self.fanout.remove(sink.outlet)
             if sink.pacer is None:
-                self.relay.add(sink.outlet)
+                self.fanout.add(sink.outlet)
             self._count_paced()
 
     def _count_paced(self) -> None:
         self._paced = [sink for sink in self._sinks if sink.pacer is not None]
         self._state.paced = len(self._paced)
-        self._attend()
+        self._update_intercept()
 
     def alive(self, now: float) -> bool:
         at: float = self._state.last_packet
@@ -145,16 +145,16 @@ class Layer:
             return
         self._state.started = 0
         self._state.packets = 0
-        self.relay.restart()
+        self.fanout.restart()
         self.clock = None
-        self.missing = Missing()
+        self.missing = NackTracker()
         self._reported = (0, 0)
         self.interrupt()
 
     def interrupt(self) -> None:
         """Everybody who does not wait for another layer already waits for the next keyframe."""
         for sink in self._sinks:
-            self.relay.remove(sink.outlet)
+            self.fanout.remove(sink.outlet)
         self._waiting += [sink for sink in self._sinks if sink.leave()]
         self._sinks = []
         self._count_paced()
@@ -185,7 +185,7 @@ class Layer:
         if track.muted:
             return
         if not payload:
-            self.relay.skip(seq)
+            self.fanout.skip(seq)
             for sink in self._paced:
                 sink.skip(seq)
             return
@@ -194,17 +194,17 @@ class Layer:
             vp8 = parse_vp8(payload)
             if vp8 is None:
                 return
-        awaited = self._waiting or self._hoping or self._needs_keyframe
+        awaited = self._waiting or self._standby_sinks or self._needs_keyframe
         if awaited and is_keyframe(track.codec, payload):
             self._needs_keyframe = False
-            entering = self._waiting + self._hoping
-            self._waiting, self._hoping = [], []
+            entering = self._waiting + self._standby_sinks
+            self._waiting, self._standby_sinks = [], []
             for sink in entering:
                 self._sinks.append(sink)
                 sink.enter(self, packet, seq, vp8, now)
-                self.sort(sink)
-            self._attend()
-        self.relay.forward(packet, seq, vp8, now)
+                self.reroute(sink)
+            self._update_intercept()
+        self.fanout.forward(packet, seq, vp8, now)
         for sink in self._paced:
             sink.forward(packet, seq, vp8, now)
 
@@ -277,31 +277,31 @@ class Layer:
 
     def attach(self, sink: Sink) -> None:
         self._waiting.append(sink)
-        self._attend()
+        self._update_intercept()
 
-    def hope(self, sink: Sink) -> None:
+    def standby(self, sink: Sink) -> None:
         """As `attach`, but no keyframe is asked for: should one come, it is taken."""
-        self._hoping.append(sink)
-        self._attend()
+        self._standby_sinks.append(sink)
+        self._update_intercept()
 
     def detach(self, sink: Sink) -> None:
-        for those in (self._waiting, self._hoping):
+        for those in (self._waiting, self._standby_sinks):
             if sink in those:
                 those.remove(sink)
-                self._attend()
+                self._update_intercept()
         if sink in self._sinks:
-            self.relay.remove(sink.outlet)
+            self.fanout.remove(sink.outlet)
             self._sinks = [other for other in self._sinks if other is not sink]
             self._count_paced()
 
     def close(self) -> None:
         """Nobody takes it any more, and native code leaves what still comes to us."""
         for sink in self._sinks:
-            self.relay.remove(sink.outlet)
-        self._sinks, self._waiting, self._hoping = [], [], []
+            self.fanout.remove(sink.outlet)
+        self._sinks, self._waiting, self._standby_sinks = [], [], []
         self._count_paced()
         self._state.started = 0
-        self.relay.restart()
+        self.fanout.restart()
 
 
 class UpTrack:
@@ -321,19 +321,19 @@ class UpTrack:
         self._muted = False
         self.extension_ids: dict[str, int] = {}
         self.layers = [Layer(self, rid, index) for index, rid in enumerate(rids or [""])]
-        self.red: Redundant[Layer] | None = None
+        self.red: RedStream[Layer] | None = None
         self.on_level: Callable[[int, float], None] | None = None
         self._alive: tuple[bool, ...] = ()
         self._watching: list[Callable[[], None]] = []
         self.cname = ""
-        self.kick: Callable[[float], None] = lambda now: None
+        self.request_keyframes: Callable[[float], None] = lambda now: None
 
     def take_red(self, payload_type: int, inner: int) -> None:
         """The sender may repeat packets: see `Redundant`."""
         if self.red is None:
             whole = Layer(self, "", 0)
             whole.mute(self._muted)
-            self.red = Redundant(payload_type, inner, self.layers[0], whole)
+            self.red = RedStream(payload_type, inner, self.layers[0], whole)
 
     @property
     def _streams(self) -> list[Layer]:
@@ -348,7 +348,7 @@ class UpTrack:
         self._muted = muted
         for layer in self._streams:
             layer.mute(muted)
-        self._tell()
+        self._notify()
 
     def watch(self, changed: Callable[[], None]) -> None:
         """`changed` is called when a layer begins or falls silent, and at each mute."""
@@ -357,16 +357,16 @@ class UpTrack:
     def ignore(self, changed: Callable[[], None]) -> None:
         self._watching.remove(changed)
 
-    def _tell(self) -> None:
+    def _notify(self) -> None:
         for changed in self._watching:
             changed()
 
-    def look(self, now: float) -> None:
+    def update(self, now: float) -> None:
         """To be called ten times a second, whoever takes the track."""
         alive = self.alive(now)
         if alive != self._alive:
             self._alive = alive
-            self._tell()
+            self._notify()
 
     def alive(self, now: float) -> tuple[bool, ...]:
         """Which layers are coming in."""
@@ -386,7 +386,7 @@ class UpTrack:
         if not muted:
             for layer in self._streams:
                 layer.interrupt()
-            self.kick(now)
+            self.request_keyframes(now)
 
     def close(self) -> None:
         self.closed = True

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 
-from signaling.sfu.looks import beat
-from signaling.sfu.native import Expected, NativeTransport
+from signaling.sfu.native import KnownStream, NativeTransport
+from signaling.sfu.polling import next_aligned
 from signaling.sfu.tracks import KEYFRAME_INTERVAL, STALE, Layer, UpTrack
 from signaling.sfu.twcc import Arrivals
 from signaling.wire import rtcp, rtp
 
 REPORT_INTERVAL = 1.0  # seconds between receiver reports
 FEEDBACK_INTERVAL = 0.1  # seconds between reports of arrivals, as browsers send them
-SELDOM = 4.0  # seconds between requests for a keyframe while our port runs over
+OVERRUN_KEYFRAME_INTERVAL = 4.0  # seconds between requests for a keyframe while our port runs over
 MAX_SSRCS = 256  # per client; the largest page sends a dozen
 
 
@@ -52,13 +52,13 @@ class Uplink:
         self._arrivals = Arrivals()
         self._last_ssrc = 0
         self._next_feedback = self._next_report = 0.0
-        self.rests_until = 0.0  # before which `tick` has nothing to do
+        self.idle_until = 0.0  # before which `tick` has nothing to do
         self.overrun = False  # our own port loses packets: whatever we ask for, it loses more
 
     def configure(self, sources: Iterable[Source], extensions: dict[str, int]) -> None:
         """Takes over the outcome of a negotiation; learned streams of kept tracks stay."""
         self._sources = {source.mid: source for source in sources}
-        self.rests_until = 0.0
+        self.idle_until = 0.0
         self._ids = extensions
         self._twcc = extensions.get(rtp.TRANSPORT_CC, 0)
         self._level = extensions.get(rtp.AUDIO_LEVEL, 0)
@@ -70,7 +70,7 @@ class Uplink:
         }
         for source in self._sources.values():
             source.track.extension_ids = extensions
-            source.track.kick = self.request_keyframes
+            source.track.request_keyframes = self.request_keyframes
             if len(source.track.layers) == 1:
                 self._assign(source)
         self._expect()
@@ -79,9 +79,9 @@ class Uplink:
         """Tells native code which streams it may handle."""
         if self._native is not None:
             streams = [
-                Expected(ssrc, red.payload_type, layer.relay, red.whole.relay)
+                KnownStream(ssrc, red.payload_type, layer.fanout, red.whole.fanout)
                 if (red := source.track.red)
-                else Expected(ssrc, source.payload_type, layer.relay)
+                else KnownStream(ssrc, source.payload_type, layer.fanout)
                 for ssrc, (layer, source) in self._by_ssrc.items()
                 if layer.ssrc == ssrc
             ]
@@ -94,7 +94,7 @@ class Uplink:
         self._last_ssrc = self._native.state.last_ssrc
         for source in self._sources.values():
             if source.track.kind == "audio":
-                for level in source.track.layers[0].relay.take_levels():
+                for level in source.track.layers[0].fanout.take_levels():
                     if source.track.on_level is not None:
                         source.track.on_level(level, now)
         first = self._arrivals.following
@@ -121,7 +121,7 @@ class Uplink:
         packet = rtp.parse(data)
         if packet is None:
             return
-        self.rests_until = 0.0  # it may show a hole
+        self.idle_until = 0.0  # it may show a hole
         extensions = packet.extensions
         if self._twcc and (number := extensions.get(self._twcc)) and len(number) == 2:
             waited = self._native.waited if self._native is not None else 0.0
@@ -198,7 +198,7 @@ class Uplink:
 
     def request_keyframes(self, now: float) -> None:
         """Asks for the keyframes that somebody waits for and that are due."""
-        interval = SELDOM if self.overrun else KEYFRAME_INTERVAL
+        interval = OVERRUN_KEYFRAME_INTERVAL if self.overrun else KEYFRAME_INTERVAL
         for source in self._sources.values():
             for layer in source.track.layers:
                 if layer.ssrc is not None and layer.keyframe_due(now, interval):
@@ -206,38 +206,38 @@ class Uplink:
 
     def tick(self, now: float, round_trip: float) -> None:
         """Feedback, repair requests, keyframe requests and reports; called every 50 ms."""
-        if now < self.rests_until:
+        if now < self.idle_until:
             return
         if now >= self._next_feedback:
-            self._next_feedback = beat(now, FEEDBACK_INTERVAL)
-            self._feed_back(now)
+            self._next_feedback = next_aligned(now, FEEDBACK_INTERVAL)
+            self._send_feedback(now)
         if not self._sources:
-            self.rests_until = beat(now, REPORT_INTERVAL)
+            self.idle_until = next_aligned(now, REPORT_INTERVAL)
             return
-        self.rests_until = self._next_feedback
+        self.idle_until = self._next_feedback
         for source in self._sources.values():
             for layer in source.track.layers:
                 if self.overrun:
                     layer.missing.give_up()
                 elif layer.ssrc is not None and len(layer.missing):
-                    self.rests_until = 0.0
+                    self.idle_until = 0.0
                     seqs = layer.missing.due(now, round_trip)
                     if source.track.kind == "audio":
-                        oldest = layer.relay.state.highest - STALE
+                        oldest = layer.fanout.state.highest - STALE
                         seqs = [seq for seq in seqs if seq >= oldest]
                     if seqs:
                         wire = [seq & 0xFFFF for seq in seqs]
                         self._send(rtcp.nack(self._ssrc, layer.ssrc, wire))
         self.request_keyframes(now)
         if now >= self._next_report:
-            self._next_report = beat(now, REPORT_INTERVAL)
+            self._next_report = next_aligned(now, REPORT_INTERVAL)
             self._report(now)
 
-    def _feed_back(self, now: float) -> None:
+    def _send_feedback(self, now: float) -> None:
         for body in self._collect(now):
             self._send(rtcp.transport_feedback(self._ssrc, self._last_ssrc, body))
         for source in self._sources.values():
-            source.track.look(now)
+            source.track.update(now)
 
     def _report(self, now: float) -> None:
         blocks = []

@@ -3,21 +3,21 @@
 Engine and recorder each keep this of themselves and tell the application, which raises the alarm.
 """
 
-LASTS = 10.0  # seconds; a burst of other work is over sooner
+MIN_DURATION = 10.0  # seconds; a burst of other work is over sooner
 HEADER = "Chibo-Overloaded"  # of the engine's /healthz
 
 
-class Overload:
+class OverloadTracker:
     def __init__(self) -> None:
         self._since: float | None = None
         self._at: float | None = None
 
-    def look(self, smaller: bool, now: float) -> None:
+    def update(self, smaller: bool, now: float) -> None:
         if not smaller:
             self._since = None
         elif self._since is None:
             self._since = now
-        elif now - self._since >= LASTS:
+        elif now - self._since >= MIN_DURATION:
             self._at = now
 
     def ago(self, now: float) -> int | None:

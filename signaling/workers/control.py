@@ -17,14 +17,14 @@ import time
 from signaling import tokens
 from signaling.config import MediaConfig
 from signaling.errors import Denied, LocalError
-from signaling.renewal import Certificate
+from signaling.metrics_access import may_read_metrics, worker_key
 from signaling.shared import overload
-from signaling.shared.scraping import may_scrape, worker_key
+from signaling.tls_reload import CertificateReloader
 from signaling.workers import metrics
-from signaling.workers.crew import Crew
-from signaling.workers.door import Door, linger
-from signaling.workers.nursery import Nursery
-from signaling.workers.requests import Answer, BadRequest, Incoming, Request
+from signaling.workers.acceptor import Acceptor, linger
+from signaling.workers.fork_server import ForkServer
+from signaling.workers.http import BadRequest, HttpConnection, Request, Response
+from signaling.workers.pool import WorkerPool
 from signaling.workers.rooms import RoomService
 
 log = logging.getLogger(__name__)
@@ -36,42 +36,44 @@ PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8"
 PREFLIGHT = (("Access-Control-Allow-Methods", "*"), ("Access-Control-Allow-Headers", "*"))
 
 
-def serve(config: MediaConfig, sockets: list[socket.socket], nursery: Nursery) -> None:
+def serve(config: MediaConfig, sockets: list[socket.socket], fork_server: ForkServer) -> None:
     """Serves until SIGTERM or SIGINT. Raises LocalError if no worker can start."""
     gc.freeze()
     gc.enable()
     try:
-        asyncio.run(_serve(config, sockets, nursery))
+        asyncio.run(_serve(config, sockets, fork_server))
     finally:
-        nursery.close()
+        fork_server.close()
 
 
-async def _serve(config: MediaConfig, sockets: list[socket.socket], nursery: Nursery) -> None:
+async def _serve(
+    config: MediaConfig, sockets: list[socket.socket], fork_server: ForkServer
+) -> None:
     stop, loop = asyncio.Event(), asyncio.get_running_loop()
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, stop.set)
-    crew = Crew(config.workers, nursery)
+    pool = WorkerPool(config.workers, fork_server)
     tls = _tls(config)
-    door = Door(Control(config, crew).attend, tls)
+    acceptor = Acceptor(Control(config, pool).handle, tls)
     stopped = asyncio.create_task(stop.wait())
-    started = asyncio.create_task(crew.start())
+    started = asyncio.create_task(pool.start())
     await asyncio.wait((stopped, started), return_when=asyncio.FIRST_COMPLETED)
     accepting = []
     try:
         if started.done():
             started.result()
-            accepting = [asyncio.create_task(door.accept(sock)) for sock in sockets]
+            accepting = [asyncio.create_task(acceptor.accept(sock)) for sock in sockets]
             if tls:
-                certificate = Certificate(tls, config.tls_cert, config.tls_key)
-                accepting.append(asyncio.create_task(certificate.keep()))
+                certificate = CertificateReloader(tls, config.tls_cert, config.tls_key)
+                accepting.append(asyncio.create_task(certificate.watch()))
             await stopped
     finally:
         for task in (started, stopped, *accepting):
             task.cancel()
         for sock in sockets:
             sock.close()
-        door.close()
-        await crew.stop()
+        acceptor.close()
+        await pool.stop()
 
 
 def _tls(config: MediaConfig) -> ssl.SSLContext | None:
@@ -88,14 +90,14 @@ def _tls(config: MediaConfig) -> ssl.SSLContext | None:
 class Control:
     """Attends to one connection after another's first requests."""
 
-    def __init__(self, config: MediaConfig, crew: Crew) -> None:
-        self._config, self._crew = config, crew
+    def __init__(self, config: MediaConfig, pool: WorkerPool) -> None:
+        self._config, self._pool = config, pool
         self._keys = {config.api_key: config.api_secret}
-        self._room_service = RoomService(crew, self._keys)
+        self._room_service = RoomService(pool, self._keys)
 
-    async def attend(self, connection: socket.socket) -> None:
+    async def handle(self, connection: socket.socket) -> None:
         """Answers requests until one is a socket for a worker, or there are no more."""
-        incoming = Incoming(connection)
+        incoming = HttpConnection(connection)
         with connection:
             try:
                 while request := await incoming.head():
@@ -105,83 +107,86 @@ class Control:
                     if not await incoming.answer(answer):
                         break
             except BadRequest as error:
-                await incoming.answer(Answer(error.status, str(error).encode()))
+                await incoming.answer(Response(error.status, str(error).encode()))
             await linger(connection)
 
     async def _answer(
-        self, request: Request, incoming: Incoming, connection: socket.socket
-    ) -> Answer | None:
+        self, request: Request, incoming: HttpConnection, connection: socket.socket
+    ) -> Response | None:
         """None if the connection is a worker's now."""
         path = request.path
         if request.method == "OPTIONS":
-            return Answer(200, headers=PREFLIGHT)
+            return Response(200, headers=PREFLIGHT)
         if path.startswith(TWIRP):
             return await self._room_service.answer(path[len(TWIRP) :], request, incoming)
         if path in SOCKETS and request.upgrades:
             return self._hand_over(request, connection)
         if request.method != "GET":
-            return Answer(405, b"method not allowed")
+            return Response(405, b"method not allowed")
         if path in VALIDATE:
             return self._validate(request)
         if path == "/healthz":
             return self._health()
         if path == "/metrics":
-            if not may_scrape(self._config, request.headers, _address(connection)):
-                return Answer(401, b"not allowed")
-            return Answer(200, (await self._metrics()).encode(), PROMETHEUS)
-        return Answer(404, b"not found")
+            if not may_read_metrics(self._config, request.headers, _address(connection)):
+                return Response(401, b"not allowed")
+            return Response(200, (await self._metrics()).encode(), PROMETHEUS)
+        return Response(404, b"not found")
 
-    def _health(self) -> Answer:
-        if not self._crew.serving:
-            return Answer(503, b"no worker serves")
-        told = (link.overloaded for link in self._crew.serving if link.overloaded is not None)
-        return Answer(200, b"ok", headers=tuple(overload.headers(min(told, default=None)).items()))
+    def _health(self) -> Response:
+        if not self._pool.serving:
+            return Response(503, b"no worker serves")
+        ages = (worker.overloaded for worker in self._pool.serving if worker.overloaded is not None)
+        return Response(
+            200, b"ok", headers=tuple(overload.headers(min(ages, default=None)).items())
+        )
 
-    def _hand_over(self, request: Request, connection: socket.socket) -> Answer | None:
+    def _hand_over(self, request: Request, connection: socket.socket) -> Response | None:
         try:
             room = self._authorise(request.token)
-            link = self._crew.place(room)
-            if link is None:
-                return Answer(503, b"no worker serves")
-            link.hand_over(connection, request.raw)
+            worker = self._pool.place(room)
+            if worker is None:
+                return Response(503, b"no worker serves")
+            worker.hand_over(connection, request.raw)
         except Denied as error:
-            return Answer(error.status, str(error).encode())
+            return Response(error.status, str(error).encode())
         except OSError:  # it has just died; the client comes again
-            return Answer(503, b"the worker with this room cannot be reached")
+            return Response(503, b"the worker with this room cannot be reached")
         return None
 
-    def _validate(self, request: Request) -> Answer:
+    def _validate(self, request: Request) -> Response:
         """Tells a client why its socket was refused."""
         try:
             room = self._authorise(request.token)
         except Denied as error:
-            return Answer(error.status, str(error).encode())
-        if not self._config.auto_create and self._crew.placement.owner(room) is None:
-            return Answer(404, b"room does not exist")
-        return Answer(200, b"success")
+            return Response(error.status, str(error).encode())
+        if not self._config.auto_create and self._pool.placement.owner(room) is None:
+            return Response(404, b"room does not exist")
+        return Response(200, b"success")
 
     def _authorise(self, token: str) -> str:
         """The room that the token's holder may join. Raises Denied."""
         grants = tokens.join_grants(token, self._keys, time.time())
-        if self._crew.memory.revocations.cover(grants):
+        if self._pool.store.revocations.cover(grants):
             raise Denied("token has been revoked")
         return grants.room
 
     async def _metrics(self) -> str:
-        links = self._crew.serving
+        workers = self._pool.serving
         key = {"Authorization": f"Bearer {worker_key(self._config)}"}
         answers = await asyncio.gather(
-            *(link.ask("GET", "/metrics", key) for link in links), return_exceptions=True
+            *(worker.send_request("GET", "/metrics", key) for worker in workers),
+            return_exceptions=True,
         )
         pages = {
-            link.index: answer.body.decode()
-            for link, answer in zip(links, answers, strict=True)
-            if isinstance(answer, Answer) and answer.status == 200
+            worker.index: answer.body.decode()
+            for worker, answer in zip(workers, answers, strict=True)
+            if isinstance(answer, Response) and answer.status == 200
         }
         own = [
-            ("chibo_media_workers", "Workers that serve", len(links)),
-            ("chibo_media_placed_rooms", "Rooms that have a worker", len(self._crew.placement)),
-            ("chibo_media_lost_workers", "Workers that ended by themselves", self._crew.restarts),
+            ("chibo_media_workers", "Workers that serve", len(workers)),
+            ("chibo_media_placed_rooms", "Rooms that have a worker", len(self._pool.placement)),
+            ("chibo_media_lost_workers", "Workers that ended by themselves", self._pool.restarts),
         ]
         return metrics.merged(pages) + "".join(metrics.gauge(*each) for each in own)
 

@@ -14,23 +14,23 @@ from livekit.protocol import room as pb
 from signaling import twirp
 from signaling.errors import CallFailed
 from signaling.twirp import PROTOBUF
-from signaling.workers.crew import Crew
-from signaling.workers.link import Link
-from signaling.workers.requests import Answer, Incoming, Request
+from signaling.workers.http import HttpConnection, Request, Response
+from signaling.workers.pool import WorkerPool
+from signaling.workers.worker_handle import WorkerHandle
 
 log = logging.getLogger(__name__)
 
-REPEATABLE = ("CreateRoom", "ListParticipants", "GetParticipant")
-PAUSE = 0.05  # seconds in which the end of a worker is noticed and another has its place
+IDEMPOTENT = ("CreateRoom", "ListParticipants", "GetParticipant")
+RETRY_DELAY = 0.05  # seconds in which the end of a worker is noticed and another has its place
 
 
 class RoomService:
     """Answers calls as one engine would, and keeps what must outlive a worker."""
 
-    def __init__(self, crew: Crew, keys: Mapping[str, str]) -> None:
-        self._crew, self._keys = crew, keys
+    def __init__(self, pool: WorkerPool, keys: Mapping[str, str]) -> None:
+        self._pool, self._keys = pool, keys
 
-    async def answer(self, name: str, request: Request, incoming: Incoming) -> Answer:
+    async def answer(self, name: str, request: Request, incoming: HttpConnection) -> Response:
         """One call. Nothing of a body is read from a caller without a valid token."""
         is_json = twirp.asks_json(request.headers.get("content-type", ""))
         try:
@@ -47,9 +47,9 @@ class RoomService:
                 try:
                     answer = await self._at_worker(name, call, bearer)
                 except OSError:
-                    if name not in REPEATABLE:
+                    if name not in IDEMPOTENT:
                         raise
-                    await asyncio.sleep(PAUSE)
+                    await asyncio.sleep(RETRY_DELAY)
                     answer = await self._at_worker(name, call, bearer)
                 if name == "RemoveParticipant" and answer.status == 404:
                     self._note(name, call, None)  # one who is not there can be kept out, too
@@ -58,34 +58,34 @@ class RoomService:
                 found = method.answer.FromString(answer.body)
                 self._note(name, call, found)
             body, content_type = twirp.serialised(found, is_json)
-            return Answer(200, body, content_type)
+            return Response(200, body, content_type)
         except CallFailed as error:
             code, text = error.code, str(error)
         except (OSError, TimeoutError):
             code, text = "unavailable", "the worker with this room cannot be reached"
-        return Answer(twirp.STATUS[code], twirp.error_body(code, text), twirp.JSON)
+        return Response(twirp.STATUS[code], twirp.error_body(code, text), twirp.JSON)
 
-    async def _at_worker(self, name: str, call: Any, bearer: str) -> Answer:
+    async def _at_worker(self, name: str, call: Any, bearer: str) -> Response:
         if isinstance(call, pb.CreateRoomRequest):
             fits = 0 < len(call.name) <= twirp.MAX_NAME
-            link = self._crew.place(call.name) if fits else self._crew.of_room("")
+            worker = self._pool.place(call.name) if fits else self._pool.of_room("")
         else:
-            link = self._crew.of_room(call.room)
-        if link is None:
+            worker = self._pool.of_room(call.room)
+        if worker is None:
             raise ConnectionError("no worker serves")
-        return await self._ask(link, name, call, bearer)
+        return await self._ask(worker, name, call, bearer)
 
-    async def _ask(self, link: Link, name: str, call: Message, bearer: str) -> Answer:
+    async def _ask(self, worker: WorkerHandle, name: str, call: Message, bearer: str) -> Response:
         headers = {"Authorization": bearer, "Content-Type": PROTOBUF}
         path = f"/twirp/livekit.RoomService/{name}"
-        return await link.ask("POST", path, headers, call.SerializeToString())
+        return await worker.send_request("POST", path, headers, call.SerializeToString())
 
     async def _list_rooms(self, call: pb.ListRoomsRequest, bearer: str) -> Message:
-        links = self._crew.usable
-        if not links:
+        workers = self._pool.usable
+        if not workers:
             raise ConnectionError("no worker serves")
         answers = await asyncio.gather(
-            *(self._ask(link, "ListRooms", call, bearer) for link in links),
+            *(self._ask(worker, "ListRooms", call, bearer) for worker in workers),
             return_exceptions=True,
         )
         merged = pb.ListRoomsResponse()
@@ -100,12 +100,12 @@ class RoomService:
 
     def _note(self, name: str, call: Any, found: Any) -> None:
         """Keeps what a worker that takes the room over would have to know."""
-        memory = self._crew.memory
+        store = self._pool.store
         if name in ("CreateRoom", "UpdateRoomMetadata"):
-            memory.created(found)
+            store.created(found)
         elif name == "DeleteRoom":
-            memory.forget(call.room)
+            store.forget(call.room)
         elif name == "UpdateParticipant" and call.HasField("permission"):
-            memory.permissions.set(call.room, call.identity, time.time(), found.permission)
+            store.permissions.set(call.room, call.identity, time.time(), found.permission)
         elif name == "RemoveParticipant" and call.revoke_token_ts:
-            memory.revocations.add(call.room, call.identity, float(call.revoke_token_ts))
+            store.revocations.add(call.room, call.identity, float(call.revoke_token_ts))

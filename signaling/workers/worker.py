@@ -21,9 +21,9 @@ from starlette.routing import Route
 from signaling.app import create_app
 from signaling.config import MediaConfig
 from signaling.engine import Engine
-from signaling.single import Server, uvicorn_config
+from signaling.room_snapshot import RoomSnapshot
+from signaling.single_process import Server, uvicorn_config
 from signaling.workers import channel
-from signaling.workers.memory import Restored
 
 log = logging.getLogger(__name__)
 
@@ -74,7 +74,7 @@ class WorkerServer(Server):
                     self._adopting.add(task)
                     task.add_done_callback(self._adopting.discard)
                 elif kind == channel.RESTORE:
-                    self._engine.restore(Restored.from_json(json.loads(body)))
+                    self._engine.restore(RoomSnapshot.from_json(json.loads(body)))
                 elif not kind:
                     os._exit(0)  # control is gone, and with it everybody's way to us
                 else:

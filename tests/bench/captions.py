@@ -11,7 +11,7 @@ from typing import Any
 
 import numpy as np
 
-from recording.sound import RATE, wav
+from recording.audio import RATE, wav
 from server.scribe.recogniser import Samples, level, levelled
 from tests.e2e.meeting import CALM, CHAIR, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium

@@ -15,7 +15,7 @@ from contextlib import AsyncExitStack, ExitStack
 from pathlib import Path
 from typing import Any
 
-from signaling.strain import Yield
+from signaling.load_shedding import ShedLevel
 from tests.bench import eye
 from tests.bench.commune import Commune, dropped, socket_owners
 from tests.bench.crowd import Crowd, crowd
@@ -118,7 +118,7 @@ class _Day:
             flowing += (CAMERAS + MICROPHONES) * (len(tokens) - 1)
             deadline = time.monotonic() + FLOWING_WITHIN
             while (said := await self._people.told())["flowing"] < flowing:
-                if await asyncio.to_thread(self._commune.yielding) >= Yield.PICTURES:
+                if await asyncio.to_thread(self._commune.yielding) >= ShedLevel.SPEAKERS_ONLY:
                     await asyncio.sleep(ENTERING)
                     break  # they are not all to flow now
                 if time.monotonic() > deadline:

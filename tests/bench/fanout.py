@@ -29,12 +29,12 @@ from signaling.sfu import stun
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.media_path import SETTING
 from signaling.sfu.mux import Mux
+from signaling.sfu.preferences import VideoPreference
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
-from signaling.sfu.wishes import Wish
 from signaling.wire import rtp
 from tests.bench.results import ROOT, spread
-from tests.signaling.line import PROFILE, Member, session
+from tests.signaling.srtp_clients import PROFILE, Member, session
 
 NAME = "fanout"
 PATHS = ("python", "native")
@@ -67,27 +67,29 @@ class Hall:
         self.tracks: list[UpTrack] = []
 
     def open(self) -> None:
-        for index, member in enumerate(self.publishers):
+        for index, participant in enumerate(self.publishers):
             camera = UpTrack(f"TR_v{index}", "video", "vp8", "", 90000, list(LAYERS))
             microphone = UpTrack(f"TR_a{index}", "audio", "opus", "", 48000, [])
             microphone.on_level = lambda level, now: None
-            uplink = Uplink(member.peer.ssrc, member.peer.send_rtcp, member.peer.native)
+            uplink = Uplink(
+                participant.peer.ssrc, participant.peer.send_rtcp, participant.peer.native
+            )
             sources = [Source("v", camera, 96, 97, [], {}), Source("a", microphone, 111, None, [9])]
             uplink.configure(sources, IDS)
-            member.peer.on_rtp = uplink.on_rtp
+            participant.peer.on_rtp = uplink.on_rtp
             self.uplinks.append(uplink)
             self.tracks += [camera, microphone]
-        for index, member in enumerate(self.subscribers):
-            downlink = Downlink(member.peer.send_rtp, member.peer.send_rtcp)
+        for index, participant in enumerate(self.subscribers):
+            downlink = Downlink(participant.peer.send_rtp, participant.peer.send_rtcp)
             for track in self.tracks:
                 downlink.add(track, ())
                 downlink.bind(track.sid, 100 if track.kind == "video" else 101, WISHED)
                 large = track.sid == f"TR_v{index % PUBLISHERS}"
-                downlink.wish(track.sid, Wish(quality=2 if large else 0))
+                downlink.set_preference(track.sid, VideoPreference(quality=2 if large else 0))
             downlink.ready = True
             self.downlinks.append(downlink)
-        for member in (*self.publishers, *self.subscribers):
-            member.begin()
+        for participant in (*self.publishers, *self.subscribers):
+            participant.begin()
 
     def delivered(self) -> int:
         return sum(
@@ -110,11 +112,13 @@ class Hall:
 async def serve(subscribers: int) -> None:
     """The engine's process: prints how to reach it, then what it has used."""
     hall = Hall(subscribers)
-    members = [*hall.publishers, *hall.subscribers]
-    ways = [(m.peer.ice.ufrag, m.peer.ice.password, [key.hex() for key in m.keys]) for m in members]
+    participants = [*hall.publishers, *hall.subscribers]
+    ways = [
+        (m.peer.ice.ufrag, m.peer.ice.password, [key.hex() for key in m.keys]) for m in participants
+    ]
     print(json.dumps({"port": hall.port, "ways": ways}), flush=True)
-    for member in members:
-        await member.peer.ice.reachable.wait()
+    for participant in participants:
+        await participant.peer.ice.reachable.wait()
     hall.open()
     upkeep = asyncio.create_task(hall.upkeep())
     await asyncio.sleep(WARM_UP)

@@ -16,8 +16,8 @@ from typing import Any
 
 import numpy as np
 
+from recording.audio import RATE, Decoder, decoded
 from recording.disk import SessionDisk
-from recording.sound import RATE, Decoder, decoded
 from server.scribe.captioning import Captioning
 from server.scribe.ears import Ears
 from server.scribe.recogniser import Samples, level, samples_of

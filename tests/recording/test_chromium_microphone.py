@@ -7,12 +7,12 @@ from typing import NamedTuple
 
 import pytest
 
-from recording.timing import LeastOffset
+from recording.timing import MinOffset
 from recording.track import Close, Effect, Gap, TrackRecorder
 from signaling.client.interface import RemoteTrack
 from signaling.sfu.downtrack import DownTrack
 from signaling.sfu.red import pack
-from signaling.sfu.sent import SentLog
+from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
 from signaling.wire import rtcp, rtp
@@ -51,7 +51,7 @@ def forwarded(packets: list[Sent]) -> list[tuple[float, bytes]]:
     uplink.configure([Source("0", track, OPUS, None, [SSRC])], {})
     out: list[tuple[float, bytes]] = []
     now = 0.0
-    down = DownTrack(track, SSRC, lambda d: out.append((now, d)), SentLog())
+    down = DownTrack(track, SSRC, lambda d: out.append((now, d)), SendHistory())
     down.bind(OPUS, {}, False)
     down.aim(down.sound)
     for sent in packets:
@@ -68,7 +68,7 @@ def untouched(packets: list[Sent]) -> list[tuple[float, bytes]]:
 
 def recorded(packets: list[tuple[float, bytes]]) -> list[Effect]:
     track = RemoteTrack("TR_1", "audio", "microphone", "an", "PA_1", "", 1, False)
-    recorder = TrackRecorder(track, LeastOffset(), 0, EPOCH)
+    recorder = TrackRecorder(track, MinOffset(), 0, EPOCH)
     effects: list[Effect] = []
     tick, reports = 1000.0, list(REPORTS)
     for ms, data in packets:

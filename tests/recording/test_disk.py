@@ -11,9 +11,9 @@ from recorder_rig import assert_decodes_fully, beeps, duration, sound
 
 from recording import journal, manifest
 from recording.disk import SessionDisk
+from recording.encryption import decrypt
 from recording.journal import SegmentHead, Unit
 from recording.playback import segment_path, timeline, timeline_of
-from recording.sealing import unseal
 from recording.track import Append, Begin, Close, Effect, Gap
 from recording.verify import verify
 from recording.webm import RATES
@@ -208,10 +208,10 @@ def test_a_sealed_segment_is_only_readable_with_the_key(asset: Path, tmp_path: P
     assert verify(disk.directory) is None
     assert timeline(disk.directory).tracks[0].segments[0].sealed
     plain = tmp_path / "plain.webm"
-    plain.write_bytes(unseal(path.read_bytes(), str(identity)))
+    plain.write_bytes(decrypt(path.read_bytes(), str(identity)))
     assert_decodes_fully(plain)
     with pytest.raises(DecryptError):
-        unseal(path.read_bytes(), str(x25519.Identity.generate()))
+        decrypt(path.read_bytes(), str(x25519.Identity.generate()))
 
 
 @pytest.mark.parametrize("name", ["../s1", "", "a/b", "s" * 100])

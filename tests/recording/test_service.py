@@ -8,7 +8,7 @@ import pytest
 from recorder_rig import (
     PATIENCE,
     SERVICE_KEY,
-    Application,
+    AppClient,
     Process,
     application,
     recorder,
@@ -17,8 +17,8 @@ from recorder_rig import (
 )
 
 from recording import journal, manifest, service
+from recording.app_client import AppClient as Conversation
 from recording.config import RecorderConfig
-from recording.control import Application as Conversation
 from recording.disk import SessionDisk
 from recording.job import RecordingJob
 from recording.journal import SegmentHead, Unit
@@ -34,13 +34,13 @@ NOWHERE = Process([], "ws://127.0.0.1:9", Path())
 
 
 @pytest.fixture
-def app() -> Iterator[Application]:
+def app() -> Iterator[AppClient]:
     with application() as served:
         yield served
 
 
 def test_a_session_that_ended_while_the_recorder_was_dead_is_finished(
-    app: Application, flash_and_beep: tuple[Path, Path], tmp_path: Path
+    app: AppClient, flash_and_beep: tuple[Path, Path], tmp_path: Path
 ) -> None:
     disk = SessionDisk(tmp_path / "recordings", "s1", "room")
     disk.open()
@@ -64,7 +64,7 @@ def test_a_session_that_ended_while_the_recorder_was_dead_is_finished(
     assert len(app.finished) == 1, "an acknowledged end is not told again"
 
 
-def test_a_recorder_that_cannot_record_says_why(app: Application, tmp_path: Path) -> None:
+def test_a_recorder_that_cannot_record_says_why(app: AppClient, tmp_path: Path) -> None:
     disk = SessionDisk(tmp_path / "recordings", "broken", "room")
     disk.open()
     disk.leave()
@@ -81,7 +81,7 @@ def test_a_recorder_that_cannot_record_says_why(app: Application, tmp_path: Path
 
 
 def test_a_recorder_leaves_the_sessions_of_another_alone_until_that_one_is_gone(
-    app: Application, tmp_path: Path
+    app: AppClient, tmp_path: Path
 ) -> None:
     disk = SessionDisk(tmp_path / "recordings", "s1", "room")
     disk.open()
@@ -109,7 +109,7 @@ def test_a_recorder_with_a_bad_setting_does_not_start(tmp_path: Path) -> None:
 
 
 async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
-    app: Application,
+    app: AppClient,
     flash_and_beep: tuple[Path, Path],
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
@@ -121,7 +121,7 @@ async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
             await super().start()
             jobs.append(self)
 
-    monkeypatch.setattr(service, "DUE", 3600.0)
+    monkeypatch.setattr(service, "CHECKPOINT_INTERVAL", 3600.0)
     monkeypatch.setattr(service, "RecordingJob", Job)
     config = RecorderConfig(app.url, SERVICE_KEY, tmp_path / "key.pem", tmp_path / "recordings")
     config.directory.mkdir()
@@ -160,7 +160,7 @@ async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
 
 
 async def test_statements_go_on_while_the_application_is_slow_to_give_jobs(
-    app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    app: AppClient, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     stop = asyncio.Event()
 
@@ -170,7 +170,7 @@ async def test_statements_go_on_while_the_application_is_slow_to_give_jobs(
                 await stop.wait()
             return await super().jobs(*told)
 
-    monkeypatch.setattr(service, "DUE", 0.2)
+    monkeypatch.setattr(service, "CHECKPOINT_INTERVAL", 0.2)
     config = RecorderConfig(app.url, SERVICE_KEY, tmp_path / "key.pem", tmp_path / "recordings")
     config.directory.mkdir()
     app.add("s1", NOWHERE)

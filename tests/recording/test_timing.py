@@ -1,4 +1,4 @@
-from recording.timing import WINDOW_NS, LeastOffset, TrackClock
+from recording.timing import WINDOW_NS, MinOffset, TrackClock
 
 MS = 1_000_000
 SECOND = 1000 * MS
@@ -6,7 +6,7 @@ THEIRS = 7_000 * SECOND  # the publisher's clock is this far behind ours
 
 
 def test_a_delayed_picture_stays_with_its_sound() -> None:
-    publisher = LeastOffset()
+    publisher = MinOffset()
     sound, picture = TrackClock(48_000, publisher), TrackClock(90_000, publisher)
     sound.report(0, 0)
     picture.report(0, 0)
@@ -19,7 +19,7 @@ def test_a_delayed_picture_stays_with_its_sound() -> None:
 
 
 def test_without_reports_the_fastest_packet_dates_the_track() -> None:
-    clock = TrackClock(48_000, LeastOffset())
+    clock = TrackClock(48_000, MinOffset())
     for n, delay in enumerate((90, 30, 250, 40)):
         clock.arrived(n * 4800, 5 * SECOND + n * 100 * MS + delay * MS)
     assert not clock.by_report
@@ -27,7 +27,7 @@ def test_without_reports_the_fastest_packet_dates_the_track() -> None:
 
 
 def test_a_clock_that_runs_slow_is_followed() -> None:
-    publisher = LeastOffset()
+    publisher = MinOffset()
     clock = TrackClock(90_000, publisher)
     drift = 1.0002
     for n in range(1800):

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from recording.timing import LeastOffset
+from recording.timing import MinOffset
 from recording.track import Append, Begin, Close, Effect, Gap, TrackRecorder, WantKeyframe
 from signaling.client import assets
 from signaling.client.interface import RemoteTrack
@@ -26,7 +26,7 @@ class Stage:
         source = source or ("camera" if loaded.kind == "video" else "microphone")
         self.publication = Publication(loaded, source, muted=False)
         track = RemoteTrack("TR_1", loaded.kind, source, "an", "PA_1", "", 1, False)
-        self.recorder = TrackRecorder(track, LeastOffset(), 0, EPOCH)
+        self.recorder = TrackRecorder(track, MinOffset(), 0, EPOCH)
         self.effects: list[Effect] = []
         self.now = 0.0
         self.stood = 0.0  # seconds for which his capture, and with it RTP time, did not go on

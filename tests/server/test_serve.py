@@ -128,6 +128,6 @@ def test_a_file_of_somebody_else_is_named_with_who_may_not_read_it() -> None:
 def test_a_public_installation_lets_others_and_its_own_recorder_reach_the_engine(
     given: dict[str, str], host: str | None, seen: str | None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("server.launch.own_address", lambda: "10.0.0.5")
+    monkeypatch.setattr("server.launch.local_address", lambda: "10.0.0.5")
     full = for_others(given)
     assert (full.get("CHIBO_MEDIA_HOST"), full.get("CHIBO_MEDIA_NODE_IP")) == (host, seen)

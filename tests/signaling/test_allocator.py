@@ -5,7 +5,15 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from signaling.sfu.allocator import HEADERS, KEEP, Demand, LayerState, Option, allocate, options
+from signaling.sfu.allocator import (
+    HEADERS,
+    KEEP_FACTOR,
+    Demand,
+    LayerState,
+    Option,
+    allocate,
+    options,
+)
 
 DEAD = LayerState(False, 0)
 THREE = (LayerState(True, 150e3), LayerState(True, 500e3), LayerState(True, 2e6))
@@ -83,9 +91,9 @@ def test_what_is_shown_stays_while_rates_vary_a_little() -> None:
     ),
     st.floats(0, 1e7),
 )
-def test_the_budget_is_kept(wishes: list[object], budget: float) -> None:
+def test_the_budget_is_kept(requested: list[object], budget: float) -> None:
     demands = []
-    for n, (layers, wanted, priority, current, levels) in enumerate(wishes):  # type: ignore[misc]
+    for n, (layers, wanted, priority, current, levels) in enumerate(requested):  # type: ignore[misc]
         shares = (0.4, 0.6, 1.0)[3 - levels :]
         states = sorted((LayerState(*la) for la in layers), key=lambda la: la.bitrate)
         found = options(states, wanted, shares, 3)
@@ -93,4 +101,4 @@ def test_the_budget_is_kept(wishes: list[object], budget: float) -> None:
         demands.append(Demand(str(n), found, current, (priority,)))
     chosen = allocate(demands, budget)
     spent = sum(d.options[i].cost for d in demands if (i := chosen[d.track_sid]) is not None)
-    assert spent * KEEP <= budget + 1
+    assert spent * KEEP_FACTOR <= budget + 1

@@ -11,8 +11,8 @@ from websockets.protocol import Protocol
 from websockets.server import ServerProtocol
 from websockets.uri import parse_uri
 
-from signaling.compression import WORTHWHILE, Compression
-from signaling.single import MAX_FRAME, uvicorn_config
+from signaling.compression import MIN_COMPRESSED, Compression
+from signaling.single_process import MAX_FRAME, uvicorn_config
 from tests.media_engine import KEY, SECRET
 
 DESCRIPTION = b"".join(
@@ -59,9 +59,9 @@ def test_a_description_takes_a_fraction_of_its_size_both_ways() -> None:
 
 def test_small_messages_and_clients_without_it_are_served_as_before() -> None:
     client, server = connected()
-    size, arrived = sent(server, client, bytes(WORTHWHILE - 1))
-    assert size > WORTHWHILE
-    assert arrived == bytes(WORTHWHILE - 1)
+    size, arrived = sent(server, client, bytes(MIN_COMPRESSED - 1))
+    assert size > MIN_COMPRESSED
+    assert arrived == bytes(MIN_COMPRESSED - 1)
     client, server = connected(compressing=False)
     size, arrived = sent(server, client, DESCRIPTION)
     assert size > len(DESCRIPTION)

@@ -1,7 +1,7 @@
 """The budget from transport-wide feedback alone; lines and viewers are in test_bad_lines."""
 
-from signaling.sfu.congestion import LineEstimator
-from signaling.sfu.gauge import Summary
+from signaling.sfu.congestion import BandwidthEstimator
+from signaling.sfu.link_stats import FeedbackSummary
 
 ROUTE = 0.05  # seconds one way
 
@@ -10,7 +10,7 @@ class Feedback:
     """Ten feedback packets a second about 20 packets each, all delayed by a queue of that time."""
 
     def __init__(self) -> None:
-        self.line = LineEstimator()
+        self.line = BandwidthEstimator()
         self.now = 10.0
 
     def run(self, seconds: float, queue: float) -> None:
@@ -18,7 +18,7 @@ class Feedback:
             self.now += 0.1
             last = self.now - ROUTE
             sent = last - ROUTE - queue
-            told = Summary(20, 20, 0, 20_000, ROUTE + queue, last, sent, last)
+            told = FeedbackSummary(20, 20, 0, 20_000, ROUTE + queue, last, sent, last)
             self.line.on_summary(told, self.now)
             self.line.tick(20, self.now)
 

@@ -15,7 +15,7 @@ from signaling.config import MediaConfig
 from signaling.connection import JOIN_TIMEOUT, Connection
 from signaling.engine import Engine
 from signaling.messages import JoinParameters
-from signaling.outbox import Outbox
+from signaling.send_queue import SendQueue
 from signaling.sfu.ice import CONSENT
 
 KEY, SECRET = "key", "a-secret-for-tests-of-32-bytes-or-more"
@@ -29,28 +29,30 @@ async def engine() -> AsyncIterator[Engine]:
     await made.stop()
 
 
-def joined(engine: Engine, identity: str) -> tuple[Connection, Outbox]:
+def joined(engine: Engine, identity: str) -> tuple[Connection, SendQueue]:
     video = api.VideoGrants(room_join=True, room="r")
     token = api.AccessToken(KEY, SECRET).with_identity(identity).with_grants(video).to_jwt()
-    outbox = Outbox()
-    connection = engine.connect(engine.authorise_join(token), JoinParameters(single=True), outbox)
+    send_queue = SendQueue()
+    connection = engine.connect(
+        engine.authorise_join(token), JoinParameters(single=True), send_queue
+    )
     assert connection is not None
-    return connection, outbox
+    return connection, send_queue
 
 
-def heard(outbox: Outbox) -> list[SignalResponse]:
+def heard(send_queue: SendQueue) -> list[SignalResponse]:
     messages = []
-    while not outbox.queue.empty():
-        data = outbox.queue.get_nowait()
+    while not send_queue.queue.empty():
+        data = send_queue.queue.get_nowait()
         if data is not None:
             messages.append(SignalResponse.FromString(data))
     return messages
 
 
-def farewells(outbox: Outbox) -> list[ParticipantInfo]:
+def farewells(send_queue: SendQueue) -> list[ParticipantInfo]:
     return [
         info
-        for message in heard(outbox)
+        for message in heard(send_queue)
         for info in message.update.participants
         if info.state == ParticipantInfo.DISCONNECTED
     ]

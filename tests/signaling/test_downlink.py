@@ -10,8 +10,8 @@ import pytest
 from signaling.sfu import downlink
 from signaling.sfu.allocator import allocate
 from signaling.sfu.downlink import Downlink
+from signaling.sfu.preferences import OFF, VideoPreference
 from signaling.sfu.tracks import UpTrack
-from signaling.sfu.wishes import OFF, Wish
 from signaling.wire import rtcp, rtp
 
 pytestmark = pytest.mark.usefixtures("media_path")
@@ -46,7 +46,7 @@ class Rig:
                 layer.reset(index + 1)
             payload = b"\x10" + bytes([index not in keys]) + bytes(size * (index + 1))
             layer.receive(rtp.Packet(96, 0, self.seq, self.seq * 900, index + 1, {}, payload), now)
-        self.camera.look(now)
+        self.camera.update(now)
 
     def run(self, start: float, seconds: float, layers: tuple[int, ...] = (0, 1, 2)) -> float:
         now = start
@@ -62,23 +62,23 @@ class Rig:
 
 
 @pytest.mark.parametrize(
-    ("wish", "index"),
+    ("preference", "index"),
     [
-        (Wish(), 2),
-        (Wish(quality=0), 0),
-        (Wish(quality=1), 1),
-        (Wish(width=300, height=170), 0),
-        (Wish(width=330, height=186), 0),
-        (Wish(width=640, height=360), 1),
-        (Wish(width=1920, height=1080), 2),
-        (Wish(disabled=True), OFF),
+        (VideoPreference(), 2),
+        (VideoPreference(quality=0), 0),
+        (VideoPreference(quality=1), 1),
+        (VideoPreference(width=300, height=170), 0),
+        (VideoPreference(width=330, height=186), 0),
+        (VideoPreference(width=640, height=360), 1),
+        (VideoPreference(width=1920, height=1080), 2),
+        (VideoPreference(disabled=True), OFF),
     ],
 )
-def test_wishes_for_quality_or_size_choose_a_layer(wish: Wish, index: int) -> None:
+def test_wishes_for_quality_or_size_choose_a_layer(preference: VideoPreference, index: int) -> None:
     rig = Rig()
     now = rig.run(10, 1)
     assert rig.layer == 2
-    rig.downlink.wish("TR_v", wish)
+    rig.downlink.set_preference("TR_v", preference)
     assert rig.downlink.wanted("TR_v") == index
     rig.run(now, 1)
     assert rig.layer == (None if index == OFF else index)
@@ -103,7 +103,7 @@ def test_on_a_narrow_line_pictures_are_chosen_anew_only_when_something_has_chang
     now = rig.run(now, 10)
     assert 0 < len(times) <= 25  # of a hundred looks
     changes: tuple[Callable[[], None], ...] = (
-        lambda: rig.downlink.wish("TR_v", Wish(quality=0)),
+        lambda: rig.downlink.set_preference("TR_v", VideoPreference(quality=0)),
         lambda: rig.camera.set_muted(True, 30.0),
         lambda: rig.downlink.speaking({"TR_v"}),
     )
@@ -127,9 +127,9 @@ def test_no_keyframe_is_spent_on_a_transport_that_does_not_stand_yet() -> None:
 def test_a_layer_that_begins_when_it_is_asked_for_is_shown_from_its_first_picture() -> None:
     """The next keyframe might be seconds away."""
     rig = Rig()
-    rig.downlink.wish("TR_v", Wish(quality=0))
+    rig.downlink.set_preference("TR_v", VideoPreference(quality=0))
     now = rig.run(10, 1, (0,))
-    rig.downlink.wish("TR_v", Wish(quality=2))
+    rig.downlink.set_preference("TR_v", VideoPreference(quality=2))
     rig.downlink.tick(now)
     assert rig.layer == 0
     rig.feed(now, keys=(1, 2))
@@ -138,9 +138,9 @@ def test_a_layer_that_begins_when_it_is_asked_for_is_shown_from_its_first_pictur
 
 def test_while_the_wished_layer_has_no_keyframe_for_long_a_smaller_one_that_has_is_shown() -> None:
     rig = Rig()
-    rig.downlink.wish("TR_v", Wish(quality=0))
+    rig.downlink.set_preference("TR_v", VideoPreference(quality=0))
     now = rig.run(10, 1)
-    rig.downlink.wish("TR_v", Wish(quality=2))
+    rig.downlink.set_preference("TR_v", VideoPreference(quality=2))
     for keys, shown in (((), 0), ((1,), 1), ((0, 1), 1), ((2,), 2), ((0, 1), 2)):
         for _ in range(50):
             rig.downlink.tick(now)

@@ -10,8 +10,8 @@ import pytest
 
 from signaling.sfu.codecs import parse_vp8
 from signaling.sfu.downtrack import DownTrack
-from signaling.sfu.relay import KEEP
-from signaling.sfu.sent import SentLog
+from signaling.sfu.fanout import KEEP
+from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import KEYFRAME_INTERVAL, RING, SILENT, UpTrack
 from signaling.sfu.twcc import Feedback
 from signaling.wire import rtcp, rtp
@@ -61,7 +61,7 @@ class Subscriber:
 
     def __init__(self, track: UpTrack) -> None:
         self.wire: list[bytes] = []
-        self.log = SentLog()
+        self.log = SendHistory()
         self.down = DownTrack(track, 4242, self.wire.append, self.log)
         self.down.bind(100, {})
 
@@ -86,7 +86,7 @@ def clock() -> Iterator[float]:
 
 def test_nothing_comes_before_a_keyframe(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9_000_000), Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     feed.frame(10.0)
     assert not viewer.wire
     feed.frame(10.1, key=True)
@@ -100,7 +100,7 @@ def test_nothing_comes_before_a_keyframe(track: UpTrack) -> None:
 def test_a_change_of_layer_looks_like_one_stream(track: UpTrack, reported: bool) -> None:
     low, high = Feed(track, 0, 1, 65_530, 2**32 - 20_000), Feed(track, 1, 2, 9, 77)
     viewer = Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     for step in range(40):
         now = 10 + step / 10
         if reported and step == 5:
@@ -108,9 +108,9 @@ def test_a_change_of_layer_looks_like_one_stream(track: UpTrack, reported: bool)
                 report = rtcp.SenderReport(feed.ssrc, NTP, feed.timestamp & 0xFFFFFFFF)
                 feed.layer.on_sender_report(report, now)
         if step == 10:
-            viewer.down.aim(track.layers[1])
+            viewer.down.set_target(track.layers[1])
         if step == 25:
-            viewer.down.aim(track.layers[0])
+            viewer.down.set_target(track.layers[0])
         low.frame(now, key=step in (0, 30))
         high.frame(now, key=step in (0, 15))
     packets = viewer.packets
@@ -129,7 +129,7 @@ def test_a_change_of_layer_looks_like_one_stream(track: UpTrack, reported: bool)
 
 def test_a_restarted_sender_goes_on_in_the_same_stream(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     for step in range(5):
         feed.frame(10 + step / 10, key=step == 0)
     again = Feed(track, 0, 99, 40_000, 123_456)
@@ -143,7 +143,7 @@ def test_a_restarted_sender_goes_on_in_the_same_stream(track: UpTrack) -> None:
 
 def test_padding_leaves_no_gap(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     feed.frame(10.0, key=True)
     feed.layer.receive(rtp.Packet(96, 0, feed.seq, feed.timestamp, 1, {}, b""), 10.05)
     feed.seq += 1
@@ -157,7 +157,7 @@ def test_the_number_of_a_late_packet_is_given_to_no_other(track: UpTrack, then: 
     feed, other = Feed(track, 0, 1, 500, 9000), Feed(track, 1, 2, 7000, 9000)
     viewer = Subscriber(track)
     viewer.down.bind(100, {rtp.TRANSPORT_CC: 3})
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     feed.frame(10.0, key=True)
     late = feed.packets()
     feed.layer.receive(rtp.Packet(96, 0, feed.seq, feed.timestamp, 1, {}, b""), 10.1)
@@ -166,7 +166,7 @@ def test_the_number_of_a_late_packet_is_given_to_no_other(track: UpTrack, then: 
     for packet in late:
         feed.layer.receive(packet, 10.2)
     if then == "another layer":
-        viewer.down.aim(track.layers[1])
+        viewer.down.set_target(track.layers[1])
         other.frame(10.3, key=True)
     assert sorted(p.seq for p in viewer.packets) == list(range(500, 500 + len(viewer.wire)))
     assert len(viewer.wire) > 4
@@ -174,7 +174,7 @@ def test_the_number_of_a_late_packet_is_given_to_no_other(track: UpTrack, then: 
 
 def test_reordering_is_passed_on_and_duplicates_are_not(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     feed.frame(10.0, key=True)
     first, second = feed.packets()
     for packet in (second, first, first, second):
@@ -185,7 +185,7 @@ def test_reordering_is_passed_on_and_duplicates_are_not(track: UpTrack) -> None:
 def test_a_lost_packet_is_repeated_byte_for_byte(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
     viewer.down.bind(100, {rtp.ABS_SEND_TIME: 3})
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     for step in range(20):
         feed.frame(10 + step / 10, key=step == 0)
     before = viewer.wire[7]
@@ -200,7 +200,7 @@ def test_packets_carry_transport_wide_numbers_and_repeated_ones_are_marked(
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
     viewer.log.counter[0] = 65_530
     viewer.down.bind(100, {rtp.ABS_SEND_TIME: 4, rtp.TRANSPORT_CC: numbered})
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     for step in range(5):
         feed.frame(10 + step / 10, key=step == 0)
     told = [packet.extensions for packet in viewer.packets]
@@ -216,7 +216,7 @@ def test_packets_carry_transport_wide_numbers_and_repeated_ones_are_marked(
 
 def test_what_is_no_longer_kept_is_not_repeated_and_nobody_can_amplify(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 0, 9000), Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     for step in range(RING["video"]):
         feed.frame(10 + step / 500, key=step == 0)
     sent = len(viewer.wire)
@@ -236,7 +236,7 @@ def test_streams_begin_where_a_receiver_guesses_no_wrap(track: UpTrack) -> None:
         feed, viewer = Feed(track, 0, first + 1, first, 9000), Subscriber(track)
         viewer.down = DownTrack(track, 4242, viewer.wire.append, viewer.log, rtx)
         viewer.down.bind(100, {}, rtx=101)
-        viewer.down.aim(track.layers[0])
+        viewer.down.set_target(track.layers[0])
         for step in range(10):
             feed.frame(10 + step / 100, key=step == 0)
         seqs = [packet.seq for packet in viewer.packets]
@@ -253,10 +253,10 @@ def test_where_agreed_lost_packets_come_again_in_a_stream_of_their_own(track: Up
     viewer = Subscriber(track)
     viewer.down = DownTrack(track, 4242, viewer.wire.append, viewer.log, 65_535)
     viewer.down.bind(100, {rtp.TRANSPORT_CC: 3, rtp.ABS_SEND_TIME: 4}, rtx=101)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     for step in range(10):
         if step == 5:
-            viewer.down.aim(track.layers[1])
+            viewer.down.set_target(track.layers[1])
         low.frame(10 + step / 100, key=step == 0)
         high.frame(10 + step / 100, key=step == 7)
     sent = {packet.seq: packet for packet in viewer.packets}
@@ -284,7 +284,7 @@ def test_where_agreed_lost_packets_come_again_in_a_stream_of_their_own(track: Up
 
 def test_a_slow_stream_is_kept_for_a_few_seconds_only(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     frames = int(KEEP) * 10 + 20
     for step in range(frames):
         feed.frame(10 + step / 10, key=step == 0)
@@ -300,7 +300,7 @@ def test_lost_sound_is_repeated_while_it_can_still_be_played() -> None:
     sound = UpTrack("TR_a", "audio", "opus", "", 48000, [])
     sound.layers[0].reset(9)
     listener = Subscriber(sound)
-    listener.down.aim(sound.layers[0])
+    listener.down.set_target(sound.layers[0])
     for number in range(100):
         packet = rtp.Packet(111, 0, number, number * 960, 9, {}, bytes((number,)) * 40)
         sound.layers[0].receive(packet, 10.0 + number * 0.02)
@@ -317,7 +317,7 @@ def test_a_packet_asked_for_again_and_again_is_sent_twice_then_the_picture_begin
     track: UpTrack,
 ) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     feed.frame(10.0, key=True)
     feed.frame(10.04)
     lost, copies = viewer.packets[-1].seq, []
@@ -332,7 +332,7 @@ def test_a_packet_asked_for_again_and_again_is_sent_twice_then_the_picture_begin
 
 def test_sender_reports_keep_the_publishers_clock(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     feed.frame(10.0, key=True)
     assert viewer.down.take_report(10.1) is None
     feed.layer.on_sender_report(rtcp.SenderReport(1, NTP, 12_345), 10.1)
@@ -349,7 +349,7 @@ def test_extensions_are_renumbered_and_others_dropped(track: UpTrack) -> None:
     track.extension_ids = {rtp.ABS_CAPTURE_TIME: 4, rtp.MID: 1}
     viewer = Subscriber(track)
     viewer.down.bind(100, {rtp.ABS_CAPTURE_TIME: 9})
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     track.layers[0].reset(1)
     packet = rtp.Packet(96, 0x80, 1, 1, 1, {4: b"\x01", 1: b"0"}, vp8(1, True))
     track.layers[0].receive(packet, 10.0)
@@ -362,7 +362,7 @@ def test_a_dependency_descriptor_passes_whole_whatever_its_size(size: int) -> No
     track.extension_ids = {rtp.DEPENDENCY: 12}
     viewer = Subscriber(track)
     viewer.down.bind(45, {rtp.DEPENDENCY: 8, rtp.TRANSPORT_CC: 3})
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     track.layers[0].reset(1)
     descriptor = bytes(range(size))
     incoming = rtp.parse(rtp.build(rtp.Packet(45, 0, 1, 1, 1, {12: descriptor}, b"\x18obu")))
@@ -376,7 +376,7 @@ def test_a_dependency_descriptor_passes_whole_whatever_its_size(size: int) -> No
 
 def test_a_keyframe_is_asked_for_until_it_comes(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     layer = track.layers[0]
     asked = [step for step in range(40) if layer.keyframe_due(step * 0.05)]
     assert asked == [0, 10, 20, 30]
@@ -391,7 +391,7 @@ def test_a_keyframe_is_asked_for_until_it_comes(track: UpTrack) -> None:
 
 def test_while_muted_nothing_passes_and_then_a_keyframe_opens(track: UpTrack) -> None:
     feed, viewer = Feed(track, 0, 1, 500, 9000), Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     feed.frame(10.0, key=True)
     track.set_muted(True, 10.05)
     feed.frame(10.1)
@@ -409,12 +409,12 @@ def test_after_an_interruption_in_the_middle_of_a_change_nothing_comes_twice(
 ) -> None:
     low, high = Feed(track, 0, 1, 500, 9000), Feed(track, 1, 2, 9, 77)
     viewer = Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     low.frame(10.0, key=True)
-    viewer.down.aim(track.layers[1])
+    viewer.down.set_target(track.layers[1])
     track.set_muted(True, 10.05)
     track.set_muted(False, 10.15)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     for step in range(5):
         low.frame(10.2 + step / 10, key=step == 0)
         high.frame(10.2 + step / 10, key=step == 0)
@@ -432,11 +432,11 @@ def test_loss_and_layer_changes_never_break_the_numbering(track: UpTrack) -> Non
     chance = random.Random(3)
     feeds = [Feed(track, 0, 1, 3, 7), Feed(track, 1, 2, 60_000, 2**31)]
     viewer = Subscriber(track)
-    viewer.down.aim(track.layers[0])
+    viewer.down.set_target(track.layers[0])
     for step in range(600):
         now = 10 + step / 10
         if step % 37 == 36:
-            viewer.down.aim(track.layers[chance.randrange(2)])
+            viewer.down.set_target(track.layers[chance.randrange(2)])
         for feed in feeds:
             for packet in feed.packets(key=step % 11 == 0):
                 if chance.random() > 0.1:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from livekit.protocol.models import VideoQuality
 
 from signaling.dynacast import PAUSE_DELAY, Dynacast, announcement
-from signaling.sfu.wishes import OFF
-from signaling.strain import Yield
+from signaling.load_shedding import ShedLevel
+from signaling.sfu.preferences import OFF
 
 
 class Publisher:
@@ -15,8 +15,10 @@ class Publisher:
     def __init__(self) -> None:
         self.dynacast, self.top = Dynacast(), None
 
-    def sends(self, wishes: list[int], now: float, yields: Yield = Yield.NOTHING) -> int | None:
-        told = self.dynacast.look("TR_1", wishes, now, yields)
+    def sends(
+        self, requested: list[int], now: float, shed_level: ShedLevel = ShedLevel.NONE
+    ) -> int | None:
+        told = self.dynacast.update("TR_1", requested, now, shed_level)
         self.top = self.top if told is None else told
         return self.top
 
@@ -34,7 +36,7 @@ def test_more_is_asked_for_at_once_and_less_only_after_a_while() -> None:
 def test_a_full_machine_asks_for_less_at_once() -> None:
     publisher = Publisher()
     assert publisher.sends([2], 10.0) == 2
-    assert publisher.sends([1], 10.1, Yield.LARGE) == 1
+    assert publisher.sends([1], 10.1, ShedLevel.NO_HIGH_LAYER) == 1
 
 
 def test_who_scrolls_back_in_time_changes_nothing() -> None:
@@ -59,16 +61,16 @@ def test_a_track_nobody_takes_is_switched_off_but_not_a_fresh_one() -> None:
 
 def test_what_a_publisher_may_have_passed_over_is_said_again_ever_more_seldom() -> None:
     dynacast = Dynacast()
-    said = [n / 2 for n in range(130) if dynacast.look("TR_1", [2], n / 2) == 2]
+    said = [n / 2 for n in range(130) if dynacast.update("TR_1", [2], n / 2) == 2]
     assert said == [0, 1, 3, 7, 15, 31, 47, 63]
 
 
 def test_after_a_resume_the_publisher_is_told_anew() -> None:
     dynacast = Dynacast()
-    assert dynacast.look("TR_1", [1], 10.0) == 1
-    assert dynacast.look("TR_1", [1], 10.1) is None
+    assert dynacast.update("TR_1", [1], 10.0) == 1
+    assert dynacast.update("TR_1", [1], 10.1) is None
     dynacast.forget("TR_1")
-    assert dynacast.look("TR_1", [1], 10.2) == 1
+    assert dynacast.update("TR_1", [1], 10.2) == 1
 
 
 def test_the_best_layer_means_every_quality_and_old_clients_are_told_too() -> None:

@@ -9,36 +9,36 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from signaling.sfu import media_path
-from signaling.sfu.gauge import Summary, summarize
+from signaling.sfu.link_stats import FeedbackSummary, summarize
 from signaling.sfu.native import NativeTransport
 from signaling.sfu.native_feedback import NativeFeedback
-from signaling.sfu.sent import SIZE, SentLog
+from signaling.sfu.send_history import SIZE, SendHistory
 from signaling.sfu.twcc import Arrivals, decode
 from signaling.wire import rtcp
-from tests.signaling.line_simulator import Call
+from tests.signaling.link_simulator import Call
 
 
-def _log(chance: random.Random, begin: int, count: int) -> SentLog:
-    log = SentLog()
+def _log(chance: random.Random, begin: int, count: int) -> SendHistory:
+    log = SendHistory()
     log.counter[0] = begin
     for step in range(count):
         log.add(chance.randrange(20, 1400), 100 + step / 900)
     return log
 
 
-def _by_python(log: SentLog, body: bytes, latest: float | None) -> Summary | None:
+def _by_python(log: SendHistory, body: bytes, latest: float | None) -> FeedbackSummary | None:
     feedback = decode(body)
     return None if feedback is None else summarize(log.outcomes(feedback), latest)
 
 
-def _native(log: SentLog) -> NativeFeedback:
+def _native(log: SendHistory) -> NativeFeedback:
     reader = media_path.feedback(log)
     if reader is None:
         pytest.skip("the native media path could not be built here")
     return reader
 
 
-def _bodies(chance: random.Random, log: SentLog, count: int, offset: float) -> list[bytes]:
+def _bodies(chance: random.Random, log: SendHistory, count: int, offset: float) -> list[bytes]:
     """What a receiver behind a bad line reports: losses, disorder, what came late, repeats."""
     arrivals = Arrivals()
     first = log.counter[0] - count

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.signaling.line_simulator import Call
+from tests.signaling.link_simulator import Call
 
 SEEDS = range(20)
 

@@ -11,7 +11,7 @@ def record(content: int, kind: int = 0) -> bytes:
 
 @pytest.mark.parametrize("hello", [1, 2, 3])
 def test_hellos_wait_until_a_short_line_would_have_answered(hello: int) -> None:
-    times = flights.copies(record(flights.HANDSHAKE, hello))
+    times = flights.resend_delays(record(flights.HANDSHAKE, hello))
     assert min(times) >= 0.05
     assert not flights.finishes(record(flights.HANDSHAKE, hello))
 
@@ -19,13 +19,13 @@ def test_hellos_wait_until_a_short_line_would_have_answered(hello: int) -> None:
 @pytest.mark.parametrize("last", [record(flights.CHANGE_CIPHER), record(flights.HANDSHAKE, 11)])
 def test_what_completes_the_keys_is_sent_twice_at_once(last: bytes) -> None:
     assert flights.finishes(last)
-    assert flights.copies(last)[0] == 0.0
+    assert flights.resend_delays(last)[0] == 0.0
 
 
 def test_alerts_and_data_are_sent_once() -> None:
     for content in (21, flights.APPLICATION):
-        assert flights.copies(record(content)) == ()
-    assert flights.copies(bytes((flights.HANDSHAKE,)))  # cut short: no more than a copy
+        assert flights.resend_delays(record(content)) == ()
+    assert flights.resend_delays(bytes((flights.HANDSHAKE,)))  # cut short: no more than a copy
 
 
 def test_nothing_needs_a_copy_once_the_other_end_has_its_keys() -> None:

@@ -14,7 +14,7 @@ from signaling.sfu.tcp import TcpServer
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
 from signaling.wire import rtcp, rtp
-from tests.signaling.line import Member
+from tests.signaling.srtp_clients import Member
 
 pytestmark = pytest.mark.usefixtures("media_path")
 PICTURE = b"\x90\x80\x05\x00picture"
@@ -34,7 +34,7 @@ class Hall:
         self.host = host
         self.mux = Mux(time.monotonic)
         self.port = self.mux.bind(host, 0)
-        self.members: list[Member] = []
+        self.participants: list[Member] = []
         self.camera = UpTrack("TR_v", "video", "vp8", "", 90000, [])
         self.publisher = Member(self.mux, host, self.port)
         peer = self.publisher.peer
@@ -43,19 +43,19 @@ class Hall:
         peer.on_rtp = self.uplink.on_rtp
         self.seq = 0
 
-    async def arrive(self, member: Member) -> None:
-        self.members.append(member)
-        member.check()
-        await until(lambda: member.peer.ice.path is not None)
-        member.begin()
+    async def arrive(self, participant: Member) -> None:
+        self.participants.append(participant)
+        participant.check()
+        await until(lambda: participant.peer.ice.path is not None)
+        participant.begin()
 
     async def subscriber(self) -> tuple[Member, Downlink]:
-        member = Member(self.mux, self.host, self.port)
-        await self.arrive(member)
-        return member, self.take(member)
+        participant = Member(self.mux, self.host, self.port)
+        await self.arrive(participant)
+        return participant, self.take(participant)
 
-    def take(self, member: Member) -> Downlink:
-        downlink = Downlink(member.peer.send_rtp, member.peer.send_rtcp)
+    def take(self, participant: Member) -> Downlink:
+        downlink = Downlink(participant.peer.send_rtp, participant.peer.send_rtcp)
         downlink.add(self.camera, ())
         downlink.bind("TR_v", 100, {rtp.TRANSPORT_CC: 5})
         downlink.ready = True
@@ -76,16 +76,16 @@ async def hall(request: pytest.FixtureRequest) -> AsyncIterator[Hall]:
     made = Hall(request.param)
     await made.arrive(made.publisher)
     yield made
-    for member in made.members:
-        await member.close()
+    for participant in made.participants:
+        await participant.close()
     made.mux.close()
 
 
-async def gathered(member: Member, count: int) -> list[rtp.Packet]:
+async def gathered(participant: Member, count: int) -> list[rtp.Packet]:
     found: list[bytes] = []
 
     def enough() -> bool:
-        found.extend(member.received())
+        found.extend(participant.received())
         return len(found) >= count
 
     await until(enough)
@@ -98,15 +98,15 @@ async def test_every_subscriber_gets_every_packet(hall: Hall) -> None:
     for _ in range(10):
         hall.publish(20)
         await asyncio.sleep(0.01)
-    for member, downlink in taken:
-        packets = await gathered(member, 200)
+    for participant, downlink in taken:
+        packets = await gathered(participant, 200)
         down = downlink.get("TR_v")
         assert down is not None
         assert [packet.seq for packet in packets] == list(range(1, 201))
         assert {packet.ssrc for packet in packets} == {down.ssrc}
         numbers = [int.from_bytes(packet.extensions[5], "big") for packet in packets]
         assert numbers == list(range(200))
-        assert member.peer.sent_bytes > 200 * len(PICTURE)
+        assert participant.peer.sent_bytes > 200 * len(PICTURE)
         assert downlink.get("TR_v").packets == 200  # type: ignore[union-attr]
     assert hall.camera.layers[0].last_packet is not None
     assert hall.uplink.tracks == [hall.camera]
@@ -115,88 +115,88 @@ async def test_every_subscriber_gets_every_packet(hall: Hall) -> None:
 async def test_a_lost_packet_is_sent_again_and_a_receiver_that_missed_it_accepts_it(
     hall: Hall,
 ) -> None:
-    member, downlink = await hall.subscriber()
+    participant, downlink = await hall.subscriber()
     hall.publish(10)
     kept: list[bytes] = []
-    await until(lambda: kept.extend(member.received(lambda data: data)) or len(kept) == 10)
+    await until(lambda: kept.extend(participant.received(lambda data: data)) or len(kept) == 10)
     lost = kept.pop(3)
     for data in kept:
-        member.rx.unprotect(data)
+        participant.rx.unprotect(data)
     down = downlink.get("TR_v")
     assert down is not None
     downlink.on_rtcp(rtcp.Nack(down.ssrc, (4,)), time.monotonic())
     again: list[bytes] = []
-    await until(lambda: again.extend(member.received(lambda data: data)) or again)
+    await until(lambda: again.extend(participant.received(lambda data: data)) or again)
     assert again == [lost]
-    packet = rtp.parse(member.rx.unprotect(again[0]))
+    packet = rtp.parse(participant.rx.unprotect(again[0]))
     assert packet is not None
     assert packet.seq == 4
 
 
 async def test_forged_and_replayed_packets_are_counted_and_go_nowhere(hall: Hall) -> None:
-    member, _ = await hall.subscriber()
+    participant, _ = await hall.subscriber()
     hall.publish(1)
-    await gathered(member, 1)
+    await gathered(participant, 1)
     packet = rtp.build(rtp.Packet(96, 0x80, 2, 7, 10, {}, PICTURE))
     protected = hall.publisher.tx.protect(packet)
     hall.publisher.sock.send(protected[:-1] + bytes((protected[-1] ^ 1,)))
     for _ in range(2):
         hall.publisher.sock.send(protected)
-    assert [item.seq for item in await gathered(member, 1)] == [2]
+    assert [item.seq for item in await gathered(participant, 1)] == [2]
     await until(lambda: hall.publisher.peer.rejected == 2)
     await asyncio.sleep(0.05)
-    assert not member.received()
+    assert not participant.received()
 
 
 async def test_a_subscriber_that_moves_is_followed_and_one_that_left_gets_nothing(
     hall: Hall,
 ) -> None:
-    member, _ = await hall.subscriber()
+    participant, _ = await hall.subscriber()
     hall.publish(1)
-    await gathered(member, 1)
-    before, path = member.sock, member.peer.ice.path
-    member.sock = before.__class__(before.family, before.type)
-    member.sock.setblocking(False)
-    member.sock.connect((hall.host, hall.port))
-    member.check()
-    await until(lambda: member.peer.ice.path is not path)
+    await gathered(participant, 1)
+    before, path = participant.sock, participant.peer.ice.path
+    participant.sock = before.__class__(before.family, before.type)
+    participant.sock.setblocking(False)
+    participant.sock.connect((hall.host, hall.port))
+    participant.check()
+    await until(lambda: participant.peer.ice.path is not path)
     hall.publish(1)
-    assert [packet.seq for packet in await gathered(member, 1)] == [2]
+    assert [packet.seq for packet in await gathered(participant, 1)] == [2]
     with pytest.raises(BlockingIOError):
         before.recv(100)
     before.close()
-    await member.peer.close()
+    await participant.peer.close()
     hall.publish(2)
     await asyncio.sleep(0.05)
-    assert not member.received()
+    assert not participant.received()
 
 
 async def test_a_subscriber_on_tcp_gets_the_same(hall: Hall) -> None:
     server = TcpServer(hall.mux, time.monotonic)
     port = await server.bind(hall.host, 0)
-    member = Member(hall.mux, hall.host, hall.port)
+    participant = Member(hall.mux, hall.host, hall.port)
     reader, writer = await asyncio.open_connection(hall.host, port)
 
     def framed(data: bytes) -> bytes:
         return len(data).to_bytes(2, "big") + data
 
     check: list[bytes] = []
-    member.sock.close()
-    member.sock = type("", (), {"send": check.append, "close": lambda self: None})()
-    member.check()
+    participant.sock.close()
+    participant.sock = type("", (), {"send": check.append, "close": lambda self: None})()
+    participant.check()
     writer.write(framed(check[0]))
-    await until(lambda: member.peer.ice.path is not None)
-    assert not isinstance(member.peer.ice.path, UdpPath)
-    hall.members.append(member)
-    member.begin()
-    hall.take(member)
+    await until(lambda: participant.peer.ice.path is not None)
+    assert not isinstance(participant.peer.ice.path, UdpPath)
+    hall.participants.append(participant)
+    participant.begin()
+    hall.take(participant)
     hall.publish(30)
     seqs = []
     while len(seqs) < 30:
         size = int.from_bytes(await asyncio.wait_for(reader.readexactly(2), 20), "big")
         data = await reader.readexactly(size)
         if data[0] > 127:
-            packet = rtp.parse(member.rx.unprotect(data))
+            packet = rtp.parse(participant.rx.unprotect(data))
             assert packet is not None
             seqs.append(packet.seq)
     assert seqs == list(range(1, 31))
@@ -205,12 +205,12 @@ async def test_a_subscriber_on_tcp_gets_the_same(hall: Hall) -> None:
 
 
 async def test_a_publisher_that_mutes_is_silent_at_once(hall: Hall) -> None:
-    member, _ = await hall.subscriber()
+    participant, _ = await hall.subscriber()
     hall.publish(5)
-    await gathered(member, 5)
+    await gathered(participant, 5)
     hall.camera.set_muted(True, time.monotonic())
     before = hall.camera.layers[0].last_packet
     hall.publish(5)
     await until(lambda: hall.camera.layers[0].last_packet != before)
     await asyncio.sleep(0.05)
-    assert not member.received()
+    assert not participant.received()

@@ -34,7 +34,7 @@ from signaling.config import MediaConfig
 from signaling.connection import Connection
 from signaling.engine import Engine
 from signaling.messages import JoinParameters
-from signaling.outbox import Outbox
+from signaling.send_queue import SendQueue
 from signaling.sfu import stun
 from signaling.sfu.mux import Mux
 from signaling.sfu.tcp import MAX_UNKNOWN, TcpServer
@@ -94,7 +94,7 @@ async def engine() -> AsyncIterator[Engine]:
 
 def joined(engine: Engine, identity: str, single: bool = False) -> Connection:
     grants = engine.authorise_join(token(JOIN, identity))
-    connection = engine.connect(grants, JoinParameters(single=single), Outbox())
+    connection = engine.connect(grants, JoinParameters(single=single), SendQueue())
     assert connection is not None
     return connection
 
@@ -138,7 +138,7 @@ async def test_damaged_signalling_ends_its_sender_at_most(engine: Engine, seed: 
     for runtime in engine.rooms.values():
         await runtime.tick(engine.clock())
     assert engine.receive(witness, SignalRequest(ping=1).SerializeToString())
-    assert set(engine.rooms["r"].state.members) <= {witness.sid, connection.sid}
+    assert set(engine.rooms["r"].state.participants) <= {witness.sid, connection.sid}
     assert time.process_time() - began < 60  # a guard against a message that costs seconds
 
 

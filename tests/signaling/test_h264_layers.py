@@ -10,7 +10,7 @@ import numpy as np
 import pytest
 
 from signaling.sfu.downtrack import DownTrack
-from signaling.sfu.sent import SentLog
+from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import UpTrack
 from signaling.wire import rtp
 
@@ -85,7 +85,7 @@ def test_the_decoder_gets_each_layer_from_its_parameter_sets_on() -> None:
     sizes = {0: (160, 90), 1: (320, 180)}
     streams = {index: encoded(*size, 60) for index, size in sizes.items()}
     wire: list[bytes] = []
-    down = DownTrack(track, 4242, wire.append, SentLog())
+    down = DownTrack(track, 4242, wire.append, SendHistory())
     down.bind(102, {})
     seqs = {0: 100, 1: 40_000}
     for index in sizes:
@@ -93,7 +93,7 @@ def test_the_decoder_gets_each_layer_from_its_parameter_sets_on() -> None:
     changes = {0: 0, 17: 1, 33: 0, 48: 1}
     for number in range(60):
         if number in changes:
-            down.aim(track.layers[changes[number]])
+            down.set_target(track.layers[changes[number]])
         for index, layer in enumerate(track.layers):
             pieces = list(payloads(streams[index][number]))
             for at, payload in enumerate(pieces):

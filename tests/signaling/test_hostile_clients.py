@@ -29,9 +29,9 @@ from websockets.exceptions import ConnectionClosed, InvalidStatus
 from signaling.config import MediaConfig
 from signaling.engine import Engine
 from signaling.messages import JoinParameters
-from signaling.outbox import Outbox
-from signaling.shared.lines import Line
-from signaling.single import server
+from signaling.send_queue import SendQueue
+from signaling.shared.connection_limits import LimitedConnection
+from signaling.single_process import server
 
 pytestmark = pytest.mark.usefixtures("media_path")
 
@@ -210,7 +210,7 @@ def test_any_messages_leave_the_engine_standing(messages: list[SignalRequest | b
         await engine.start()
         try:
             grants = engine.authorise_join(token())
-            connection = engine.connect(grants, JoinParameters(single=False), Outbox())
+            connection = engine.connect(grants, JoinParameters(single=False), SendQueue())
             assert connection is not None
             for message in messages:
                 data = message if isinstance(message, bytes) else message.SerializeToString()
@@ -247,7 +247,7 @@ async def test_noise_at_the_media_ports_changes_nothing(url: str) -> None:
 async def test_a_connection_that_asks_for_nothing_is_given_up(
     monkeypatch: pytest.MonkeyPatch, url: str
 ) -> None:
-    monkeypatch.setattr(Line, "asked_within", 0.3)
+    monkeypatch.setattr(LimitedConnection, "header_timeout", 0.3)
     port = int(url.rpartition(":")[2])
     async with asyncio.timeout(PATIENCE), connect(f"{url}/rtc?access_token={token()}") as socket:
         reader, writer = await asyncio.open_connection("127.0.0.1", port)

@@ -21,22 +21,22 @@ from signaling.config import MediaConfig
 from signaling.connection import Connection
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.downtrack import DownTrack
+from signaling.sfu.fanout import PythonFanout, PythonOutlet
 from signaling.sfu.ice import IceLite
 from signaling.sfu.mux import UdpPath
-from signaling.sfu.native import NativeOutlet, NativeRelay, NativeTransport
+from signaling.sfu.native import NativeFanout, NativeOutlet, NativeTransport
 from signaling.sfu.peer import Peer
-from signaling.sfu.relay import PythonOutlet, PythonRelay
-from signaling.sfu.sent import SentLog
+from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Uplink
-from signaling.single import Server, server
+from signaling.single_process import Server, server
 
 pytestmark = pytest.mark.usefixtures("media_path")
 
 KEY, SECRET = "key", "a-secret-for-tests-of-32-bytes-or-more"
 KINDS = (
-    *(Connection, Peer, IceLite, UdpPath, Uplink, UpTrack, Downlink, DownTrack, SentLog),
-    *(PythonRelay, PythonOutlet, NativeTransport, NativeRelay, NativeOutlet),
+    *(Connection, Peer, IceLite, UdpPath, Uplink, UpTrack, Downlink, DownTrack, SendHistory),
+    *(PythonFanout, PythonOutlet, NativeTransport, NativeFanout, NativeOutlet),
 )
 TURNS = 6
 
@@ -127,7 +127,7 @@ async def test_what_left_is_swept_away_soon(
     media_path: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """By itself, long before Python would look for it."""
-    monkeypatch.setattr(engine_module, "SWEEP_AFTER", 1.0)
+    monkeypatch.setattr(engine_module, "GC_DELAY", 1.0)
     async with engine() as made:
         hearer = Hearer()
         steady = client(made, "steady", hearer)

@@ -16,7 +16,7 @@ from signaling.sfu.downtrack import DownTrack
 from signaling.sfu.media_path import SETTING
 from signaling.sfu.native import NativePort, NativeTransport, sockaddr
 from signaling.sfu.pacing import Pacer
-from signaling.sfu.sent import SentLog
+from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
 from signaling.wire import rtcp, rtp
@@ -127,16 +127,16 @@ class Engine:
             Source("a", self.audio, 111, None, [900], {}),
         ]
         self.uplink.configure(sources, IDS)
-        self.logs = [SentLog() for _ in WISHES]
+        self.logs = [SendHistory() for _ in WISHES]
         self.downs: list[DownTrack] = []
-        for index, wish in enumerate(WISHES):
+        for index, preference in enumerate(WISHES):
             for track in (self.video, self.audio):
-                self.downs.append(self._down(track, wish, 2 * index))
+                self.downs.append(self._down(track, preference, 2 * index))
 
     def _never(self, data: bytes) -> None:
         raise AssertionError("the publisher's transport sends no media")
 
-    def _down(self, track: UpTrack, wish: dict[str, int], index: int) -> DownTrack:
+    def _down(self, track: UpTrack, preference: dict[str, int], index: int) -> DownTrack:
         number = index + (track.kind == "audio")
         down = DownTrack(
             track,
@@ -144,10 +144,10 @@ class Engine:
             lambda data: self.out.append((number, data)),
             self.logs[index // 2],
         )
-        down.bind(100 + index, wish)
+        down.bind(100 + index, preference)
         if index % 4 == 2:
-            down.outlet.repeat_by(7000 + number, 90 + index, 65_530)
-        down.aim(track.layers[0])
+            down.outlet.enable_rtx(7000 + number, 90 + index, 65_530)
+        down.set_target(track.layers[0])
         return down
 
     def feed(self, data: bytes, now: float) -> None:
@@ -211,7 +211,7 @@ def ran(path: str, seed: int, steps: int = 400) -> Engine:
             if (clock := down.take_report(now)) is not None:
                 engine.out.append((-1, clock))
             if chance.random() < 0.03:
-                down.aim(chance.choice((None, *2 * down.source.layers)))
+                down.set_target(chance.choice((None, *2 * down.source.layers)))
             if chance.random() < 0.3:
                 last = max(0, down.outlet.state.last_seq)
                 seqs = tuple(last - chance.randrange(300) & 0xFFFF for _ in range(3))

@@ -208,9 +208,12 @@ def test_of_all_that_firefox_nominates_the_best_path_is_used() -> None:
     place = ("192.0.2.9", 5000)
     agent.note_relay(*place)
     udp, slow, tcp, relay = Way("udp"), Way("udp"), Way("tcp"), Way("udp")
-    turns = [(place, relay, 9), ("tcp", tcp, 8), ("udp", udp, 7), ("slow", slow, 5)]
+    work_queue = [(place, relay, 9), ("tcp", tcp, 8), ("udp", udp, 7), ("slow", slow, 5)]
     for _ in range(2):
-        for order, best in ((turns, [relay, tcp, udp, udp]), (turns[::-1], [slow, udp, udp, udp])):
+        for order, best in (
+            (work_queue, [relay, tcp, udp, udp]),
+            (work_queue[::-1], [slow, udp, udp, udp]),
+        ):
             for (key, path, priority), expected in zip(order, best, strict=True):
                 check = asked(agent, priority=priority)
                 for _ in range(3):  # sent again while our answer is on its way

@@ -1,10 +1,10 @@
 import random
 
-from signaling.sfu.nack import INTERVAL, MAX_MISSING, MAX_TRIES, Missing
+from signaling.sfu.nack import INTERVAL, MAX_MISSING, MAX_TRIES, NackTracker
 
 
 def test_a_gap_is_asked_for_at_once_then_patiently_then_given_up() -> None:
-    missing = Missing()
+    missing = NackTracker()
     for seq in (10, 11, 14):
         assert missing.received(seq)
     assert missing.due(0.0) == [12, 13]
@@ -19,7 +19,7 @@ def test_a_gap_is_asked_for_at_once_then_patiently_then_given_up() -> None:
 
 
 def test_a_long_round_trip_slows_the_requests() -> None:
-    missing = Missing()
+    missing = NackTracker()
     missing.received(1)
     missing.received(3)
     assert missing.due(0.0, round_trip=0.3) == [2]
@@ -28,14 +28,14 @@ def test_a_long_round_trip_slows_the_requests() -> None:
 
 
 def test_duplicates_are_recognised() -> None:
-    missing = Missing()
+    missing = NackTracker()
     assert missing.received(5)
     assert not missing.received(5)
     assert not missing.received(4)
 
 
 def test_a_huge_gap_does_not_grow_memory() -> None:
-    missing = Missing()
+    missing = NackTracker()
     missing.received(0)
     missing.received(900)
     assert len(missing) == MAX_MISSING
@@ -45,7 +45,7 @@ def test_a_huge_gap_does_not_grow_memory() -> None:
 
 def test_thirty_percent_loss_is_repaired_in_virtual_time() -> None:
     chance = random.Random(7)
-    missing, now, got = Missing(), 0.0, set()
+    missing, now, got = NackTracker(), 0.0, set()
     for seq in range(2000):
         now += 0.01
         if chance.random() > 0.3 and missing.received(seq):

@@ -9,7 +9,7 @@ import pytest
 from signaling import native
 from signaling.native import build
 from signaling.sfu import media_path
-from signaling.sfu.relay import PythonRelay
+from signaling.sfu.fanout import PythonFanout
 
 
 def test_without_a_compiler_one_line_says_so_and_nothing_fails(
@@ -60,7 +60,7 @@ def test_a_library_for_another_system_leaves_the_python_path(tmp_path: Path) -> 
 def test_the_setting_forces_python(native_library: None, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv(media_path.SETTING, "0")
     assert media_path.media() is None
-    assert isinstance(media_path.relay("opus", 48000, 128), PythonRelay)
+    assert isinstance(media_path.fanout("opus", 48000, 128), PythonFanout)
     monkeypatch.delenv(media_path.SETTING)
     assert media_path.media() is not None
-    assert not isinstance(media_path.relay("opus", 48000, 128), PythonRelay)
+    assert not isinstance(media_path.fanout("opus", 48000, 128), PythonFanout)

@@ -7,8 +7,8 @@ import random
 import pytest
 
 from signaling.sfu.downlink import Downlink
+from signaling.sfu.preferences import VideoPreference
 from signaling.sfu.tracks import UpTrack
-from signaling.sfu.wishes import Wish
 from signaling.wire import rtcp, rtp
 
 pytestmark = pytest.mark.usefixtures("media_path")
@@ -27,7 +27,7 @@ class Camera:
         self.track = UpTrack("TR_v", "video", "vp8", "", 90000, ["q", "h", "f"])
         self.down = self.downlink.add(self.track, ())
         self.downlink.bind("TR_v", 96, {})
-        self.downlink.wish("TR_v", Wish(quality=2))
+        self.downlink.set_preference("TR_v", VideoPreference(quality=2))
         self.numbers = [0, 0, 0]
         self.asked = [True] * 3
 
@@ -42,7 +42,7 @@ class Camera:
                 self.asked[index] = False
                 numbers = self.numbers[index], round(self.now * 90000)
                 layer.receive(rtp.Packet(96, 0x80, *numbers, index + 1, {}, payload), self.now)
-        self.track.look(self.now)
+        self.track.update(self.now)
 
     def run(self, seconds: float) -> int:
         """All is well. Returns how many packets came."""

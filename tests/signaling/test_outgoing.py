@@ -12,8 +12,8 @@ import pytest
 
 from signaling import native
 from signaling.sfu.mux import sockaddr
-from signaling.sfu.native import NativeMedia, NativeOutlet, NativeRelay, NativeTransport
-from signaling.sfu.sent import SentLog
+from signaling.sfu.native import NativeFanout, NativeMedia, NativeOutlet, NativeTransport
+from signaling.sfu.send_history import SendHistory
 from signaling.wire.rtp import Packet
 
 PAYLOAD_TYPE = 96
@@ -44,7 +44,7 @@ class Viewer:
         self.transport = NativeTransport(media, self.handed.append, self.handed.append)
         self.transport.open(1, 0)
         self.transport.route(ours.fileno(), sockaddr(self.socket.getsockname()))
-        self.outlet = NativeOutlet(media, 7, 1024, self.transport, SentLog())
+        self.outlet = NativeOutlet(media, 7, 1024, self.transport, SendHistory())
         self.outlet.configure(PAYLOAD_TYPE, [], 0, 0)
 
     def received(self, count: int) -> list[bytes]:
@@ -54,17 +54,17 @@ class Viewer:
 def _sent(media: NativeMedia, viewers: list[Viewer], sizes: list[int]) -> list[bytes]:
     """Packets with payloads of these sizes, in one batch to all viewers."""
     chance = random.Random(str(sizes))
-    relay = NativeRelay(media, "h264", 90_000, 1024)
+    fanout = NativeFanout(media, "h264", 90_000, 1024)
     payloads = [chance.randbytes(size) for size in sizes]
     for viewer in viewers:
-        relay.add(viewer.outlet)
+        fanout.add(viewer.outlet)
     media.batching = True
     for seq, payload in enumerate(payloads, 1 << 16):
         packet = Packet(PAYLOAD_TYPE, 0, seq & 0xFFFF, 1000, 5, {}, payload)
         if seq == 1 << 16:
             for viewer in viewers:
-                viewer.outlet.enter(relay, packet, seq, 0, None)
-        relay.forward(packet, seq, None, 1.0)
+                viewer.outlet.enter(fanout, packet, seq, 0, None)
+        fanout.forward(packet, seq, None, 1.0)
     media.batching = False
     media.flush()
     return payloads
@@ -110,8 +110,8 @@ def test_what_the_kernel_will_not_cut_leaves_one_by_one(media: NativeMedia) -> N
         viewer = Viewer(media, ours, "127.0.0.1")
         stack.enter_context(viewer.socket)
         for _ in range(20):
-            relay_sizes = [700, 700, 700]
-            assert _sent(media, [viewer], relay_sizes) == viewer.received(3)
+            fanout_sizes = [700, 700, 700]
+            assert _sent(media, [viewer], fanout_sizes) == viewer.received(3)
 
 
 def test_a_viewer_that_moves_in_mid_batch_is_followed(media: NativeMedia) -> None:
@@ -131,8 +131,8 @@ def test_a_viewer_that_moves_in_mid_batch_is_followed(media: NativeMedia) -> Non
 
 
 def _queued(media: NativeMedia, viewer: Viewer, payload: bytes) -> bytes:
-    relay = NativeRelay(media, "h264", 90_000, 64)
+    fanout = NativeFanout(media, "h264", 90_000, 64)
     packet = Packet(PAYLOAD_TYPE, 0, 0, 1000, 5, {}, payload)
-    viewer.outlet.enter(relay, packet, 1 << 16, 0, None)
+    viewer.outlet.enter(fanout, packet, 1 << 16, 0, None)
     viewer.outlet.forward(packet, 1 << 16, None, 1.0)
     return payload

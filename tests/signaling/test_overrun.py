@@ -10,11 +10,11 @@ from signaling.sfu import media_path
 from signaling.sfu.downtrack import DownTrack
 from signaling.sfu.mux import SO_TIMESTAMPNS
 from signaling.sfu.native import NativePort, NativeTransport, sockaddr
-from signaling.sfu.sent import SentLog
+from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
-from signaling.turns import OVERDUE, Turns
 from signaling.wire import rtcp, rtp
+from signaling.work_queue import OVERDUE, WorkQueue
 
 STALE = 0.25  # seconds, by the kernel's clock
 
@@ -48,9 +48,9 @@ def test_only_at_a_port_that_is_nearly_full_the_recorder_alone_is_served(client,
     for got in (heard, recorded):
         taker = NativeTransport(client.media, pytest.fail, got.append, plain=True)
         taker.state.records = got is recorded
-        down = DownTrack(track, 8, taker, SentLog())
+        down = DownTrack(track, 8, taker, SendHistory())
         down.bind(96, {})
-        down.aim(track.layers[0])
+        down.set_target(track.layers[0])
     first, *more = (rtp.build(rtp.Packet(96, 0, n, n, 7, {}, b"sound")) for n in range(count))
     client.ingest(first, 0.9)
     came = 1 + read_late(client, *more)
@@ -75,9 +75,9 @@ def test_only_a_picture_that_somebody_takes_is_repaired(client, taken: bool) -> 
     track, uplink = UpTrack("TR_1", "video", "vp8", "", 90000, []), Uplink(1, said.append, client)
     client.on_rtp = uplink.on_rtp
     uplink.configure([Source("0", track, 96, None, [7])], {})
-    down = DownTrack(track, 8, lambda data: None, SentLog())
+    down = DownTrack(track, 8, lambda data: None, SendHistory())
     down.bind(96, {})
-    down.aim(track.layers[0] if taken else None)
+    down.set_target(track.layers[0] if taken else None)
     first, third = (rtp.build(rtp.Packet(96, 0, n, n, 7, {}, b"\x10\0" * 50)) for n in (65535, 1))
     client.ingest(first, 0.9)
     assert read_late(client, third) == 1
@@ -91,9 +91,9 @@ def test_an_awaited_keyframe_is_taken_however_late_it_is_read(client) -> None:
     track, uplink = UpTrack("TR_1", "video", "vp8", "", 90000, []), Uplink(1, pytest.fail, client)
     client.on_rtp = uplink.on_rtp
     uplink.configure([Source("0", track, 96, None, [7])], {})
-    down = DownTrack(track, 8, got.append, SentLog())
+    down = DownTrack(track, 8, got.append, SendHistory())
     down.bind(96, {})
-    down.aim(track.layers[0])
+    down.set_target(track.layers[0])
     frames = [bytes((0x10, n != 1)) * 50 for n in range(4)]
     first, *more = (rtp.build(rtp.Packet(96, 0, n, n, 7, {}, frames[n])) for n in range(4))
     client.ingest(first, 0.9)
@@ -107,7 +107,7 @@ def test_nor_does_the_layer_that_is_being_left_overtake_it(client) -> None:
     uplink = Uplink(1, pytest.fail, client)
     client.on_rtp = uplink.on_rtp
     uplink.configure([Source("0", track, 96, None, [])], {rtp.RID: 2})
-    down = DownTrack(track, 8, got.append, SentLog())
+    down = DownTrack(track, 8, got.append, SendHistory())
     down.bind(96, {})
 
     def frames(n: int) -> list[bytes]:
@@ -116,10 +116,10 @@ def test_nor_does_the_layer_that_is_being_left_overtake_it(client) -> None:
             for ssrc, rid in ((7, b"q"), (9, b"f"))
         ]
 
-    down.aim(track.layers[1])
+    down.set_target(track.layers[1])
     for data in frames(0):
         client.ingest(data, 0.9)
-    down.aim(track.layers[0])
+    down.set_target(track.layers[0])
     assert read_late(client, *frames(1), *frames(2), *frames(3)) == 6
     assert [tuple(rtp.parse(data).payload[2:4]) for data in got] == [(9, 0), (7, 1), (7, 2), (7, 3)]
 
@@ -141,13 +141,13 @@ def test_a_port_that_runs_over_asks_for_no_repeat_and_seldom_for_a_keyframe() ->
 
 async def test_signalling_that_is_overdue_no_longer_waits_a_turn_for_each_piece() -> None:
     now, done = 0.0, []
-    turns = Turns(lambda: now)
+    work_queue = WorkQueue(lambda: now)
     for n in range(10):
-        turns.add(lambda n=n: done.append(n))
+        work_queue.add(lambda n=n: done.append(n))
     await asyncio.sleep(0)
     assert done == [0]
     now += OVERDUE
-    turns.add(lambda: done.append("fresh"))
+    work_queue.add(lambda: done.append("fresh"))
     await asyncio.sleep(0)
     assert done == list(range(10))
     await asyncio.sleep(0)

@@ -6,10 +6,10 @@ from itertools import pairwise
 import pytest
 
 from signaling.dynacast import Dynacast
+from signaling.load_shedding import ShedLevel
 from signaling.sfu.downlink import Downlink
 from signaling.sfu.tracks import KEYFRAME_INTERVAL, UpTrack
-from signaling.sfu.uplink import SELDOM
-from signaling.strain import Yield
+from signaling.sfu.uplink import OVERRUN_KEYFRAME_INTERVAL
 from signaling.wire import rtp
 
 pytestmark = pytest.mark.usefixtures("media_path")
@@ -36,21 +36,23 @@ class Scene:
         for layer in self.camera.layers:
             layer.reset(layer.index + 1)
 
-    def run(self, seconds: float, yields: Yield, overrun: bool = False) -> None:
+    def run(self, seconds: float, shed_level: ShedLevel, overrun: bool = False) -> None:
         """A port that runs over loses every request for a keyframe."""
         for _ in range(round(seconds / TICK)):
             self.now += TICK
             self._send()
             if round(self.now / TICK) % 2:
-                self.camera.look(self.now)
-            self.downlink.give_way(yields, overrun, self.now)
+                self.camera.update(self.now)
+            self.downlink.set_load(shed_level, overrun, self.now)
             self.downlink.tick(self.now)
             for layer in self.camera.layers:
-                due = layer.keyframe_due(self.now, SELDOM if overrun else KEYFRAME_INTERVAL)
+                due = layer.keyframe_due(
+                    self.now, OVERRUN_KEYFRAME_INTERVAL if overrun else KEYFRAME_INTERVAL
+                )
                 if due and not overrun:
                     self.keyframes.setdefault(layer.index, self.now + self.lag)
-            wishes = [self.downlink.wanted("TR_v")]
-            if (top := self.dynacast.look("TR_v", wishes, self.now, yields)) is not None:
+            requested = [self.downlink.wanted("TR_v")]
+            if (top := self.dynacast.update("TR_v", requested, self.now, shed_level)) is not None:
                 self.told.append((self.now + self.lag, top))
 
     def _send(self) -> None:
@@ -74,20 +76,20 @@ class Scene:
 @pytest.mark.parametrize("lag", [0.0, 0.1])
 def test_a_step_that_is_taken_back_at_once_stops_no_recording(between: float, lag: float) -> None:
     scene = Scene(lag)
-    scene.run(2, Yield.NOTHING)
-    scene.run(3, Yield.MIDDLE)
-    scene.run(between, Yield.LARGE)
-    scene.run(10, Yield.MIDDLE)
+    scene.run(2, ShedLevel.NONE)
+    scene.run(3, ShedLevel.LOW_LAYER_ONLY)
+    scene.run(between, ShedLevel.NO_HIGH_LAYER)
+    scene.run(10, ShedLevel.LOW_LAYER_ONLY)
     assert (scene.down.current.index, scene.top) == (0, 0)
     assert scene.longest_silence() < 1
 
 
 def test_a_camera_keeps_its_large_layer_until_the_recorder_has_reached_the_small_one() -> None:
     scene = Scene(0.05)
-    scene.run(2, Yield.NOTHING)
-    scene.run(3.5, Yield.MIDDLE, overrun=True)
+    scene.run(2, ShedLevel.NONE)
+    scene.run(3.5, ShedLevel.LOW_LAYER_ONLY, overrun=True)
     assert scene.top == 2
-    scene.run(1, Yield.MIDDLE)
+    scene.run(1, ShedLevel.LOW_LAYER_ONLY)
     assert (scene.down.current.index, scene.top) == (0, 0)
     assert scene.longest_silence() < 2 * TICK
 
@@ -96,11 +98,11 @@ def test_a_camera_keeps_its_large_layer_until_the_recorder_has_reached_the_small
 def test_any_steps_at_any_time(seed: int) -> None:
     chance = random.Random(seed)
     scene = Scene(chance.choice((0.0, 0.05, 0.15)))
-    scene.run(1, Yield.NOTHING)
+    scene.run(1, ShedLevel.NONE)
     for _ in range(60):
-        yields = Yield(chance.randint(Yield.PICTURES, Yield.MIDDLE))
-        overrun = yields == Yield.MIDDLE and chance.random() < 0.3
-        scene.run(chance.choice((0.05, 0.1, 0.2, 0.5, 1, 3)), yields, overrun)
-    scene.run(2, Yield.NOTHING)
+        shed_level = ShedLevel(chance.randint(ShedLevel.SPEAKERS_ONLY, ShedLevel.LOW_LAYER_ONLY))
+        overrun = shed_level == ShedLevel.LOW_LAYER_ONLY and chance.random() < 0.3
+        scene.run(chance.choice((0.05, 0.1, 0.2, 0.5, 1, 3)), shed_level, overrun)
+    scene.run(2, ShedLevel.NONE)
     assert scene.down.current.index == 2
     assert scene.longest_silence() < 1

@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 from signaling.sfu import media_path
 from signaling.sfu.downtrack import DownTrack
 from signaling.sfu.native import NativeTransport
-from signaling.sfu.red import Block, Repeating, pack, unpack
-from signaling.sfu.sent import SentLog
+from signaling.sfu.red import Block, RedPolicy, pack, unpack
+from signaling.sfu.send_history import SendHistory
 from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Source, Uplink
 from signaling.wire import rtcp, rtp
@@ -79,10 +79,10 @@ class Room:
         self.uplink.configure([Source("0", self.track, OPUS, None, [SSRC])], {})
         self.wire: dict[str, list[bytes]] = {"plain": [], "whole": []}
         for name, wire in self.wire.items():
-            down = DownTrack(self.track, 4242, wire.append, SentLog())
+            down = DownTrack(self.track, 4242, wire.append, SendHistory())
             down.bind(RED if name == "whole" else OPUS, {}, name == "whole")
-            down.repeats = name == "whole"
-            down.aim(down.sound)
+            down.send_red = name == "whole"
+            down.set_target(down.audio_layer)
 
     def hear(self, packet: rtp.Packet, now: float) -> None:
         (self.native.ingest if self.native else self.read)(rtp.build(packet), now)
@@ -231,11 +231,11 @@ def test_while_muted_nothing_passes_in_either_form() -> None:
 def test_repetitions_begin_and_end_on_the_way_as_one_stream() -> None:
     room, speech = Room(), Speech()
     room.wire["plain"].clear()
-    down = DownTrack(room.track, 5, room.wire["plain"].append, SentLog())
+    down = DownTrack(room.track, 5, room.wire["plain"].append, SendHistory())
     down.bind(RED, {}, True)
     for index in range(30):
-        down.repeats = 10 <= index < 20
-        down.aim(down.sound)
+        down.send_red = 10 <= index < 20
+        down.set_target(down.audio_layer)
         room.hear(speech.packet(), index * 0.02)
     mine = [packet for packet in room.got("plain") if packet.ssrc == 5]
     first = mine[0].seq
@@ -252,13 +252,13 @@ def test_repetitions_begin_and_end_on_the_way_as_one_stream() -> None:
 
 
 def test_repetitions_are_for_lines_that_lose_and_have_room() -> None:
-    repeating = Repeating()
-    assert not repeating.look(0.02, None, 1.0)
-    assert repeating.look(0.05, None, 2.0)
-    assert repeating.look(0.02, 600_000, 11.0)
-    assert repeating.look(0.0, None, 20.0)
-    assert not repeating.look(0.0, None, 21.5)
-    assert not repeating.look(0.3, 90_000, 22.0)
+    repeating = RedPolicy()
+    assert not repeating.update(0.02, None, 1.0)
+    assert repeating.update(0.05, None, 2.0)
+    assert repeating.update(0.02, 600_000, 11.0)
+    assert repeating.update(0.0, None, 20.0)
+    assert not repeating.update(0.0, None, 21.5)
+    assert not repeating.update(0.3, 90_000, 22.0)
 
 
 @given(st.binary(max_size=80), st.integers(0, 10), st.integers(0, 70))

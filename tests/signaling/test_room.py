@@ -32,15 +32,15 @@ from livekit.protocol.rtc import (
 
 from signaling.effects import (
     Deliver,
+    Disconnect,
     Effect,
-    Expel,
     Send,
     SetMuted,
     StopTrack,
     Subscribe,
     Unsubscribe,
 )
-from signaling.member import MOVES, Member, State
+from signaling.participant import TRANSITIONS, Participant, State
 from signaling.room import Room
 from signaling.tokens import Grants
 
@@ -51,24 +51,24 @@ def room() -> Room:
     return Room(RoomInfo(name="r"), lambda prefix: f"{prefix}_{next(numbers)}", ("vp8",))
 
 
-def enter(room: Room, identity: str, **grants: Any) -> Member:
+def enter(room: Room, identity: str, **grants: Any) -> Participant:
     given = Grants(identity, identity, "", {}, 0, {"roomJoin": True, "room": "r"} | grants)
     info = ParticipantInfo(sid=f"PA_{identity}", identity=identity, permission=given.permission)
-    member = Member(info, given)
-    room.join(member)
-    room.enter(member.sid)
-    room.activate(member.sid)
-    return member
+    participant = Participant(info, given)
+    room.join(participant)
+    room.enter(participant.sid)
+    room.activate(participant.sid)
+    return participant
 
 
-def publish(room: Room, member: Member, **fields: Any) -> tuple[str, list[Effect]]:
+def publish(room: Room, participant: Participant, **fields: Any) -> tuple[str, list[Effect]]:
     request = AddTrackRequest(
         **({"cid": "c", "type": TrackType.VIDEO, "source": TrackSource.CAMERA} | fields)
     )
-    (answer,) = room.add_track(member.sid, request)
+    (answer,) = room.add_track(participant.sid, request)
     assert isinstance(answer, Send)
     sid = answer.message.track_published.track.sid
-    return sid, room.track_live(member.sid, sid, "7")
+    return sid, room.track_live(participant.sid, sid, "7")
 
 
 def messages(effects: list[Effect], sid: str, kind: str) -> list[SignalResponse]:
@@ -92,7 +92,9 @@ def test_a_late_joiner_is_told_of_tracks_and_takes_them(room: Room) -> None:
     lan = enter(room, "lan")
     sid, _ = publish(room, lan)
     given = Grants("minh", "", "", {}, 0, {"roomJoin": True, "room": "r"})
-    minh = Member(ParticipantInfo(sid="PA_m", identity="minh", permission=given.permission), given)
+    minh = Participant(
+        ParticipantInfo(sid="PA_m", identity="minh", permission=given.permission), given
+    )
     room.join(minh)
     assert [t.sid for p in room.described_to(minh) for t in p.tracks] == [sid]
     assert room.enter(minh.sid) == [Subscribe("PA_m", lan.sid, sid)]
@@ -101,16 +103,18 @@ def test_a_late_joiner_is_told_of_tracks_and_takes_them(room: Room) -> None:
 def test_a_second_join_expels_the_first(room: Room) -> None:
     lan = enter(room, "lan")
     given = lan.grants
-    again = Member(ParticipantInfo(sid="PA_2", identity="lan", permission=given.permission), given)
+    again = Participant(
+        ParticipantInfo(sid="PA_2", identity="lan", permission=given.permission), given
+    )
     effects = room.join(again)
-    assert Expel(lan.sid, DisconnectReason.DUPLICATE_IDENTITY) in effects
-    assert list(room.members) == ["PA_2"]
+    assert Disconnect(lan.sid, DisconnectReason.DUPLICATE_IDENTITY) in effects
+    assert list(room.participants) == ["PA_2"]
 
 
 def test_nobody_hears_of_a_hidden_participant_but_of_recording_they_do(room: Room) -> None:
     lan = enter(room, "lan")
     given = Grants("rec", "", "", {}, 0, {"hidden": True, "recorder": True, "room": "r"})
-    recorder = Member(
+    recorder = Participant(
         ParticipantInfo(sid="PA_r", identity="rec", permission=given.permission), given
     )
     effects = room.join(recorder) + room.activate("PA_r")
@@ -162,7 +166,7 @@ def test_the_room_chooses_the_codec(room: Room) -> None:
 def test_revoked_rights_end_the_track_for_everybody_at_once(room: Room) -> None:
     lan, minh = enter(room, "lan"), enter(room, "minh")
     sid, _ = publish(room, lan)
-    effects = room.update_member(lan.sid, permission=ParticipantPermission(can_subscribe=True))
+    effects = room.update_participant(lan.sid, permission=ParticipantPermission(can_subscribe=True))
     assert Unsubscribe(minh.sid, sid) in effects
     assert StopTrack(lan.sid, sid) in effects
     assert messages(effects, lan.sid, "track_unpublished")
@@ -171,7 +175,7 @@ def test_revoked_rights_end_the_track_for_everybody_at_once(room: Room) -> None:
 
 def test_nobody_becomes_hidden_or_a_recorder_by_an_update(room: Room) -> None:
     lan = enter(room, "lan")
-    room.update_member(lan.sid, permission=ParticipantPermission(hidden=True, recorder=True))
+    room.update_participant(lan.sid, permission=ParticipantPermission(hidden=True, recorder=True))
     assert not lan.permission.hidden
     assert not lan.permission.recorder
 
@@ -302,7 +306,7 @@ def test_only_moves_of_the_table_happen(room: Room) -> None:
     assert lan.info.state == State.ACTIVE
     assert room.activate(lan.sid) == []
     room.leave(lan.sid)
-    for state in MOVES:
+    for state in TRANSITIONS:
         assert not lan.move(state)
 
 

@@ -25,7 +25,7 @@ from server.session.running.gathering import person_of
 from server.session.running.writer import SessionLog
 from server.store import sessions
 from server.store.database import Connection, Database
-from signaling.client.inside import tls
+from signaling.client.localhost import tls_context
 
 TOKEN_LIFE = timedelta(seconds=60)
 LIST_EVERY = 3.0  # seconds; a removed member's old token is good for no longer than this
@@ -297,7 +297,7 @@ class MediaKeeper:
 
 def _http(url: str) -> aiohttp.ClientSession:
     secure = url.startswith("https")
-    connector = aiohttp.TCPConnector(ssl=tls(url) if secure else True)
+    connector = aiohttp.TCPConnector(ssl=tls_context(url) if secure else True)
     return aiohttp.ClientSession(connector=connector, middlewares=(_in_time,))
 
 

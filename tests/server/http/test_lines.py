@@ -9,7 +9,7 @@ import httpx
 import pytest
 
 from server.http import dispatch
-from signaling.shared.lines import ASKED_WITHIN, Line
+from signaling.shared.connection_limits import HEADER_TIMEOUT, LimitedConnection
 from tests.server.session.town import application
 from tests.server.site import Site
 
@@ -63,7 +63,7 @@ async def passing(port: int) -> Passing:
 
 async def test_who_says_nothing_is_not_waited_for(port: int, passing: Passing) -> None:
     async with opened(port) as line:
-        await passing(ASKED_WITHIN)
+        await passing(HEADER_TIMEOUT)
         await ended(line)
 
 
@@ -79,7 +79,7 @@ async def test_one_more_header_gives_no_more_time(
         for _ in range(2):
             assert not reader.at_eof()
             writer.write(b"X-More: 1\r\n")
-            await passing(ASKED_WITHIN / 2)
+            await passing(HEADER_TIMEOUT / 2)
         await ended((reader, writer))
 
 
@@ -89,16 +89,16 @@ async def test_a_phone_that_asks_seldom_keeps_its_connection(port: int, passing:
         for _ in range(2):
             writer.write(ASKING + b"\r\n")
             assert b"200 OK" in await reader.readuntil(b'{"status":"ok"}')
-            await passing(ASKED_WITHIN + 1)
+            await passing(HEADER_TIMEOUT + 1)
 
 
 async def test_a_body_may_come_slowly_but_not_without_end(
     port: int, passing: Passing, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(dispatch, "BODY_BEGINS", 2 * ASKED_WITHIN)
+    monkeypatch.setattr(dispatch, "BODY_BEGINS", 2 * HEADER_TIMEOUT)
     async with opened(port) as (reader, writer):
         writer.write(SIGNING_IN + b"{")
-        await passing(ASKED_WITHIN + 1)
+        await passing(HEADER_TIMEOUT + 1)
         writer.write(b"}" + b" " * 98)
         assert (await reader.readline()).startswith(b"HTTP/1.1 400")
     async with opened(port) as (reader, writer):
@@ -112,7 +112,7 @@ async def test_a_body_may_come_slowly_but_not_without_end(
 async def test_whoever_holds_many_connections_keeps_nobody_out(
     port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(Line, "most", 20)
+    monkeypatch.setattr(LimitedConnection, "max_per_address", 20)
     async with AsyncExitStack() as stack:
         held = [await stack.enter_async_context(opened(port)) for _ in range(25)]
         for line in held[:5]:

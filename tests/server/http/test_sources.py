@@ -9,7 +9,7 @@ import pytest
 from server.http import sources
 from server.http.rates import STRANGER, Rate
 from server.identity import throttling as slow
-from signaling.shared.lines import network
+from signaling.shared.connection_limits import network
 from tests.server.identity.conftest import MEMBER, SECRETARY, Village
 from tests.server.identity.conftest import village as village
 from tests.server.site import Site

@@ -17,7 +17,7 @@ import httpx
 import pytest
 from pyrage import x25519
 
-from recording.sealing import sealer
+from recording.encryption import encryptor
 from server import app
 from server.portal import copies, selection
 from server.routes import ROUTES
@@ -338,7 +338,7 @@ async def test_a_file_that_is_not_the_recorders_is_refused_and_named(pair: Pair)
 
 async def test_sealed_files_go_as_they_are_and_play_where_the_key_is(pair: Pair):
     key = x25519.Identity.generate()
-    await reported(pair, seal=sealer(str(key.to_public())))
+    await reported(pair, seal=encryptor(str(key.to_public())))
     await handed_over(pair)
     assert stored(pair[1]) == segments(pair[0])
     await pair[0].stop()

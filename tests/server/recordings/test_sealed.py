@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from pyrage import x25519
 
+from recording.encryption import encryptor
 from recording.manifest import NAME as MANIFEST
-from recording.sealing import sealer
 from recording.verify import verify
 from server import cli
 from server.config import Config, ConfigError
@@ -32,7 +32,7 @@ def sealed(recorded: Recorded, keys: tuple[Path, str], desk: Desk) -> Path:
     import hashlib
     import json
 
-    folder, seal = recorded.directory, sealer(keys[1])
+    folder, seal = recorded.directory, encryptor(keys[1])
     lines, prev = [], "0" * 64
     for raw in (folder / MANIFEST).read_bytes().splitlines():
         record = json.loads(raw) | {"prev": prev}

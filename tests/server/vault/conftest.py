@@ -10,7 +10,7 @@ from pathlib import Path
 import httpx
 
 from recording.disk import SessionDisk
-from recording.sealing import sealer
+from recording.encryption import encryptor
 from recording.signing import Signer
 from server.session.log import events as e
 from server.session.log.times import from_text, to_text
@@ -50,7 +50,7 @@ class Taping:
         self.meeting = meeting.gather().open().roll_call().to_items().item("i1")
         self.disk = SessionDisk(cell.config.recording_dir, SESSION, SESSION, recipient)
         self.disk.open()
-        self.made = Recorded(self.disk, self.meeting.state.waiting_at, {}, sealer(recipient))
+        self.made = Recorded(self.disk, self.meeting.state.waiting_at, {}, encryptor(recipient))
 
     @classmethod
     async def begun(cls, cell: Installation) -> "Taping":

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from pyrage import x25519
 
-from recording.sealing import sealer
+from recording.encryption import encryptor
 from server.portal import unsealing
 from server.vault import keys
 from tests.server.portal.test_handover import OFFICER, Pair
@@ -18,7 +18,7 @@ async def test_one_file_under_another_key_or_no_key_for_long_is_not_intact(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     taping = await Taping.begun(pair[0])
-    taping.made.seal = sealer(str(x25519.Identity.generate().to_public()))
+    taping.made.seal = encryptor(str(x25519.Identity.generate().to_public()))
     await reported(pair, taping)
     assert "không mở được 1/3 tệp" in sentences(await get_verdict(pair[1]), "unchecked")
     await keys.destroy(pair[1].services, SESSION)

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from pyrage import DecryptError, x25519
 
-from recording.sealing import unseal
+from recording.encryption import decrypt
 from server import app
 from server.blobs import BlobMissing
 from server.composition import build_core
@@ -132,7 +132,7 @@ async def test_upgraded_later_rotated_and_lost_each_side_gets_the_key_from_the_o
         assert "mã hóa lại 1 tệp khóa" in await rotate(side.services)
         assert await heard(side)
         with pytest.raises(DecryptError):
-            unseal(await keys.stored(side.services, SESSION, which), *former)
+            decrypt(await keys.stored(side.services, SESSION, which), *former)
         await escorted(cell)
         (side.config.keys_dir / archive.FILE).unlink()
         assert not await heard(side)

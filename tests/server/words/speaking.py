@@ -13,9 +13,9 @@ import av
 import numpy as np
 
 from recording import synthetic
+from recording.audio import RATE, decoded, wav
 from recording.disk import SessionDisk
-from recording.sound import RATE, decoded, wav
-from recording.timing import LeastOffset
+from recording.timing import MinOffset
 from recording.track import Append, Begin, Close, TrackRecorder
 from server.scribe.recogniser import Samples, level, levelled, samples_of
 from signaling.client.interface import RemoteTrack
@@ -58,7 +58,7 @@ def speaking(disk: SessionDisk, person: str, sound: Samples, start_ms: int) -> I
     """A track of its own, written five times a second; each time it tells how late it is."""
     sid, identity = f"TR_{person}_{start_ms}", f"{person}.0a1b2c3d"
     track = RemoteTrack(sid, "audio", "microphone", identity, person, "audio/opus", 1, False)
-    recorder, effects = TrackRecorder(track, LeastOffset(), 0, start_ms * 10**6), []
+    recorder, effects = TrackRecorder(track, MinOffset(), 0, start_ms * 10**6), []
     for number, (ms, data) in enumerate(packets(sound)):
         header = struct.pack("!BBHII", 0x80, 111, number, 48 * ms, 1)
         effects += recorder.packet(header + data, (start_ms + ms) * 10**6)

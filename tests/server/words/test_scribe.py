@@ -6,8 +6,8 @@ from pathlib import Path
 import numpy as np
 import pytest
 
+from recording.audio import RATE
 from recording.disk import SessionDisk
-from recording.sound import RATE
 from server.scribe.captioning import Captioning
 from server.scribe.ctc import likeliest
 from server.scribe.ears import Ears

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from recording.sound import RATE, decoded
+from recording.audio import RATE, decoded
 from server.operations.condition import alarms_of
 from server.operations.looking import Senses, look
 from server.scribe.control import AppAway

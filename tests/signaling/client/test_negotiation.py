@@ -46,7 +46,7 @@ def test_the_offer_tells_which_stream_carries_which_track() -> None:
     _, sound, picture = offer.sections
     assert offer.ice_lite
     assert negotiation.udp_addresses(offer) == [("127.0.0.1", 7882)]
-    codecs = [negotiation.taken(section) for section in (sound, picture)]
+    codecs = [negotiation.received_codec(section) for section in (sound, picture)]
     assert [codec and codec.payload_type for codec in codecs] == [111, 96]
     assert [negotiation.media_ssrc(section) for section in (sound, picture)] == [1111, 2222]
     assert [negotiation.level_id(section) for section in (sound, picture)] == [3, 0]

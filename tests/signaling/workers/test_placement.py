@@ -5,7 +5,7 @@ import pytest
 from signaling.workers.placement import SETTLED, Placement
 
 
-def crew(workers: int) -> Placement:
+def pool(workers: int) -> Placement:
     made = Placement(workers)
     for index in range(workers):
         made.started(index, 0)
@@ -14,7 +14,7 @@ def crew(workers: int) -> Placement:
 
 
 def test_rooms_are_spread_and_stay_where_they_are() -> None:
-    placement = crew(2)
+    placement = pool(2)
     assert [placement.place(room, 1) for room in "abcd"] == [0, 1, 0, 1]
     placement.reported(0, 0.9, "ac", asked=2)
     placement.reported(1, 0.0, "bd", asked=2)
@@ -23,7 +23,7 @@ def test_rooms_are_spread_and_stay_where_they_are() -> None:
 
 
 def test_a_new_room_goes_where_there_is_least_to_do() -> None:
-    placement = crew(3)
+    placement = pool(3)
     for index, load in enumerate((0.8, 0.1, 0.5)):
         placement.reported(index, load, (), asked=1)
     assert [placement.place(room, 2) for room in "abc"] == [1, 1, 1]
@@ -32,14 +32,14 @@ def test_a_new_room_goes_where_there_is_least_to_do() -> None:
 
 
 def test_small_differences_of_load_do_not_gather_rooms_at_one_worker() -> None:
-    placement = crew(2)
+    placement = pool(2)
     placement.reported(0, 0.02, (), asked=1)
     placement.reported(1, 0.01, (), asked=1)
     assert [placement.place(room, 2) for room in "abcd"] == [0, 1, 0, 1]
 
 
 def test_a_room_is_forgotten_when_its_worker_no_longer_has_it_but_not_before_it_can() -> None:
-    placement = crew(2)
+    placement = pool(2)
     placement.place("a", 1)
     assert placement.reported(0, 0, (), asked=1.1) == []
     assert placement.owner("a") == 0
@@ -51,7 +51,7 @@ def test_a_room_is_forgotten_when_its_worker_no_longer_has_it_but_not_before_it_
 
 
 def test_the_rooms_of_a_lost_worker_are_placed_anew_and_no_others() -> None:
-    placement = crew(2)
+    placement = pool(2)
     for room in "abcd":
         placement.place(room, 1)
     assert placement.lost(0, 60) == (["a", "c"], 60)
@@ -63,7 +63,7 @@ def test_the_rooms_of_a_lost_worker_are_placed_anew_and_no_others() -> None:
 
 
 def test_a_worker_that_does_not_come_up_gets_no_rooms() -> None:
-    placement = crew(2)
+    placement = pool(2)
     placement.lost(0, 60)
     placement.started(0, 60)
     assert placement.place("a", 66) == 1
@@ -72,7 +72,7 @@ def test_a_worker_that_does_not_come_up_gets_no_rooms() -> None:
 
 
 def test_a_worker_that_keeps_dying_is_forked_ever_more_slowly() -> None:
-    placement, now, pauses = crew(1), 60.0, []
+    placement, now, pauses = pool(1), 60.0, []
     for _ in range(12):
         _, again = placement.lost(0, now)
         pauses.append(again - now)

@@ -1,0 +1,119 @@
+"""What the recorder and the application say to each other over HTTP."""
+
+import json
+import logging
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+import aiohttp
+
+from recording.config import RecorderConfig
+from recording.job import JobSpec
+from recording.signing import Signer
+from recording.status import RecorderStatus
+from signaling.client.localhost import tls_context
+
+log = logging.getLogger(__name__)
+
+TIMEOUT = 4.0  # shorter than the interval of checkpoints
+
+
+@dataclass(frozen=True, slots=True)
+class Jobs:
+    """The sessions for this recorder, and those that others record."""
+
+    mine: tuple[JobSpec, ...] = ()
+    elsewhere: frozenset[str] = frozenset()
+
+
+class AppClient:
+    """Answers None or False when the application does not; the recording goes on meanwhile."""
+
+    def __init__(self, config: RecorderConfig, signer: Signer) -> None:
+        self._signer, self._name = signer, config.name
+        self._answered, self._trouble = False, ""
+        self._url = config.app_url.rstrip("/")
+        # Not httpx, whose requests take dozens of the loop's turns: seconds, among many sessions.
+        self._http = aiohttp.ClientSession(
+            connector=aiohttp.TCPConnector(ssl=tls_context(config.app_url)),
+            headers={"Authorization": f"Bearer {config.service_key}"},
+            timeout=aiohttp.ClientTimeout(total=TIMEOUT),
+        )
+
+    async def close(self) -> None:
+        await self._http.close()
+
+    async def _ask(self, method: str, path: str, **more: Any) -> bytes:
+        async with self._http.request(
+            method, self._url + path, allow_redirects=False, **more
+        ) as got:
+            if got.status >= 300:
+                raise aiohttp.ClientResponseError(got.request_info, (), status=got.status)
+            return await got.read()
+
+    async def jobs(self, problem: str = "", overloaded: int | None = None) -> Jobs | None:
+        """The sessions to be recorded now; None if the application cannot say.
+
+        `problem` is why nothing could be written now, empty if all is well; `overloaded`, how many
+        seconds ago it last had to record smaller."""
+        asked = {"recorder": self._name} | ({"problem": problem} if problem else {})
+        asked |= {} if overloaded is None else {"overloaded": str(overloaded)}
+        try:
+            answer = json.loads(await self._ask("GET", "/api/recorder/jobs", params=asked))
+            mine = tuple(_spec(job) for job in answer["jobs"])
+            jobs = Jobs(mine, frozenset(answer.get("elsewhere", ())))
+        except (aiohttp.ClientError, TimeoutError, ValueError, KeyError, TypeError) as error:
+            self._log_trouble(_brief(error))
+            return None
+        self._log_trouble("")
+        self._answered = True
+        return jobs
+
+    def _log_trouble(self, trouble: str) -> None:
+        """Once for each trouble. Started together, the recorder is ready before the application."""
+        if trouble == self._trouble:
+            return
+        if not trouble:
+            log.info("the application gives jobs")
+        elif self._answered:
+            log.warning("the application gives no jobs: %s", trouble)
+        else:
+            log.info("waiting for the application: %s", trouble)
+        self._trouble = trouble
+
+    async def checkpoint(self, status: RecorderStatus, nonce: str) -> bool:
+        return await self._post("/api/recorder/checkpoints", status.payload(nonce))
+
+    async def finished(self, facts: Mapping[str, Any]) -> bool:
+        return await self._post("/api/recorder/finished", facts)
+
+    async def _post(self, path: str, facts: Mapping[str, Any]) -> bool:
+        body = json.dumps(facts, ensure_ascii=False, separators=(",", ":")).encode()
+        headers = {"Content-Type": "application/json", **self._signer.headers(body)}
+        try:
+            await self._ask("POST", path, data=body, headers=headers)
+        except (aiohttp.ClientError, TimeoutError) as error:
+            log.warning("the application does not take %s: %s", path, _brief(error))
+            return False
+        return True
+
+
+def _spec(job: Mapping[str, Any]) -> JobSpec:
+    return JobSpec(
+        job["session_id"],
+        job["room"],
+        job["livekit_url"],
+        job["token"],
+        int(job["confirm_seconds"]),
+        job.get("started_at"),
+        str(job.get("checkpoint_nonce") or ""),
+        str(job.get("recipient") or ""),
+        bool(job.get("captions")),
+    )
+
+
+def _brief(error: Exception) -> str:
+    if isinstance(error, aiohttp.ClientResponseError):
+        return f"HTTP {error.status}"
+    return type(error).__name__

@@ -1,0 +1,50 @@
+"""Connections that never leave this machine.
+
+A certificate names the public host, and our processes ask each other by an inner address. Nobody
+stands between them there, so the name need not fit; anywhere else it must.
+"""
+
+import contextlib
+import ipaddress
+import socket
+import ssl
+from urllib.parse import urlsplit
+
+
+def reachable(host: str) -> str:
+    """Where to reach, from this machine, what listens on `host`; as it stands in an address."""
+    if host in ("0.0.0.0", ""):
+        return "127.0.0.1"
+    if host == "::":
+        return "[::1]"
+    return f"[{host}]" if ":" in host and not host.startswith("[") else host
+
+
+def tls_context(url: str) -> ssl.SSLContext:
+    """What an https or wss connection to `url` demands of the certificate."""
+    context = ssl.create_default_context()
+    if is_local(urlsplit(url).hostname or ""):
+        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    return context
+
+
+def is_local(host: str) -> bool:
+    """Whether this is an address of this very machine: nobody can bind another's."""
+    if host == "localhost":
+        return True
+    with contextlib.suppress(ValueError, OSError):
+        family = socket.AF_INET6 if ipaddress.ip_address(host).version == 6 else socket.AF_INET
+        with socket.socket(family, socket.SOCK_DGRAM) as probe:
+            probe.bind((host, 0))
+            return True
+    return False
+
+
+def local_address() -> str:
+    """The address that this machine would send from. Nothing is sent."""
+    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
+        try:
+            probe.connect(("192.0.2.1", 9))  # RFC 5737: documentation, never assigned
+        except OSError:
+            return "127.0.0.1"
+        return str(probe.getsockname()[0])

@@ -1,0 +1,486 @@
+/* One incoming stream to all who take it: renumbering, header extensions, retransmission.
+ *
+ * signaling/sfu/fanout.py does the same in Python; the two must agree to the byte.
+ */
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "internal.h"
+#include "offsets.h"
+
+#define BLOCK (4 + (PASSED + 2) * 257 + 4)
+#define MAX_KEPT 4096
+/* How full the port is when members miss packets so that it does not run over: the recorder would
+ * miss them too, and no vote could be opened. */
+#define SHED_VIDEO 0.5
+#define SHED_AUDIO 0.75
+#define PICTURE_CLOCK 90000
+#define AHEAD 16 /* outlets whose memory is fetched together */
+
+/* Retransmission ring */
+
+static void kept_drop(kept_t *kept)
+{
+    free(kept->data);
+    kept->data = NULL;
+}
+
+/* Forgets packets older than `keep` seconds, so that slow streams hold no more than fast ones. */
+static void fanout_trim(fanout_t *fanout, int64_t newest, double now)
+{
+    int64_t first = newest - fanout->mask;
+    if (fanout->oldest < first)
+        fanout->oldest = first;
+    while (fanout->oldest < newest) {
+        kept_t *kept = &fanout->ring[fanout->oldest & fanout->mask];
+        if (kept->data && kept->seq == fanout->oldest) {
+            if (now - kept->at <= fanout->keep)
+                return;
+            kept_drop(kept);
+        }
+        fanout->oldest++;
+    }
+}
+
+static void fanout_keep(fanout_t *fanout, const packet_t *packet, int64_t seq, double now)
+{
+    kept_t *kept = &fanout->ring[seq & fanout->mask];
+    int extensions = packet_items_size(packet);
+    if (kept->data && kept->seq > seq)
+        return; /* arrived too late to be asked for */
+    kept_drop(kept);
+    if (extensions + packet->payload_size > MAX_KEPT)
+        return;
+    kept->data = malloc((size_t)(extensions + packet->payload_size));
+    if (!kept->data)
+        return;
+    packet_store(packet, kept->data);
+    memcpy(kept->data + extensions, packet->payload, (size_t)packet->payload_size);
+    kept->seq = seq;
+    kept->at = now;
+    kept->timestamp = packet->timestamp;
+    kept->marker = (uint8_t)packet->marker;
+    kept->extension_size = (uint16_t)extensions;
+    kept->payload_size = (uint16_t)packet->payload_size;
+    fanout_trim(fanout, seq, now);
+}
+
+/* The stream begins anew under fresh numbers: what is kept can no longer be asked for. */
+void fanout_restart(fanout_t *fanout)
+{
+    uint32_t index;
+    for (index = 0; fanout->ring && index <= fanout->mask; index++)
+        kept_drop(&fanout->ring[index]);
+    fanout->generation++;
+    fanout->oldest = 0;
+}
+
+/* Header */
+
+/* What the header of one outgoing packet says beyond the incoming one. */
+typedef struct {
+    uint32_t ssrc, timestamp, send_time;
+    int payload_type;
+    int64_t seq; /* SRTP's index */
+    uint16_t number, picture;
+    uint8_t tl0;
+    int original; /* the number of the packet repeated by RTX, or -1 */
+} header_fields_t;
+
+static int item_put(uint8_t *at, int wide, int number, const uint8_t *value, int size)
+{
+    if (wide) {
+        at[0] = (uint8_t)number;
+        at[1] = (uint8_t)size;
+        memcpy(at + 2, value, (size_t)size);
+        return size + 2;
+    }
+    at[0] = (uint8_t)(number << 4 | (size - 1));
+    memcpy(at + 1, value, (size_t)size);
+    return size + 1;
+}
+
+/* Writes the extension block, two-byte form only when one item needs it. Returns its size. */
+static int block_put(uint8_t *block, const outlet_t *outlet, const packet_t *packet,
+                     const header_fields_t *label)
+{
+    int count = 0, wide = 0, at = 4, index, numbers[PASSED + 2], sizes[PASSED + 2];
+    const uint8_t *values[PASSED + 2];
+    uint8_t transport[2], stamp[3];
+    if (outlet->transport_cc) {
+        put16(transport, label->number);
+        numbers[count] = outlet->transport_cc;
+        sizes[count] = 2;
+        values[count++] = transport;
+    }
+    for (index = 0; index < outlet->passed_count && index < PASSED; index++) {
+        int own = outlet->passed[index].own;
+        if (packet->sizes[own]) {
+            numbers[count] = outlet->passed[index].number;
+            sizes[count] = packet->sizes[own];
+            values[count++] = packet->values[own];
+        }
+    }
+    if (outlet->abs_send_time) {
+        stamp[0] = (uint8_t)(label->send_time >> 16);
+        stamp[1] = (uint8_t)(label->send_time >> 8);
+        stamp[2] = (uint8_t)label->send_time;
+        numbers[count] = outlet->abs_send_time;
+        sizes[count] = 3;
+        values[count++] = stamp;
+    }
+    if (!count)
+        return 0;
+    for (index = 0; index < count; index++)
+        wide |= numbers[index] >= 15 || sizes[index] > 16;
+    for (index = 0; index < count; index++)
+        at += item_put(block + at, wide, numbers[index], values[index], sizes[index]);
+    while (at & 3)
+        block[at++] = 0;
+    put16(block, wide ? 0x1000 : 0xBEDE);
+    put16(block + 2, (uint32_t)(at - 4) / 4);
+    return at;
+}
+
+/* Builds and queues one packet; one that is too large for the line is left out. */
+static void send_labelled(media_t *media, outlet_t *outlet, const packet_t *packet,
+                          const vp8_t *vp8, const header_fields_t *label)
+{
+    uint8_t block[BLOCK], *out;
+    int size = block_put(block, outlet, packet, label), at = 12 + size;
+    int total = at + packet->payload_size + (label->original >= 0 ? 2 : 0);
+    if (total > MAX_PACKET || !(out = slot_next(media)))
+        return;
+    out[0] = size ? 0x90 : 0x80;
+    out[1] = (uint8_t)(packet->marker | label->payload_type);
+    put16(out + 2, (uint16_t)label->seq);
+    put32(out + 4, label->timestamp);
+    put32(out + 8, label->ssrc);
+    memcpy(out + 12, block, (size_t)size);
+    if (label->original >= 0) {
+        put16(out + at, (uint32_t)label->original);
+        at += 2;
+    }
+    memcpy(out + at, packet->payload, (size_t)packet->payload_size);
+    if (vp8)
+        vp8_put(out + at, vp8, label->picture, label->tl0);
+    slot_send(media, outlet->to, 12 + size, total, (uint32_t)(label->seq >> 16));
+}
+
+/* The time of sending in 6.18 fixed point, and the transport-wide number where negotiated. */
+static void label_time(header_fields_t *label, const outlet_t *outlet, int payload_size, double now)
+{
+    label->send_time = (uint32_t)(uint64_t)(now * 262144.0) & 0xFFFFFF;
+    label->number = 0;
+    if (outlet->transport_cc) {
+        uint64_t number = (*outlet->log_counter)++;
+        outlet->log_times[number & outlet->log_mask] = now;
+        outlet->log_sizes[number & outlet->log_mask] =
+            (uint32_t)payload_size + outlet->log_overhead;
+        label->number = (uint16_t)number;
+    }
+}
+
+/* Outlets */
+
+/* The outlet takes `fanout` from packet `seq` on, continuing its own numbers. */
+void outlet_enter(outlet_t *outlet, fanout_t *fanout, int64_t seq, uint32_t time_offset,
+                  const uint8_t *payload, int payload_size)
+{
+    segment_t *segment;
+    vp8_t vp8;
+    shifts_begin(&outlet->shifts, seq, outlet->last_seq + 1 - seq);
+    outlet->highest = seq - 1;
+    outlet->time_offset = time_offset;
+    if (fanout->codec == VP8 && vp8_parse(&vp8, payload, payload_size)) {
+        pictures_enter(outlet, &vp8);
+        outlet->temporal.now = outlet->temporal.wanted; /* at a keyframe every level may begin */
+    }
+    outlet->segment++;
+    segment = &outlet->segments[outlet->segment % SEGMENTS];
+    segment->fanout = fanout;
+    segment->generation = fanout->generation;
+    segment->id = outlet->segment;
+    segment->time_offset = time_offset;
+}
+
+/* Nothing sent so far is to be repeated. */
+void outlet_forget(outlet_t *outlet)
+{
+    memset(outlet->ring, 0, ((size_t)outlet->mask + 1) * sizeof *outlet->ring);
+    outlet->mid_frame = 0;
+}
+
+/* Moves all numbers after the newest packet. */
+static void outlet_shift(outlet_t *outlet, int by)
+{
+    shifts_t *shifts = &outlet->shifts;
+    int last = shifts->count - 1;
+    if (shifts->list[last].start > outlet->highest)
+        shifts->list[last].offset += by;
+    else
+        shifts_add(shifts, outlet->highest + 1, shifts->list[last].offset + by);
+}
+
+/* Leaves no gap for a packet that is not sent. Those missing before it keep their numbers, which
+ * therefore count as used: padding and the next layer must not take them. */
+void outlet_skip(outlet_t *outlet, int64_t seq)
+{
+    if (seq > outlet->highest && outlet->shifts.count) {
+        outlet->highest = seq;
+        outlet_shift(outlet, -1);
+        outlet->last_seq = seq + outlet->shifts.list[outlet->shifts.count - 1].offset;
+    }
+}
+
+static void remember(outlet_t *outlet, const header_fields_t *label, int kind, uint32_t seq)
+{
+    sent_t *sent = &outlet->ring[label->seq & outlet->mask];
+    sent->seq = seq;
+    sent->send_time = label->send_time;
+    sent->wire = (uint16_t)label->seq;
+    sent->number = label->number;
+    sent->rollover = (uint32_t)(label->seq >> 16);
+    sent->segment = outlet->segment;
+    sent->picture = label->picture;
+    sent->tl0 = label->tl0;
+    sent->kind = (uint8_t)kind;
+}
+
+static void outlet_forward(media_t *media, outlet_t *outlet, const packet_t *packet,
+                           const vp8_t *vp8, int64_t seq, double now)
+{
+    header_fields_t label = {.ssrc = outlet->ssrc, .payload_type = outlet->payload_type, .original = -1};
+    int size = packet->payload_size - (vp8 ? vp8->size : 0);
+    int64_t offset;
+    if (vp8 && !temporal_passes(&outlet->temporal, vp8, size, now)) {
+        pictures_drop(outlet, vp8);
+        outlet_skip(outlet, seq);
+        return;
+    }
+    if (!shifts_find(&outlet->shifts, seq, &offset))
+        return;
+    label.seq = seq + offset;
+    label.timestamp = packet->timestamp + outlet->time_offset;
+    if (seq > outlet->highest) {
+        outlet->highest = seq;
+        outlet->last_seq = seq + offset;
+        outlet->last_time = label.timestamp;
+        outlet->last_sent = now;
+        outlet->mid_frame = !packet->marker;
+    }
+    label_time(&label, outlet, packet->payload_size, now);
+    if (vp8)
+        pictures_map(outlet, vp8, &label.picture, &label.tl0);
+    remember(outlet, &label, SENT_MEDIA, (uint32_t)seq);
+    outlet->packets++;
+    outlet->octets += (uint64_t)size;
+    send_labelled(media, outlet, packet, vp8, &label);
+}
+
+static inline __attribute__((always_inline)) void prefetch(const void *from, size_t size)
+{
+    size_t at;
+    for (at = 0; at < size + 63; at += 64)
+        __builtin_prefetch((const char *)from + at);
+}
+
+/* Fetches what packets to the next outlets need, one step along the pointers for all at once:
+ * memory answers many questions as soon as one. */
+static inline __attribute__((always_inline)) void outlets_prefetch(outlet_t *const *outlets, int left)
+{
+    outlet_t *const *end = outlets + (left < AHEAD ? left : AHEAD), *const *at;
+    for (at = outlets; at < end; at++) {
+        prefetch(*at, offsetof(outlet_t, shifts.list[1]));
+        __builtin_prefetch(&(*at)->pictures);
+        __builtin_prefetch(&(*at)->temporal);
+    }
+    for (at = outlets; at < end; at++) {
+        prefetch((*at)->to, offsetof(transport_t, rejected));
+        __builtin_prefetch(&(*at)->ring[((*at)->last_seq + 1) & (*at)->mask]);
+        __builtin_prefetch((*at)->log_counter);
+    }
+    for (at = outlets; at < end; at++) {
+        uint64_t number = *(*at)->log_counter & (*at)->log_mask;
+        __builtin_prefetch(&(*at)->log_times[number]);
+        __builtin_prefetch(&(*at)->log_sizes[number]);
+        __builtin_prefetch((*at)->to->cipher.context);
+    }
+}
+
+/* Sends up to RUN packets to all who take the stream, and keeps them for those who will miss one. */
+void forward(media_t *media, fanout_t *fanout, const packet_t *packets, const int64_t *seqs,
+             int count, double now)
+{
+    vp8_t vp8[RUN];
+    int index, at, whole[RUN], has_vp8 = fanout->codec == VP8;
+    int sheds = media->filled > (fanout->clock_rate == PICTURE_CLOCK ? SHED_VIDEO : SHED_AUDIO);
+    if (!(fanout->outlet_count || fanout->paced))
+        return;
+    for (at = 0; at < count; at++) {
+        whole[at] =
+            !has_vp8 || vp8_parse(&vp8[at], packets[at].payload, packets[at].payload_size);
+        if (whole[at])
+            fanout_keep(fanout, &packets[at], seqs[at], now);
+    }
+    for (index = 0; index < fanout->outlet_count; index++) {
+        if (index % AHEAD == 0)
+            outlets_prefetch(fanout->outlets + index, fanout->outlet_count - index);
+        if (sheds && !fanout->outlets[index]->to->records)
+            continue;
+        for (at = 0; at < count; at++)
+            if (whole[at])
+                outlet_forward(media, fanout->outlets[index], &packets[at],
+                               has_vp8 ? &vp8[at] : NULL, seqs[at], now);
+    }
+}
+
+/* A packet that Python has looked at; its extensions as (number, size, value) items. */
+void media_forward(media_t *media, fanout_t *fanout, outlet_t *outlet, int64_t seq, int marker,
+                   uint32_t timestamp, const uint8_t *extensions, int extension_size,
+                   const uint8_t *payload, int payload_size, double now)
+{
+    packet_t packet;
+    vp8_t vp8;
+    int has_vp8 = fanout->codec == VP8;
+    if (!packet_load(&packet, extensions, extension_size))
+        return;
+    packet.marker = marker & 0x80;
+    packet.timestamp = timestamp;
+    packet.payload = payload;
+    packet.payload_size = payload_size;
+    if (!outlet)
+        forward(media, fanout, &packet, &seq, 1, now);
+    else if (!has_vp8 || vp8_parse(&vp8, payload, payload_size))
+        outlet_forward(media, outlet, &packet, has_vp8 ? &vp8 : NULL, seq, now);
+}
+
+void fanout_skip(fanout_t *fanout, int64_t seq)
+{
+    int index;
+    for (index = 0; index < fanout->outlet_count; index++)
+        outlet_skip(fanout->outlets[index], seq);
+}
+
+/* Padding */
+
+static void send_padding(media_t *media, outlet_t *outlet, const header_fields_t *label)
+{
+    static const packet_t nothing;
+    uint8_t block[BLOCK], *out = slot_next(media);
+    outlet_t bare = {.transport_cc = outlet->transport_cc};
+    int size = block_put(block, &bare, &nothing, label), total = 12 + size + PADDING;
+    out[0] = size ? 0xB0 : 0xA0;
+    out[1] = (uint8_t)label->payload_type;
+    put16(out + 2, (uint16_t)label->seq);
+    put32(out + 4, label->timestamp);
+    put32(out + 8, label->ssrc);
+    memcpy(out + 12, block, (size_t)size);
+    memset(out + 12 + size, 0, PADDING - 1);
+    out[total - 1] = PADDING;
+    slot_send(media, outlet->to, 12 + size, total, (uint32_t)(label->seq >> 16));
+}
+
+static void label_rtx(header_fields_t *label, outlet_t *outlet)
+{
+    label->ssrc = outlet->rtx_ssrc;
+    label->payload_type = outlet->rtx_payload_type;
+    label->seq = outlet->rtx_seq++;
+}
+
+/* Sends one packet of padding; by RTX where agreed, else under one of the picture's numbers.
+ * Returns 0 in the middle of a picture or before any. */
+int media_pad(media_t *media, outlet_t *outlet, double now)
+{
+    header_fields_t label = {.ssrc = outlet->ssrc, .payload_type = outlet->payload_type};
+    if (!outlet->shifts.count || (outlet->mid_frame && !outlet->rtx_payload_type))
+        return 0;
+    label.timestamp = outlet->last_time;
+    label_time(&label, outlet, PADDING, now);
+    if (outlet->rtx_payload_type) {
+        label_rtx(&label, outlet);
+    } else {
+        outlet->last_seq++;
+        outlet_shift(outlet, 1);
+        label.seq = outlet->last_seq;
+        remember(outlet, &label, SENT_PADDING, outlet->last_time);
+    }
+    send_padding(media, outlet, &label);
+    return 1;
+}
+
+/* Retransmission */
+
+static const sent_t *sent_as(const outlet_t *outlet, uint16_t wire)
+{
+    const sent_t *sent = &outlet->ring[wire & outlet->mask];
+    return sent->kind && sent->wire == wire ? sent : NULL;
+}
+
+/* The kept packet behind an outgoing one, or NULL. */
+static const kept_t *kept_of(const outlet_t *outlet, const sent_t *sent)
+{
+    const segment_t *segment = &outlet->segments[sent->segment % SEGMENTS];
+    const fanout_t *fanout = segment->fanout;
+    const kept_t *kept;
+    if (!fanout || segment->id != sent->segment || segment->generation != fanout->generation)
+        return NULL;
+    kept = &fanout->ring[sent->seq & fanout->mask];
+    return kept->data && (uint32_t)kept->seq == sent->seq ? kept : NULL;
+}
+
+/* The bytes that repeating `wire` would send, about; -1 if it cannot be repeated. */
+int outlet_kept(outlet_t *outlet, uint16_t wire)
+{
+    const sent_t *sent = sent_as(outlet, wire);
+    const kept_t *kept;
+    if (sent && sent->kind == SENT_PADDING)
+        return 20 + PADDING;
+    kept = sent ? kept_of(outlet, sent) : NULL;
+    return kept ? 20 + kept->payload_size : -1;
+}
+
+/* Sends `wire` once more: by RTX where agreed, else exactly as before, because SRTP's AEAD ciphers
+ * must never see one number with two texts. Returns -2 if it is no longer kept, -1 if it went by
+ * RTX, else the transport-wide number it has carried twice. */
+int media_resend(media_t *media, outlet_t *outlet, uint16_t wire, double now)
+{
+    const sent_t *sent = sent_as(outlet, wire);
+    const kept_t *kept;
+    const segment_t *segment;
+    header_fields_t label = {.ssrc = outlet->ssrc, .payload_type = outlet->payload_type, .original = -1};
+    packet_t packet;
+    vp8_t vp8;
+    int has_vp8;
+    if (!sent)
+        return -2;
+    label.seq = (int64_t)sent->rollover << 16 | wire;
+    label.send_time = sent->send_time;
+    label.number = sent->number;
+    label.picture = sent->picture;
+    label.tl0 = sent->tl0;
+    if (sent->kind == SENT_PADDING) {
+        label.timestamp = sent->seq;
+        send_padding(media, outlet, &label);
+        return sent->number;
+    }
+    kept = kept_of(outlet, sent);
+    if (!kept || !packet_load(&packet, kept->data, kept->extension_size))
+        return -2;
+    segment = &outlet->segments[sent->segment % SEGMENTS];
+    packet.marker = kept->marker;
+    packet.payload = kept->data + kept->extension_size;
+    packet.payload_size = kept->payload_size;
+    has_vp8 = segment->fanout->codec == VP8;
+    if (has_vp8 && !vp8_parse(&vp8, packet.payload, packet.payload_size))
+        return -2;
+    label.timestamp = kept->timestamp + segment->time_offset;
+    if (outlet->rtx_payload_type) {
+        label_rtx(&label, outlet);
+        label.original = wire;
+        label_time(&label, outlet, packet.payload_size + 2, now);
+    }
+    send_labelled(media, outlet, &packet, has_vp8 ? &vp8 : NULL, &label);
+    return label.original >= 0 ? -1 : sent->number;
+}

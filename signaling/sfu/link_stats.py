@@ -1,0 +1,195 @@
+"""What a line does to packets, from transport-wide feedback: delay, loss, delivered rate. Pure."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from signaling.sfu.send_history import PacketResult
+
+QUEUE_WINDOW = 0.2  # seconds of arrivals over which the smallest delay counts as the queue
+BASE_WINDOW = 15.0  # seconds after which an old smallest delay is forgotten: routes and clocks move
+LOSS_WINDOW = 2.0  # seconds over which loss is counted
+MIN_PACKETS = 20  # packets below which a loss says nothing
+JUMP = 60.0  # seconds by which no line delays
+WRAP = (1 << 24) * 0.064  # seconds after which arrival times begin anew
+
+
+class FeedbackSummary(NamedTuple):
+    """One feedback packet summed up: `known` packets of which it told something new.
+
+    Times of arrival are continuous over their wrap; `quickest` is the smallest delay, `last` the
+    latest arrival, None if nothing with meaningful times arrived. `sent` is when the newest of
+    those left, `latest` the arrival that the next feedback continues from, `jumped` says that the
+    receiver's clock has begun anew.
+    """
+
+    known: int
+    packets: int
+    lost: int
+    octets: int
+    quickest: float
+    last: float | None
+    sent: float
+    latest: float | None
+    jumped: bool = False
+
+
+def summarize(outcomes: Sequence[PacketResult], latest: float | None) -> FeedbackSummary:
+    packets, lost, octets, sent = len(outcomes), 0, 0, 0.0
+    quickest, last, jumped = float("inf"), None, False
+    for outcome in outcomes:
+        if outcome.arrived is None:
+            lost += 1
+            continue
+        octets += outcome.size
+        if outcome.late:
+            packets -= 1  # was counted before
+        if outcome.repeated:
+            lost += not outcome.late
+            continue
+        arrived = outcome.arrived
+        if latest is not None:
+            arrived += round((latest - arrived) / WRAP) * WRAP
+            jumped = jumped or abs(arrived - latest) > JUMP
+        latest = arrived
+        lost -= outcome.late
+        quickest = min(quickest, arrived - outcome.sent)
+        last = arrived if last is None else max(last, arrived)
+        sent = max(sent, outcome.sent)
+    return FeedbackSummary(
+        len(outcomes), packets, lost, octets, quickest, last, sent, latest, jumped
+    )
+
+
+@dataclass(slots=True)
+class _Batch:
+    """What is kept of a summary."""
+
+    at: float
+    packets: int
+    lost: int
+    octets: int
+    quickest: float
+    last: float | None
+
+
+class LinkStats:
+    """Works on sums, batch by batch, so that a busy line costs no more than a quiet one."""
+
+    def __init__(self) -> None:
+        self._batches: deque[_Batch] = deque()
+        self._packets = self._lost = 0  # of all batches
+        self._base: deque[tuple[int, float]] = deque()  # smallest delay of each second
+        self._least = float("inf")  # of them
+        self.latest: float | None = None
+        self.round_trip: float | None = None
+
+    def add(self, summary: FeedbackSummary, now: float) -> None:
+        if summary.jumped:
+            self._forget_base()
+            self._batches.clear()
+            self._packets = self._lost = 0
+        self.latest = summary.latest
+        batches = self._batches
+        batches.append(
+            _Batch(
+                now, summary.packets, summary.lost, summary.octets, summary.quickest, summary.last
+            )
+        )
+        self._packets += summary.packets
+        self._lost += summary.lost
+        while batches[0].at < now - LOSS_WINDOW:
+            old = batches.popleft()
+            self._packets -= old.packets
+            self._lost -= old.lost
+        if summary.last is not None:
+            self._note_base(summary.quickest, now)
+            trip, known = now - summary.sent, self.round_trip
+            # The smallest, which slowly gives way to what has become usual.
+            self.round_trip = trip if known is None else min(trip, known + (trip - known) * 0.02)
+
+    def _note_base(self, delay: float, now: float) -> None:
+        second = int(now)
+        if not self._base or self._base[-1][0] != second:
+            self._base.append((second, delay))
+            while self._base[0][0] < second - BASE_WINDOW:
+                self._base.popleft()
+            self._least = min(delay for _, delay in self._base)
+        elif delay < self._base[-1][1]:
+            self._base[-1] = (second, delay)
+            self._least = min(self._least, delay)
+
+    def _forget_base(self) -> None:
+        self._base.clear()
+        self._least = float("inf")
+
+    @property
+    def least(self) -> float:
+        """The delay of the empty line, with the difference of the two clocks in it."""
+        return self._least
+
+    def queue(self) -> float:
+        """Seconds that every packet of the last while had to wait in a queue.
+
+        The smallest delay of a while is looked at, so that jitter is not taken for a queue.
+        """
+        quickest = self._quickest()
+        if quickest == float("inf") or not self._base:
+            return 0.0
+        return max(0.0, quickest - self._least)
+
+    def _quickest(self) -> float:
+        """The smallest delay of the last while."""
+        quickest, since = float("inf"), None
+        for batch in reversed(self._batches):
+            if since is None:
+                since = batch.at - QUEUE_WINDOW
+            if batch.at < since:
+                break
+            if batch.quickest < quickest:
+                quickest = batch.quickest
+        return quickest
+
+    def delivered(self) -> float | None:
+        """bit/s that arrived in that same while; None if too little did to say."""
+        recent = self._recent()
+        octets = sum(batch.octets for batch in recent)
+        before = [batch.last for batch in self._batches if batch.last is not None]
+        last = [batch.last for batch in recent if batch.last is not None]
+        if len(before) <= len(last) or not last:
+            return None
+        span = max(last) - before[-len(last) - 1]
+        return octets * 8 / span if span > 0.05 else None
+
+    def _recent(self) -> list[_Batch]:
+        """Those of the last while, the newest first."""
+        found: list[_Batch] = []
+        for batch in reversed(self._batches):
+            if found and batch.at < found[0].at - QUEUE_WINDOW:
+                break
+            found.append(batch)
+        return found
+
+    def loss(self) -> float | None:
+        """The fraction lost lately; None if too few packets were sent to tell."""
+        if self._packets < MIN_PACKETS:
+            return None
+        return max(0.0, self._lost / self._packets)
+
+    def rebase(self) -> None:
+        """Takes the present delay for that of the route, which has become longer."""
+        self._forget_base()
+        quickest = self._quickest()
+        if quickest != float("inf"):
+            self._base.append((int(self._batches[-1].at), quickest))
+            self._least = quickest
+        self.round_trip = None
+
+    def forget_loss(self) -> None:
+        """Begins to count loss anew, after the rate was changed."""
+        for batch in self._batches:
+            batch.packets = batch.lost = 0
+        self._packets = self._lost = 0

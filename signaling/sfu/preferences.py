@@ -1,0 +1,34 @@
+"""What a subscriber asks to get of a picture, and the layer that serves it. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+OFF = -1  # no layer
+
+
+@dataclass(slots=True)
+class VideoPreference:
+    """`quality` 0..2 or the size of the picture in pixels; `frames` a second, 0 for all."""
+
+    disabled: bool = False
+    quality: int | None = None
+    width: int = 0
+    height: int = 0
+    priority: int = 0
+    frames: int = 0
+
+    def layer(self, layers: int, sizes: Sequence[tuple[int, int]]) -> int:
+        """The index of the layer wished for, OFF if none."""
+        if self.disabled:
+            return OFF
+        top = layers - 1
+        if self.width and self.height and len(sizes) == layers:
+            area = self.width * self.height
+            for index, (width, height) in enumerate(sizes):
+                # 0.9: a tile a few pixels larger than a layer does not justify the next one.
+                if width * height >= 0.9 * area:
+                    return index
+            return top
+        return top if self.quality is None else min(top, self.quality)

@@ -1,0 +1,47 @@
+"""How a subscriber's requests for lost packets are answered. Pure; times are arguments."""
+
+from __future__ import annotations
+
+INTERVAL = 0.02  # seconds, or half the round trip, between two answers about one packet
+# Packets in so many seconds: a broken client must not amplify.
+MAX_RESENDS, WINDOW = 200, 0.05
+DUPLICATE_AFTER = (
+    3  # requests for one packet from which two copies are sent: loss took the former ones
+)
+EXPIRY = 5.0  # seconds after which a number may be another packet's: they wrap
+KEYFRAME_AFTER = 6  # requests after which clients are about to give a packet up
+
+
+class RetransmissionLimiter:
+    """What was asked for lately, at most `kept` packets."""
+
+    def __init__(self, kept: int) -> None:
+        self._kept = kept
+        self._asked: dict[int, tuple[float, int]] = {}  # when it was last sent, requests until then
+        self._answers, self._since = 0, float("-inf")
+
+    def sent_early(self, seq: int, now: float) -> None:
+        """Notes a copy that nobody has asked for yet."""
+        self._note(seq, now, 0)
+
+    def ask(self, seq: int, now: float, round_trip: float) -> int:
+        """How many times `seq` was asked for and is to be answered now.
+
+        0 if the last copy may still be on its way, where more of them would only fill the line, or
+        if too much is asked for.
+        """
+        if now - self._since >= WINDOW:
+            self._answers, self._since = 0, now
+        at, times = self._asked.get(seq, (float("-inf"), 0))
+        times = times if now - at < EXPIRY else 0
+        if self._answers >= MAX_RESENDS or now - at < max(INTERVAL, 0.5 * round_trip):
+            return 0
+        self._answers += 1
+        self._note(seq, now, times + 1)
+        return times + 1
+
+    def _note(self, seq: int, now: float, times: int) -> None:
+        self._asked.pop(seq, None)
+        self._asked[seq] = now, times
+        while len(self._asked) > self._kept:
+            del self._asked[next(iter(self._asked))]

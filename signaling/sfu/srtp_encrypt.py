@@ -1,0 +1,47 @@
+"""The keys with which native code encrypts outgoing RTP itself (`native/srtp_encrypt.c`)."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import Any
+
+from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
+
+from signaling.dtls import openssl_function
+
+SALT = 12  # bytes, RFC 7714 §12
+KEY_LABEL, SALT_LABEL = 0, 2  # RFC 3711 §4.3.2
+
+
+def prepare(ffi: Any, state: Any, master: bytes) -> object:
+    """Fills a `seal_t` from AES-GCM's master key and salt, and returns what owns its context.
+    Where OpenSSL cannot be reached it stays empty, and libsrtp encrypts."""
+    openssl = _openssl(ffi)
+    if openssl is None or not (made := openssl.EVP_CIPHER_CTX_new()):
+        return None
+    context = ffi.gc(made, openssl.EVP_CIPHER_CTX_free)
+    key = _derived(master, KEY_LABEL, len(master) - SALT)
+    cipher = {16: openssl.EVP_aes_128_gcm, 32: openssl.EVP_aes_256_gcm}[len(key)]()
+    if openssl.EVP_EncryptInit_ex(context, cipher, ffi.NULL, key, ffi.NULL) != 1:
+        return None
+    state.openssl, state.context, state.salt = openssl, context, _derived(master, SALT_LABEL, SALT)
+    return context
+
+
+def _derived(master: bytes, label: int, size: int) -> bytes:
+    """RFC 3711 §4.3.1 and §4.3.3; the shorter salt is filled up at its end."""
+    counter = bytearray(master[-SALT:].ljust(16, b"\0"))
+    counter[7] ^= label
+    stream = Cipher(algorithms.AES(master[:-SALT]), modes.CTR(bytes(counter)))
+    return stream.encryptor().update(bytes(size))
+
+
+@cache
+def _openssl(ffi: Any) -> Any:
+    openssl = ffi.new("openssl_t *")
+    for name, field in ffi.typeof("openssl_t").fields:
+        address = openssl_function(name)
+        if address is None:
+            return None
+        setattr(openssl, name, ffi.cast(field.type, address))
+    return openssl

@@ -1,0 +1,73 @@
+"""One track as one subscriber takes it: what is wished, what is shown, what it would cost."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from signaling.sfu.allocator import Demand, LayerState, Option, options, usable_layers
+from signaling.sfu.downtrack import DownTrack
+from signaling.sfu.preferences import OFF, VideoPreference
+from signaling.sfu.send_history import OVERHEAD
+from signaling.sfu.temporal import ALL
+
+AUDIO_HEADERS = (20 + OVERHEAD) * 8 * 50  # bit/s of headers at fifty packets a second
+MEASURED = 1000  # packets after which it is surely known what temporal layers a stream has
+GUESSED_SHARES = (0.5, 0.7, 1.0)
+
+
+@dataclass(slots=True)
+class Subscription:
+    down: DownTrack
+    preference: VideoPreference
+    sizes: tuple[tuple[int, int], ...]
+    wanted: int = OFF  # the layer wished for
+    paused: bool = False  # as the client was told
+    short_since: float | None = None  # since when there has been no bandwidth for it
+    shown: Option | None = None
+
+    def best(self, wanted: int, now: float) -> tuple[int, int]:
+        """The layer and temporal layer of the last of the track's options."""
+        source = self.down.source
+        if source.muted:
+            return min(wanted, len(source.layers) - 1), ALL
+        layer = usable_layers(source.alive(now), wanted)[-1]
+        if not self.preference.frames:
+            return layer, ALL
+        temporal = self.down.temporal
+        level = temporal.level_for(self.preference.frames)
+        return layer, level if level < len(temporal.shares) - 1 else ALL
+
+    def audio_rate(self, now: float) -> float:
+        """bit/s that a track of sound takes on the line; 0 for pictures."""
+        down, layer = self.down, self.down.audio_layer
+        if down.source.kind != "audio" or not down.bound or self.preference.disabled:
+            return 0.0
+        if down.source.muted or not layer.alive(now):
+            return 0.0
+        # A silent microphone sends few packets, and few headers with them.
+        return layer.bitrate + min(AUDIO_HEADERS, layer.bitrate)
+
+    def demand(self, wanted: int, speaks: bool, now: float) -> Demand:
+        """What the picture could be sent as on a narrow line, and how much it matters."""
+        source, preference = self.down.source, self.preference
+        layers = [LayerState(la.alive(now), la.steady_rate(now)) for la in source.layers]
+        if source.muted:
+            return Demand(source.sid, [Option(min(wanted, len(layers) - 1), ALL, 0.0)])
+        temporal = self.down.temporal
+        level = temporal.level_for(preference.frames) if preference.frames else ALL
+        shares = temporal.shares
+        # What browsers send in layers; on a narrow line nothing might ever begin without it.
+        simulcast = source.codec == "vp8" and len(layers) > 1
+        guessed = simulcast and len(shares) == 1 and self.down.packets < MEASURED
+        if guessed:
+            shares = GUESSED_SHARES
+        found = options(layers, wanted, shares, level, guessed)
+        shown = self.shown
+        current = None
+        if shown is not None:
+            better = [(option.layer, option.temporal) for option in found]
+            held = (shown.layer, shown.temporal)
+            current = max((i for i, pair in enumerate(better) if pair <= held), default=None)
+        priority = (preference.priority, int(speaks))
+        area = preference.width * preference.height or (self.sizes[wanted][0] if self.sizes else 0)
+        return Demand(source.sid, found, current, priority, area)

@@ -1,0 +1,160 @@
+"""The workers together: forks them, looks after them, knows who has which room."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import json
+import logging
+import signal
+import time
+
+from signaling.errors import LocalError
+from signaling.workers.fork_server import ForkServer
+from signaling.workers.placement import Placement
+from signaling.workers.room_store import RoomStore
+from signaling.workers.worker_handle import WorkerHandle
+
+log = logging.getLogger(__name__)
+
+HEALTH_CHECK_INTERVAL = 1.0  # seconds between looks at a worker's load and rooms
+STUCK_AFTER = 10.0  # a worker that has not answered for so long is replaced
+STOP_SECONDS = 2.5  # for the workers' farewell
+
+
+class WorkerPool:
+    """Use: `start`, then `of_room` and `place` for every request, `stop` at the end."""
+
+    def __init__(self, workers: int, fork_server: ForkServer) -> None:
+        self.placement = Placement(workers)
+        self.store = RoomStore()
+        self.restarts = 0
+        self._fork_server = fork_server
+        self._workers: dict[int, WorkerHandle] = {}
+        self._settled = asyncio.Event()  # some worker serves, or each has failed
+        self._monitoring: asyncio.Task[None] | None = None
+        self._stopping = False
+        self._ended = asyncio.Event()
+
+    async def start(self) -> None:
+        """Returns when a worker serves. Raises LocalError if none can."""
+        for slot in self.placement.slots:
+            self._fork(slot.index)
+        await self._settled.wait()
+        if not self.placement.serving:
+            raise LocalError("no worker could start")
+        self._monitoring = asyncio.create_task(self._monitor())
+
+    async def stop(self) -> None:
+        """Lets the workers say goodbye, then ends whatever is left."""
+        self._stopping = True
+        if self._monitoring is not None:
+            self._monitoring.cancel()
+        for worker in list(self._workers.values()):
+            if worker.ready is None:  # has nobody to say goodbye to
+                worker.close()
+                del self._workers[worker.index]
+            worker.send_signal(signal.SIGTERM)
+        if self._workers:
+            try:
+                async with asyncio.timeout(STOP_SECONDS):
+                    await self._ended.wait()
+            except TimeoutError:
+                log.warning("workers killed: %s", sorted(self._workers))
+        for worker in list(self._workers.values()):
+            worker.close()
+
+    @property
+    def serving(self) -> list[WorkerHandle]:
+        return [self._workers[index] for index in self.placement.serving]
+
+    @property
+    def usable(self) -> list[WorkerHandle]:
+        """Those that serve, and those just forked that soon will."""
+        now = time.monotonic()
+        return [self._workers[slot.index] for slot in self.placement.slots if slot.usable(now)]
+
+    def of_room(self, room: str) -> WorkerHandle | None:
+        """The room's worker; for a room that does not exist, any that can say so."""
+        index = self.placement.owner(room)
+        if index is not None:
+            return self._workers.get(index)
+        return next(iter(self.usable), None)
+
+    def place(self, room: str) -> WorkerHandle | None:
+        """The worker where the room is, or is from now on. None if nobody serves."""
+        known = self.placement.owner(room) is not None
+        index = self.placement.place(room, time.monotonic())
+        worker = self._workers.get(index) if index is not None else None
+        if worker is not None and not known:
+            worker.restore(self.store.restored(room))
+        return worker
+
+    def _fork(self, index: int) -> None:
+        try:
+            sock = self._fork_server.fork(index)
+        except OSError:
+            raise SystemExit(1) from None  # no nursery: nobody can ever be replaced
+        self.placement.started(index, time.monotonic())
+        self._workers[index] = WorkerHandle(index, sock, self._on_ready, self._on_end)
+
+    def _on_ready(self, worker: WorkerHandle) -> None:
+        seconds = time.monotonic() - self.placement.slots[worker.index].started
+        log.info("worker %d serves, %.2f s after its fork", worker.index, seconds)
+        self.placement.came_up(worker.index)
+        self._note_start()
+
+    def _note_start(self) -> None:
+        slots = self.placement.slots
+        if self.placement.serving or all(slot.failures > 1 for slot in slots):
+            self._settled.set()
+
+    def _on_end(self, worker: WorkerHandle) -> None:
+        del self._workers[worker.index]
+        if self._stopping:
+            if not self._workers:
+                self._ended.set()
+            return
+        now = time.monotonic()
+        rooms, again = self.placement.lost(worker.index, now)
+        self.restarts += 1
+        log.error("worker %d ended with %d rooms", worker.index, len(rooms))
+        if again <= now:
+            self._fork(worker.index)
+        else:
+            asyncio.get_running_loop().call_later(again - now, self._fork_later, worker.index)
+        for room in rooms:
+            if self.store.was_created(room):
+                with contextlib.suppress(OSError):  # that worker has just died, too
+                    self.place(room)
+        self._note_start()
+
+    def _fork_later(self, index: int) -> None:
+        if not self._stopping:
+            self._fork(index)
+
+    async def _monitor(self) -> None:
+        while True:
+            await asyncio.sleep(HEALTH_CHECK_INTERVAL)
+            try:
+                await asyncio.gather(*(self._health_check(worker) for worker in self.serving))
+            except Exception:
+                log.exception("the workers could not be looked after")
+
+    async def _health_check(self, worker: WorkerHandle) -> None:
+        asked = time.monotonic()
+        try:
+            answer = await worker.send_request("GET", "/load")
+            said = json.loads(answer.body)
+            cpu, rooms = float(said["cpu"]), set(said["rooms"])
+        except (OSError, TimeoutError, ValueError, KeyError):
+            if time.monotonic() - worker.heard > STUCK_AFTER:
+                log.error("worker %d does not answer and is replaced", worker.index)
+                worker.send_signal(signal.SIGKILL)
+            return
+        if self._workers.get(worker.index) is not worker:
+            return
+        load = (cpu - worker.cpu) / max(asked - worker.heard, HEALTH_CHECK_INTERVAL / 2)
+        worker.cpu, worker.heard, worker.overloaded = cpu, asked, said["overload"]
+        for room in self.placement.reported(worker.index, load, rooms, asked):
+            self.store.forget(room)

@@ -1,0 +1,230 @@
+"""Pictures give way while the machine cannot keep up, and come back; sound never does."""
+
+from __future__ import annotations
+
+import pytest
+
+from signaling.load_shedding import LoadShedder, ShedLevel
+from signaling.sfu.congestion import BandwidthEstimator
+from signaling.sfu.downlink import Downlink
+from signaling.sfu.link_stats import FeedbackSummary
+from signaling.sfu.preferences import VideoPreference
+from signaling.sfu.tracks import UpTrack
+from signaling.wire import rtcp, rtp
+
+TICK = 0.05
+
+
+class Machine:
+    """Behind for as long as more is asked of it than it can do."""
+
+    def __init__(self) -> None:
+        self.shedder = LoadShedder()
+        self.now = 100.0
+
+    def run(self, seconds: float, behind: float) -> list[ShedLevel]:
+        seen = []
+        for _ in range(round(seconds / TICK)):
+            self.now += TICK
+            seen.append(self.shedder.update(behind, self.now))
+        return seen
+
+
+def test_a_moment_of_waiting_takes_nothing_away() -> None:
+    machine = Machine()
+    for _ in range(20):
+        machine.run(0.05, 0.1)
+        assert set(machine.run(1, 0.005)) == {ShedLevel.NONE}
+
+
+def test_pictures_give_way_in_steps_and_all_are_back_ten_seconds_after_a_burst() -> None:
+    machine = Machine()
+    seen = machine.run(5, 0.2)
+    assert [step for step in ShedLevel if step in seen] == list(ShedLevel)
+    assert seen.index(ShedLevel.SMALL_LISTENERS) * TICK < 0.3
+    assert machine.run(10, 0.002)[-1] == ShedLevel.NONE
+
+
+def test_a_port_about_to_run_over_leaves_no_time_for_steps_but_one_stall_is_none() -> None:
+    machine = Machine()
+    assert machine.run(TICK, 3.0) + machine.run(TICK, 0.002) == [ShedLevel.NONE] * 2
+    assert machine.run(2 * TICK, 0.6)[-1] == ShedLevel.LOW_LAYER_ONLY
+    assert machine.run(10, 0.002)[-1] == ShedLevel.NONE
+
+
+def test_what_is_too_much_again_and_again_is_tried_ever_more_seldom() -> None:
+    """A picture that changes its size all the time is worse than a small one."""
+    machine = Machine()
+    changes = 0
+    for _ in range(240 * 20):
+        machine.now += TICK
+        before = machine.shedder.shed_level
+        machine.shedder.update(0.1 if before < ShedLevel.SMALL_ALL else 0.002, machine.now)
+        changes += machine.shedder.shed_level != before
+    assert changes <= 16
+
+
+def test_a_full_machine_is_where_it_was_ten_seconds_after_a_burst() -> None:
+    """However often more than that has been tried in vain."""
+    machine = Machine()
+    for _ in range(100 * 20):
+        machine.run(TICK, 0.002 if machine.shedder.shed_level else 0.1)
+    assert machine.run(5, 0.2)[-1] == ShedLevel.LOW_LAYER_ONLY
+    assert machine.run(10, 0.002)[-1] == ShedLevel.SMALL_LISTENERS
+
+
+def test_recordings_stay_large_while_the_machine_is_only_late() -> None:
+    assert Machine().run(60, 0.1)[-1] == ShedLevel.SPEAKERS_ONLY
+
+
+def test_and_grow_again_on_one_that_stays_a_little_late() -> None:
+    machine = Machine()
+    machine.run(2 * TICK, 0.6)
+    assert machine.run(6, 0.04)[-1] == ShedLevel.SPEAKERS_ONLY
+    assert machine.shedder.for_room(9, 10).shed_level == ShedLevel.SPEAKERS_ONLY
+    assert set(machine.run(60, 0.04)) == {ShedLevel.SPEAKERS_ONLY}
+
+
+def test_a_bad_hour_is_not_held_against_the_next_burst() -> None:
+    machine = Machine()
+    for _ in range(300 * 20):
+        machine.run(TICK, 0.002 if machine.shedder.shed_level == ShedLevel.LOW_LAYER_ONLY else 0.2)
+    assert machine.run(180, 0.002)[-1] == ShedLevel.NONE
+    assert machine.run(5, 0.2)[-1] == ShedLevel.LOW_LAYER_ONLY
+    assert machine.run(10, 0.002)[-1] == ShedLevel.NONE
+
+
+def test_rooms_give_way_together_and_grow_in_turn_while_there_is_time() -> None:
+    machine = Machine()
+
+    def small() -> int:
+        return sum(
+            machine.shedder.for_room(n, 10).shed_level == ShedLevel.LOW_LAYER_ONLY
+            for n in range(10)
+        )
+
+    machine.run(2 * TICK, 0.6)
+    assert small() == 10
+    while small() == 10:
+        machine.run(TICK, 0.002)
+    assert small() == 9
+    machine.run(10, 0.1)
+    assert 0 < small() < 9
+    machine.run(1.5, 0.002)
+    assert small() == 0
+
+
+def test_feedback_that_we_left_unread_is_no_dead_line() -> None:
+    line = BandwidthEstimator()
+    line.on_summary(FeedbackSummary(1, 1, 0, 100, 0.01, 1.0, 1.0, 1.0), 1.0)
+    line.note_local_delay(4.0)
+    line.tick(300, 4.0)
+    assert line.budget is None
+    line.tick(300, 7.0)
+    assert line.budget == 0
+
+
+def test_nor_is_its_answer_awaited_afterwards() -> None:
+    line = BandwidthEstimator()
+    line.on_summary(FeedbackSummary(1, 1, 0, 100, 0.01, 1.0, 1.0, 1.0), 1.0)
+    line.tick(300, 1.5)
+    line.note_local_delay(2.0)
+    line.tick(1, 7.0)
+    assert line.budget is None
+
+
+class Viewer:
+    """One member who sees two cameras of three layers, of whom the first one speaks."""
+
+    def __init__(self, recorder: bool = False) -> None:
+        self.now = 10.0
+        self.downlink = Downlink(lambda data: None, lambda data: None)
+        self.downlink.unlimited = recorder
+        self.paused: dict[str, bool] = {}
+        self.downlink.on_paused = self.paused.__setitem__
+        self.downlink.ready = True
+        self.tracks = [UpTrack(sid, "video", "vp8", "", 90000, ["q", "h", "f"]) for sid in "ab"]
+        self.sound = UpTrack("s", "audio", "opus", "", 48000, [])
+        for track in (*self.tracks, self.sound):
+            self.downlink.add(track, ())
+            self.downlink.bind(track.sid, 96, {})
+            self.downlink.set_preference(track.sid, VideoPreference(quality=1))
+        self.downlink.speaking(frozenset("a"))
+        self.seq = 0
+
+    def shown(self, shed_level: ShedLevel) -> dict[str, int | None]:
+        """The layer of each stream a second after so much had to give way."""
+        for _ in range(30):
+            self.now += TICK
+            self.seq += 1
+            for track in (*self.tracks, self.sound):
+                for layer in track.layers:
+                    ssrc = 10 * (ord(track.sid) + layer.index)
+                    if layer.ssrc is None:
+                        layer.reset(ssrc)
+                    packet = rtp.Packet(96, 0, self.seq, self.seq * 900, ssrc, {}, b"\x10\0" * 50)
+                    layer.receive(packet, self.now)
+                track.update(self.now)
+            self.downlink.set_load(shed_level, True, self.now)
+            self.downlink.tick(self.now)
+        found = {}
+        for sid in "abs":
+            down = self.downlink.get(sid)
+            assert down is not None
+            found[sid] = down.current.index if down.current else None
+        return found
+
+
+@pytest.mark.usefixtures("media_path")
+def test_who_speaks_is_seen_longest_and_always_heard() -> None:
+    viewer = Viewer()
+    assert viewer.shown(ShedLevel.NONE) == {"a": 1, "b": 1, "s": 0}
+    assert viewer.shown(ShedLevel.SMALL_LISTENERS) == {"a": 1, "b": 0, "s": 0}
+    assert viewer.shown(ShedLevel.SMALL_ALL) == {"a": 0, "b": 0, "s": 0}
+    assert viewer.shown(ShedLevel.SPEAKERS_ONLY) == {"a": 0, "b": None, "s": 0}
+    assert viewer.paused == {"b": True}  # and the screen says so
+    assert viewer.shown(ShedLevel.NONE) == {"a": 1, "b": 1, "s": 0}
+    assert viewer.paused == {"b": False}
+
+
+@pytest.mark.usefixtures("media_path")
+def test_a_shared_page_does_not_stand_still_while_others_talk_about_it() -> None:
+    viewer = Viewer()
+    viewer.tracks[1].screen = True
+    assert viewer.shown(ShedLevel.SPEAKERS_ONLY) == {"a": 0, "b": 0, "s": 0}
+    assert viewer.paused == {}
+
+
+@pytest.mark.usefixtures("media_path")
+def test_a_line_at_rest_follows_a_new_speaker_and_a_new_wish_at_once() -> None:
+    viewer = Viewer()
+    downlink = viewer.downlink
+    viewer.shown(ShedLevel.SPEAKERS_ONLY)
+    now = downlink.idle_until - 0.3
+    downlink.speaking(frozenset("b"))
+    downlink.tick(now)
+    assert downlink.get("b").target is not None
+    assert downlink.idle_until > now + TICK
+    downlink.set_preference("b", VideoPreference(disabled=True))
+    downlink.tick(now + TICK)
+    assert downlink.get("b").target is None
+
+
+@pytest.mark.parametrize("recorder", [True, False])
+@pytest.mark.usefixtures("media_path")
+def test_a_late_machine_repeats_sound_for_all_and_pictures_for_the_recorder(recorder: bool) -> None:
+    viewer = Viewer(recorder)
+    viewer.shown(ShedLevel.SMALL_LISTENERS)
+    for sid in "as":
+        down = viewer.downlink.get(sid)
+        assert down is not None
+        viewer.downlink.on_rtcp(rtcp.Nack(down.ssrc, (down._state.last_seq & 0xFFFF,)), viewer.now)
+        assert down.resent == (recorder or sid == "s")
+
+
+@pytest.mark.usefixtures("media_path")
+def test_the_recorder_gives_way_last_and_keeps_every_picture() -> None:
+    viewer = Viewer(recorder=True)
+    assert viewer.shown(ShedLevel.SPEAKERS_ONLY) == {"a": 1, "b": 1, "s": 0}
+    assert viewer.shown(ShedLevel.LOW_LAYER_ONLY) == {"a": 0, "b": 0, "s": 0}
+    assert viewer.downlink.wanted("a") == 0  # which the camera is told

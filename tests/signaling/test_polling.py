@@ -1,0 +1,20 @@
+"""Packets wait for company only as long as they are still on time."""
+
+import pytest
+
+from signaling.sfu.polling import LONGEST, MAX_LATENCY, SHORTEST, PollScheduler
+
+
+def test_what_a_look_takes_is_taken_from_the_pauses_after_it() -> None:
+    polling = PollScheduler()
+    assert polling.next_delay(0.001, 10.0) == pytest.approx(MAX_LATENCY - 0.001)
+    assert polling.next_delay(0.015, 10.03) == polling.next_delay(0.001, 10.04) == SHORTEST
+    assert polling.next_delay(0.001, 12.0) == pytest.approx(MAX_LATENCY - 0.001)
+
+
+def test_a_handshake_is_not_kept_waiting_unless_the_machine_is_full() -> None:
+    polling = PollScheduler()
+    polling.expect_handshake(10.0)
+    assert polling.next_delay(0.001, 10.25) == SHORTEST
+    polling.set_lag(0.1)
+    assert polling.next_delay(0.001, 10.26) == LONGEST

@@ -1,0 +1,63 @@
+"""What native code encrypts itself is to the byte what libsrtp makes of it."""
+
+import random
+
+import pytest
+from pylibsrtp import Policy, Session
+
+from signaling.dtls import Srtp, srtp_functions
+from signaling.sfu import media_path, srtp_encrypt
+from signaling.sfu.native import NativeFanout, NativeOutlet, NativeTransport
+from signaling.sfu.send_history import SendHistory
+from signaling.wire.rtp import Packet
+
+pytestmark = pytest.mark.usefixtures("native_library", "setting_kept")
+PROFILES = {28: Policy.SRTP_PROFILE_AEAD_AES_128_GCM, 44: Policy.SRTP_PROFILE_AEAD_AES_256_GCM}
+
+
+def sent(size: int, rtx: bool, itself: bool) -> tuple[list[bytes], bool]:
+    """Media with holes, late packets, padding and repeats, whose numbers wrap several times; and
+    whether native code encrypted them."""
+    chance, media, wire = random.Random(size), media_path.media(), []
+    master = chance.randbytes(size)
+    policy = Policy(key=master, ssrc_type=Policy.SSRC_ANY_OUTBOUND, srtp_profile=PROFILES[size])
+    policy.allow_repeat_tx, policy.window_size = True, 1024
+    srtp = Srtp(Session(policy), Session(policy))
+    media.use_srtp(*srtp_functions())
+    transport = NativeTransport(media, pytest.fail, wire.append)
+    transport.open(*srtp.addresses, master if itself else b"")
+    fanout = NativeFanout(media, "h264", 90_000, 512)
+    outlet = NativeOutlet(media, 0x81020304, 512, transport, SendHistory())
+    outlet.configure(96, [(2, 2)], 0, 5 * rtx)
+    if rtx:
+        outlet.enable_rtx(9, 97, 65_000)
+    fanout.add(outlet)
+    seq = 1 << 16
+    outlet.enter(fanout, Packet(96, 0, 0, 0, 1, {}, b"x"), seq, 0, None)
+    for _ in range(1500):
+        before = outlet.state.last_seq & 0xFFFF
+        seq += (step := chance.randrange(2, 400))
+        for number in (seq, seq - step + 1):
+            extensions = {2: chance.randbytes(chance.choice((0, 1, 20)))}
+            payload = chance.randbytes(chance.randint(1, 1400))
+            fanout.forward(Packet(96, 0x80, 0, number, 1, extensions, payload), number, None, 1.0)
+        outlet.resend(before, 1.0)
+        if chance.random() < 0.3:
+            outlet.pad(1.0)
+    assert outlet.state.last_seq > 3 << 16
+    return wire, bool(transport.state.cipher.context)
+
+
+@pytest.mark.parametrize("rtx", [False, True])
+@pytest.mark.parametrize("size", PROFILES)
+def test_every_byte_is_that_of_libsrtp(size: int, rtx: bool) -> None:
+    (ours, itself), (theirs, _) = sent(size, rtx, True), sent(size, rtx, False)
+    assert itself
+    assert len(ours) == len(theirs) > 4500
+    assert [n for n, packet in enumerate(ours) if packet != theirs[n]] == []
+
+
+def test_libsrtp_encrypts_where_its_openssl_is_hidden(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(srtp_encrypt, "_openssl", srtp_encrypt._openssl.__wrapped__)
+    monkeypatch.setattr(srtp_encrypt, "openssl_function", lambda name: None)
+    assert sent(28, False, True) == sent(28, False, False)

@@ -1,0 +1,69 @@
+import asyncio
+import os
+import ssl
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec, rsa
+from cryptography.x509.oid import NameOID
+
+from signaling.tls_reload import CertificateReloader
+
+KEYS = {
+    "ec": lambda: ec.generate_private_key(ec.SECP256R1()),
+    "rsa": lambda: rsa.generate_private_key(65537, 2048),
+}
+
+
+def pair(serial: int, kind: str) -> tuple[bytes, bytes]:
+    key, now = KEYS[kind](), datetime.now(UTC)
+    name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "hop.example.vn")])
+    made = x509.CertificateBuilder(name, name, key.public_key(), serial)
+    made = made.not_valid_before(now).not_valid_after(now + timedelta(days=1))
+    pem = serialization.Encoding.PEM
+    private = key.private_bytes(
+        pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
+    )
+    return made.sign(key, hashes.SHA256()).public_bytes(pem), private
+
+
+@pytest.mark.parametrize(("old", "new"), [("ec", "ec"), ("ec", "rsa"), ("rsa", "ec")])
+async def test_new_connections_get_a_renewed_certificate_once_it_fits_its_key(
+    tmp_path: Path, old: str, new: str
+) -> None:
+    cert, key = tmp_path / "cert.pem", tmp_path / "key.pem"
+
+    def write(file: Path, data: bytes) -> None:
+        """Later than before, however coarse the clock of the file system."""
+        before = file.stat().st_mtime_ns if file.exists() else 0
+        file.write_bytes(data)
+        later = max(file.stat().st_mtime_ns, before + 1_000_000_000)
+        os.utime(file, ns=(later, later))
+
+    for file, data in zip((cert, key), pair(1, old), strict=True):
+        write(file, data)
+    served = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    served.load_cert_chain(cert, key)
+    certificate = CertificateReloader(served, str(cert), str(key))
+    server = await asyncio.start_server(lambda _r, w: w.close(), "127.0.0.1", 0, ssl=served)
+    port = server.sockets[0].getsockname()[1]
+
+    async def seen() -> int:
+        trusting = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        trusting.check_hostname, trusting.verify_mode = False, ssl.CERT_NONE
+        _, writer = await asyncio.open_connection("127.0.0.1", port, ssl=trusting)
+        der = writer.get_extra_info("ssl_object").getpeercert(binary_form=True)
+        writer.close()
+        return x509.load_der_x509_certificate(der).serial_number
+
+    new_cert, new_key = pair(2, new)
+    write(cert, new_cert)
+    certificate.refresh()
+    assert await seen() == 1
+    write(key, new_key)
+    certificate.refresh()
+    assert await seen() == 2
+    server.close()

@@ -1,0 +1,36 @@
+"""However many offers are due at once, media leave between two of them."""
+
+from __future__ import annotations
+
+import asyncio
+
+from signaling.work_queue import WorkQueue
+
+
+async def test_others_get_their_turn_between_two_pieces_of_work() -> None:
+    work_queue, loop = WorkQueue(), asyncio.get_running_loop()
+    done: list[str] = []
+
+    def media() -> None:
+        done.append("media")
+        if done.count("work") < 5:
+            loop.call_soon(media)
+
+    loop.call_soon(media)
+    for _ in range(4):
+        work_queue.add(lambda: done.append("work"))
+    await work_queue.wait_turn()
+    done.append("work")
+    assert "work work" not in " ".join(done)
+    assert done.count("work") == 5
+
+
+async def test_one_piece_that_fails_or_is_given_up_holds_nobody_up() -> None:
+    work_queue, failed = WorkQueue(), []
+    asyncio.get_running_loop().set_exception_handler(lambda _, told: failed.append(told))
+    work_queue.add(lambda: 1 // 0)
+    gone = asyncio.create_task(work_queue.wait_turn())
+    await asyncio.sleep(0)
+    gone.cancel()
+    await work_queue.wait_turn()
+    assert len(failed) == 1
