@@ -1,4 +1,4 @@
-"""One word for each thing: what docs/glossary.md takes out stands in no text that people read."""
+"""One word for each thing: no text that people read uses a word that the glossary rules out."""
 
 import ast
 import re
@@ -106,9 +106,11 @@ def texts() -> tuple[tuple[str, str], ...]:
 
 def taken_out() -> dict[str, re.Pattern[str]]:
     """The last column: words apart by commas, each with what it may stand in."""
+    glossary = (ROOT / "docs/reference/glossary.md").read_text("utf-8")
+    party_terms = glossary.partition("\n## Technical terms\n")[0]
     rows = [
         line.strip("| ").split(" | ")
-        for line in (ROOT / "docs/glossary.md").read_text("utf-8").splitlines()
+        for line in party_terms.splitlines()
         if line.startswith("| ") and not line.endswith("| |")
     ]
     found = {}

@@ -38,7 +38,8 @@ from tests.server.submission.installations import (
 from tests.server.submission.test_corrections import corrected
 
 pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
-TABLE = (Path(__file__).parents[2] / "docs/dossier-format.md").read_text().partition("| row |")[2]
+PAGE = Path(__file__).parents[2] / "docs/reference/dossier-format.md"
+TABLE = PAGE.read_text().partition("| row |")[2]
 ROWS = re.findall(r"^\| `(.+?)` \| (.+?) \| .+? \| (\w+) \| (.+) \|$", TABLE, re.M)
 EVERY = DEEDS | SIGNED
 signatures = cache(lambda trust, *given: in_dossier(*given, datetime.now(UTC), trust))

@@ -20,7 +20,7 @@ from voting.rules import RuleSet, rules_at, rules_of_log
 from voting.rules_ballots import BALLOTS
 from voting.threshold import Threshold
 
-PAGE = Path(__file__).parents[3] / "docs/decisions.md"
+PAGE = Path(__file__).parents[3] / "docs/reference/decisions.md"
 
 
 def test_the_page_and_these_tests_name_each_other():
