@@ -1,4 +1,4 @@
-"""What the recorder and the application say to each other over HTTP."""
+"""The recorder's HTTP client for the application: fetches jobs, posts signed checkpoints."""
 
 import json
 import logging
@@ -28,13 +28,14 @@ class Jobs:
 
 
 class AppClient:
-    """Answers None or False when the application does not; the recording goes on meanwhile."""
+    """Calls return None or False when the application does not answer; recording continues."""
 
     def __init__(self, config: RecorderConfig, signer: Signer) -> None:
         self._signer, self._name = signer, config.name
         self._answered, self._trouble = False, ""
         self._url = config.app_url.rstrip("/")
-        # Not httpx, whose requests take dozens of the loop's turns: seconds, among many sessions.
+        # Not httpx: a request of it takes dozens of event loop iterations, which are seconds when
+        # many sessions are recorded.
         self._http = aiohttp.ClientSession(
             connector=aiohttp.TCPConnector(ssl=tls_context(config.app_url)),
             headers={"Authorization": f"Bearer {config.service_key}"},
@@ -71,7 +72,8 @@ class AppClient:
         return jobs
 
     def _log_trouble(self, trouble: str) -> None:
-        """Once for each trouble. Started together, the recorder is ready before the application."""
+        """Logs each problem once. Started together, the recorder is ready before the
+        application."""
         if trouble == self._trouble:
             return
         if not trouble:

@@ -1,4 +1,4 @@
-"""Recorded sound as recognisers take it: one channel, 16 kHz, 16 bits."""
+"""Decoding of recorded audio for speech recognisers: mono, 16 kHz, 16 bits."""
 
 import io
 import wave
@@ -12,7 +12,7 @@ RATE = 16_000
 
 
 def decoded(file: bytes) -> bytes:
-    """The samples of a segment, or of any other file of sound. Raises BadSegment."""
+    """The samples of a segment, or of any other file of audio. Raises BadSegment."""
     resampler = av.AudioResampler("s16", "mono", RATE)
     try:
         with av.open(io.BytesIO(file), "r") as container:
@@ -39,14 +39,14 @@ def wav(samples: bytes) -> bytes:
 
 
 class Decoder:
-    """Of one track's Opus packets, as they come."""
+    """A streaming decoder for one track's Opus packets."""
 
     def __init__(self) -> None:
         self._codec = av.CodecContext.create("libopus", "r")
         self._resampler = av.AudioResampler("s16", "mono", RATE)
 
     def decode(self, packet: bytes) -> bytes:
-        """Nothing for a packet that is no sound."""
+        """Returns no samples for a packet that does not decode."""
         try:
             return _samples(self._resampler, self._codec.decode(av.Packet(packet)))
         except av.FFmpegError:

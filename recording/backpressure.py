@@ -1,12 +1,14 @@
-"""How large the recorder takes cameras: smaller while it cannot keep up, so that it misses nothing.
+"""Recorder backpressure: asks for smaller simulcast layers while the recorder lags, so that it
+loses no packets.
 
-Pure: how far it is behind and the time go in, a layer comes out."""
+Pure: the lag and the time go in, a layer comes out.
+"""
 
 LARGEST = 2  # of the layers, as LiveKit numbers qualities
-MAX_LAG, RECOVER_LAG = 1.0, 0.25  # seconds that packets lie unread
-STEP_INTERVAL = 1.0  # seconds until a step shows
-# Seconds of relief before pictures grow, however often in vain: if the recorder stayed modest, an
-# engine on the same machine would give the spare time to the members' pictures.
+MAX_LAG, RECOVER_LAG = 1.0, 0.25  # seconds that packets wait unread
+STEP_INTERVAL = 1.0  # seconds until a step shows in the lag
+# Seconds without lag before a larger layer is tried, with no backoff: if the recorder kept to small
+# layers, an engine on the same machine would spend the freed time on the members' video.
 RECOVER_AFTER = 3.0
 
 
@@ -17,7 +19,7 @@ class Backpressure:
         self._stepped = self._troubled = float("-inf")
 
     def update(self, behind: float, now: float) -> int:
-        """Several times a second; one stall is no lasting one."""
+        """Returns the layer to record. Call several times a second; a single stall is ignored."""
         lasting, self._last = min(behind, self._last), behind
         if lasting > RECOVER_LAG:
             self._troubled = now

@@ -10,9 +10,9 @@ from recording.errors import BadConfig
 
 @dataclass(frozen=True, slots=True)
 class RecorderConfig:
-    """`livekit_url`, if set, is used in place of the address that jobs carry (a server often
-    reaches the engine by an internal name). Recorders of one installation share its sessions, told
-    apart by `name`, and reach the same `directory`."""
+    """`livekit_url`, if set, replaces the address that jobs carry (a server often reaches the
+    engine by an internal name). The recorders of one installation share its sessions and the same
+    `directory`; `name` tells them apart."""
 
     app_url: str
     service_key: str = field(repr=False)

@@ -1,4 +1,4 @@
-"""One recording's directory: open journals, finished segments, the manifest.
+"""On-disk storage of one recording: open journals, finished segments and the manifest.
 
     manifest.jsonl   segments/<track>-<n>.webm   open/<track>-<n>.journal
 
@@ -33,9 +33,10 @@ _SAFE = re.compile(r"[A-Za-z0-9_-]{1,80}")
 
 @dataclass(frozen=True, slots=True)
 class Resumed:
-    """What an earlier run left: nothing (`last_ms` 0), or media until then.
+    """What an earlier run left: nothing (`last_ms` 0), or media up to `last_ms`.
 
-    `next_index` tells each track's next segment number, `gaps` how many gaps are on record."""
+    `next_index` is each track's next segment number, `gaps` the number of gaps in the manifest.
+    """
 
     last_ms: int
     started_ms: int
@@ -82,8 +83,8 @@ def write_problem(root: Path) -> str:
 
 
 class SessionDisk:
-    """`recipient` is the age public key to which segments are sealed; empty for none. Raises
-    RecordingError if it or the session's id makes no sense."""
+    """`recipient` is the age public key to which segments are encrypted; empty for none. Raises
+    RecordingError if the key or the session's id is invalid."""
 
     def __init__(self, root: Path, session_id: str, room: str, recipient: str = "") -> None:
         if not _SAFE.fullmatch(session_id):
@@ -192,7 +193,8 @@ class SessionDisk:
         return self._totals.gaps
 
     def end(self, final: bool) -> dict[str, Any]:
-        """Records the end, or that it is to be continued; returns what the application is told."""
+        """Writes an end or pause record; returns the totals that are reported to the
+        application."""
         totals = self._totals
         facts = {
             "segments": totals.segments,
@@ -204,13 +206,13 @@ class SessionDisk:
         return {"session_id": self._session_id, "head": self.head, **facts}
 
     def leave(self) -> None:
-        """Lets another recorder go on here."""
+        """Releases the lock, so that another recorder can continue this recording."""
         if self._lock is not None:
             self._lock.close()
             self._lock = None
 
     def _hold(self, path: Path) -> None:
-        """Two that write one chain would break it. The lock dies with the process."""
+        """Locks the manifest: two writers would break its hash chain. A crash frees the lock."""
         if self._lock is not None:
             return
         self._lock = path.open("ab")
@@ -294,13 +296,13 @@ class SessionDisk:
         why: str,
     ) -> None:
         head, units = entry.head, entry.units
-        # Players jump to the end after the last picture. One that stood for longer ends the file,
-        # and they let it stand for as long as the manifest says.
+        # Players jump to the end after the last frame. So a last frame that was shown for long is
+        # written short, and players hold it for the duration in the manifest.
         stood = head.kind == "video" and last_ticks > RATES["video"]
         try:
             data = mux(head, units, RATES["video"] // 10 if stood else last_ticks)
         except BadSegment:
-            # The frames stay for whoever can make something of them; the record says so.
+            # The journal is kept for manual recovery, and the manifest gets a gap.
             log.exception("%s cannot be made into a file", path.name)
             path.rename(path.with_suffix(".bad"))
             ticks = units[-1].ticks - units[0].ticks

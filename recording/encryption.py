@@ -1,7 +1,8 @@
-"""Encryption of finished segments with age: the recorder knows only the session's public key.
+"""Encryption of finished segments with age. The recorder knows only the session's public key.
 
-The open segment's journal, some ten seconds of media, is not sealed: after a crash the recorder
-has to be able to read it."""
+The open segment's journal, about ten seconds of media, is not encrypted: the recorder has to read
+it after a crash.
+"""
 
 from collections.abc import Callable
 
@@ -14,7 +15,7 @@ Encrypt = Callable[[bytes], bytes]
 
 
 def encryptor(*recipients: str) -> Encrypt:
-    """Encrypts to age X25519 recipients (`age1…`). Raises BadConfig for what is none."""
+    """A function that encrypts to age X25519 recipients (`age1…`). Raises BadConfig."""
     try:
         keys = [x25519.Recipient.from_str(one) for one in recipients]
     except RecipientError as error:
@@ -23,5 +24,5 @@ def encryptor(*recipients: str) -> Encrypt:
 
 
 def decrypt(data: bytes, *identities: str) -> bytes:
-    """A sealed segment's bytes; an identity is an `AGE-SECRET-KEY-1…`. Raises DecryptError."""
+    """Decrypts a segment; an identity is an `AGE-SECRET-KEY-1…`. Raises DecryptError."""
     return bytes(pyrage.decrypt(data, [x25519.Identity.from_str(one) for one in identities]))

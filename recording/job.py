@@ -1,4 +1,5 @@
-"""Records one session: a hidden client in the room, one track recorder for each track, a disk."""
+"""The recording job of one session: a hidden client in the room, a track recorder for each track,
+and the storage on disk."""
 
 import asyncio
 import contextlib
@@ -26,12 +27,12 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 TICK = 1.0
-POLLS_PER_TICK = 5  # at whether a gap has ended, during one tick
-SETTLE_NS = 500_000_000  # whoever was cut off with us comes back about when we do
-BACK_WITHIN_NS = 3_000_000_000  # a track still silent then has trouble of its own
+POLLS_PER_TICK = 5  # checks whether a gap has ended
+SETTLE_NS = 500_000_000  # participants who were disconnected with us return about when we do
+BACK_WITHIN_NS = 3_000_000_000  # a track still silent after this has a problem of its own
 RECENT_NS = 20_000_000_000
 EXPELLED_RETRY = 2.0
-CAPTIONED_TRACKS = 3  # microphones at a time, for captions
+CAPTIONED_TRACKS = 3  # microphones flushed early for live captions
 KINDS = {
     "camera": "video",
     "screen_share": "video",
@@ -54,13 +55,13 @@ class JobSpec:
     started_at: Any = None
     checkpoint_nonce: str = ""
     recipient: str = ""
-    captions: bool = False  # somebody reads them: speech is written at every look
+    captions: bool = False  # live captions are on: speech is flushed at every poll
 
 
 @dataclass(slots=True)
 class _Outage:
-    """Since when nothing could be recorded, since when the room is joined again, and when each
-    track's media came again."""
+    """An interruption: when it began, when the room was joined again, and when each track's media
+    resumed."""
 
     since_ns: int
     reason: str
@@ -90,7 +91,7 @@ class RecordingJob:
     ) -> None:
         self.spec = spec
         self._clock = clock
-        self._on_change = on_change  # recording stopped, began again, or a gap is known whole
+        self._on_change = on_change  # recording stopped or resumed, or a gap has ended
         self._disk = SessionDisk(root, spec.session_id, spec.room, spec.recipient)
         self._thread = ThreadPoolExecutor(1, f"disk-{spec.session_id}")
         self._client = HeadlessClient(
@@ -126,7 +127,7 @@ class RecordingJob:
 
     @property
     def behind(self) -> float:
-        """Seconds since it last had read all that came."""
+        """Seconds for which received packets have been waiting unread."""
         return self._client.unread
 
     def take_layer(self, layer: int) -> None:
@@ -180,7 +181,7 @@ class RecordingJob:
             self._written.setdefault(track, _Written()).until_ns = until_ns
 
     def acknowledged(self, status: RecorderStatus) -> None:
-        """The application has these gaps; they need not be told again."""
+        """Drops the gaps that the application has acknowledged; they are not reported again."""
         known = {gap.id for gap in status.gaps}
         self._unacked_gaps = [gap for gap in self._unacked_gaps if gap.id not in known]
 
@@ -191,7 +192,7 @@ class RecordingJob:
             for sid, source, muted in person.tracks:
                 written = self._written.get(sid, _Written())
                 last_ms = written.until_ns // 1_000_000
-                # A shared page that does not move is called muted, and is seen all the same.
+                # Clients report a static screen share as muted, although it is still visible.
                 silent = muted and source != "screen_share"
                 tracks.append(
                     TrackStatus(
@@ -275,7 +276,7 @@ class RecordingJob:
         return until, recorded, len(speeches)
 
     def _fail(self, problem: str) -> None:
-        """The disk is gone: what is open on it is cut off, and nothing is kept in memory."""
+        """Handles a disk failure: open segments are cut off, and nothing is buffered in memory."""
         log.error("%s: the disk refuses: %s", self.spec.session_id, problem)
         self._disk_problem = f"the disk refuses: {problem}"
         self._effects.clear()
@@ -283,7 +284,7 @@ class RecordingJob:
             self._outage = _Outage(self._clock(), "disk")
 
     def _start_over(self) -> None:
-        """The disk is back, with everything on it finished: begin new segments."""
+        """Starts new segments after the disk has recovered and the old ones were finished."""
         self._disk_problem = ""
         self._effects.clear()
         if self._outage is not None and not self._problem:
@@ -407,7 +408,7 @@ class RecordingJob:
 
 
 def _split_speech(effects: Sequence[Effect]) -> tuple[list[Effect], list[Effect]]:
-    """Those of the microphones that sent most, as one that is spoken into does, and the rest."""
+    """Splits effects into those of the most active microphones (by bytes sent) and the rest."""
     sent = Counter[str]()
     for effect in effects:
         if isinstance(effect, Append) and effect.head.source == "microphone":

@@ -1,4 +1,5 @@
-"""The open segment on disk: an append-only file of frames that survives a kill at any byte.
+"""The write-ahead journal of an open segment: an append-only file of frames that survives a crash
+at any byte.
 
 Layout: the line `chibo-journal 1`, one line of JSON (the segment's head), then records
 `!IIB` (bytes of body, CRC-32 of body, kind) and body. Kind 1 is a unit of media

@@ -1,4 +1,4 @@
-"""The microphones' open journals, read by another process while the recorder writes them."""
+"""Tails the open journals of microphones from another process, while the recorder writes them."""
 
 import os
 from contextlib import suppress
@@ -13,7 +13,7 @@ from recording.journal import SegmentHead, Unit
 @dataclass(slots=True)
 class _Followed:
     head: SegmentHead
-    file: BinaryIO  # held open: its end can be read when it has become a segment
+    file: BinaryIO  # kept open, so that its end can be read after the recorder deletes it
     torn: bytes = b""
 
 

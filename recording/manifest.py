@@ -1,5 +1,5 @@
-"""The append-only account of a recording: one JSON object a line, each holding the hash of the
-line before it. The head is the SHA-256 of the last line, without its newline.
+"""The manifest of a recording: an append-only hash chain of JSON lines, each holding the hash of
+the line before it. The head is the SHA-256 of the last line, without its newline.
 
 Every record has `seq`, `prev`, `time_ms` (when written) and `type`:
 begin (session, room), segment (a file), gap (missing media), speech (who was heard), resume
@@ -21,7 +21,7 @@ Record = dict[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class Chain:
-    """Where a manifest stands: the next sequence number and the hash of the last line."""
+    """The position in a manifest: the next sequence number and the hash of the last line."""
 
     seq: int = 0
     head: str = FIRST_PREV

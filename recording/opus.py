@@ -1,4 +1,4 @@
-"""Opus packets: are they well formed, and how long do they last (RFC 6716 §3)."""
+"""Opus packet validation, duration and loss concealment packets (RFC 6716 §3)."""
 
 MAX_FRAME = 1275
 MAX_SAMPLES = 5760  # 120 ms at 48 kHz
@@ -19,9 +19,9 @@ def is_stereo(packet: bytes) -> bool:
 
 
 def concealed(packet: bytes, room: int) -> bytes | None:
-    """A packet without data, of 20 ms or else 10 ms, for a pause after `packet` of `room` samples;
-    None if they are fewer. In its place decoders go on with the noise of the room, or are silent
-    (RFC 6716 §2.1.9, §3.1)."""
+    """An empty packet of 20 ms or else 10 ms, to fill a pause of `room` samples after `packet`;
+    None if the pause is shorter. Decoders play comfort noise or silence for it (RFC 6716 §2.1.9,
+    §3.1)."""
     if room < 480:
         return None
     config, long = packet[0] >> 3, room >= 960

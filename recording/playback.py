@@ -1,4 +1,4 @@
-"""What a player needs to know of a recording: tracks, segments, gaps and speech on one clock."""
+"""The playback timeline of a recording: tracks, segments, gaps and speech on one clock."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Puts one stream's packets back in order and says which never came.
+"""The recorder's jitter buffer: reorders one stream's RTP packets and reports those that are lost.
 
 Pure: packets and the time go in, packets in order and losses come out."""
 
@@ -17,7 +17,7 @@ class Lost:
 
 
 class ReorderBuffer:
-    """Repeated and late packets are dropped silently."""
+    """Duplicate and late packets are dropped silently."""
 
     def __init__(self) -> None:
         self._unwrap = rtp.Unwrapper(16)

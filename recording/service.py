@@ -1,4 +1,4 @@
-"""The recorder process: follows the application's list of sessions, one job for each."""
+"""The recorder process: polls the application for sessions and runs one job for each."""
 
 import asyncio
 import contextlib
@@ -26,13 +26,13 @@ from signaling.shared.overload import OverloadTracker
 log = logging.getLogger(__name__)
 
 POLL = 1.0
-MIN_POLL = 0.2  # between turns at least, however much there is to tell
-CHECKPOINT_INTERVAL = 4.5  # after a statement, so that the next is there within five
+MIN_POLL = 0.2  # seconds between polls at least, however often jobs change
+CHECKPOINT_INTERVAL = 4.5  # seconds; so that the next checkpoint arrives within five
 DISK_CHECK_INTERVAL = 15.0
-SHUTDOWN_TIMEOUT = 1.0  # a supervisor waits only a few seconds for the end
-FINISHED_RETRY = 30.0  # the end of a recording that the application would not take
-GC_THRESHOLD = 20_000  # new objects between two looks for garbage: more than a second's frames
-ACK_FILE = "finished.ack"  # written once the application has taken the end of a recording
+SHUTDOWN_TIMEOUT = 1.0  # a supervisor waits only a few seconds for the process to end
+FINISHED_RETRY = 30.0  # seconds until the end of a recording is reported again after a failure
+GC_THRESHOLD = 20_000  # allocations between garbage collections: more than a second's frames
+ACK_FILE = "finished.ack"  # written once the application has acknowledged the end
 
 
 def run(config: RecorderConfig) -> None:
@@ -109,8 +109,8 @@ class Recorder:
         await self._application.close()
 
     async def _checkpoint_loop(self) -> None:
-        """Statements leave on time however long a turn takes: while the application is slow to
-        answer, or other sessions are being ended, chairs would wait for them."""
+        """Sends checkpoints on time while the main loop is held up by a slow application or by
+        ending other sessions; chairs would otherwise wait for them."""
         while True:
             await asyncio.sleep(MIN_POLL)
             self._apply_backpressure()
@@ -131,7 +131,7 @@ class Recorder:
             job.take_layer(layer)
 
     async def _ask(self) -> Jobs | None:
-        """Asks for jobs, and says whether they could be done: also while there are none."""
+        """Fetches the jobs and reports disk problems and overload, also while there are no jobs."""
         if time.monotonic() - self._disk_tried > DISK_CHECK_INTERVAL:
             self._disk_problem = await asyncio.to_thread(write_problem, self._config.directory)
             self._disk_tried = time.monotonic()
@@ -140,7 +140,7 @@ class Recorder:
         )
 
     async def _pause(self, stopped: asyncio.Task[bool]) -> None:
-        """Until the next turn, which comes early when a job has news."""
+        """Waits until the next poll, which comes early when a job's state has changed."""
         await asyncio.wait([stopped], timeout=MIN_POLL)
         changed = asyncio.create_task(self._changed.wait())
         await asyncio.wait(
@@ -209,8 +209,8 @@ class Recorder:
         state: State = status.state if status else "stopped"
         whole = [gap.id for gap in status.gaps if not gap.track_sid] if status else []
         new = _Reported(now, spec.checkpoint_nonce, state, max(whole, default=reported.gap))
-        # Told at once when recording stops or begins again, and then what is missing, because a
-        # chair waits for it.
+        # A chair waits for this: report at once when recording stops or resumes, and again when the
+        # gap is known.
         if now - reported.when < CHECKPOINT_INTERVAL and new == replace(reported, when=now):
             return
         self._reported[spec.session_id] = new
@@ -227,7 +227,7 @@ class Recorder:
             await job.flush()
             status = job.status()
         if not await self._application.checkpoint(status, spec.checkpoint_nonce):
-            self._reported.pop(spec.session_id, None)  # again at the next turn
+            self._reported.pop(spec.session_id, None)  # retried at the next poll
         elif job is not None:
             job.acknowledged(status)
 

@@ -1,5 +1,5 @@
-"""The recorder's signature on what it tells the application: ECDSA P-256 over SHA-256, raw
-r‖s in base64url without padding, as WebCrypto makes it."""
+"""Signing of the recorder's reports to the application: ECDSA P-256 over SHA-256, raw r‖s in
+base64url without padding, as WebCrypto makes it."""
 
 import base64
 import hashlib

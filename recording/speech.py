@@ -1,10 +1,10 @@
-"""Who was heard from when to when, from levels reported now and then. Pure."""
+"""Speech intervals of each participant, derived from periodic audio levels. Pure."""
 
 from dataclasses import dataclass
 
 from signaling.client.interface import rtp
 
-PAUSE_NS = 1_500_000_000  # a breath within a speech
+PAUSE_NS = 1_500_000_000  # a shorter pause does not end an interval
 LONGEST_NS = 60_000_000_000  # a long speech is written in parts, so that a crash loses little
 HEARD_DBOV = 50  # louder than -50 dBov counts as speech
 MS = 1_000_000
@@ -23,7 +23,7 @@ class _Speaking:
     since_ns: int
     until_ns: int
     level: float
-    holding: bool  # said to be speaking until said otherwise
+    holding: bool  # the server reported the start and will report the end
 
 
 class SpeechLog:

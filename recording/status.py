@@ -1,4 +1,4 @@
-"""What the recorder can vouch for at a moment, and how it is put to the application. Pure."""
+"""The recorder's status of a session, as sent to the application in checkpoints. Pure."""
 
 from dataclasses import asdict, dataclass
 from typing import Any, Literal
@@ -8,9 +8,9 @@ State = Literal["recording", "waiting", "stopped"]
 
 @dataclass(frozen=True, slots=True)
 class TrackStatus:
-    """A published track; `last_written_ms` is the capture time of its newest media that is on
-    disk and decodable, 0 if none is. `fresh` says that this is recent and the track is not
-    muted, unless it is a shared page, which then only does not move."""
+    """A published track; `last_written_ms` is the capture time of its newest media that is on disk
+    and decodable, 0 if there is none. `fresh` says that this time is recent and the track is not
+    muted; a muted screen share is merely static and can be fresh."""
 
     track_sid: str
     participant: str
@@ -62,5 +62,5 @@ def is_fresh(last_written_ms: int, muted: bool, now_ms: int, confirm_seconds: in
 
 
 def not_recording(session_id: str, problem: str, now_ms: int) -> RecorderStatus:
-    """What is said of a session that could not even be begun."""
+    """The status of a session whose recording could not be started."""
     return RecorderStatus(session_id, 0, "", (), (), 0, 0, 0, "waiting", problem, now_ms)

@@ -1,4 +1,4 @@
-"""Makes pre-encoded pictures and speech for synthetic members and tests, with PyAV, once."""
+"""Generates encoded test video and audio for synthetic members and tests, with PyAV."""
 
 import io
 import math
@@ -17,7 +17,7 @@ from signaling.client.assets import Asset, Frame, write
 WIDTH, HEIGHT, FPS = 320, 180, 10
 VIDEO_CLOCK, AUDIO_CLOCK = 90_000, 48_000
 OPUS_SAMPLES = 960  # 20 ms
-KEYFRAME_EVERY = FPS // 2  # what a newcomer waits at most: nothing here answers requests
+KEYFRAME_EVERY = FPS // 2  # a new subscriber's longest wait: assets cannot answer a PLI
 FLASH_EVERY, FLASH_LENGTH = 2.0, 0.2  # seconds
 BEEP_HZ = 1000
 HAIR = ("#231c18", "#3a2c24", "#8d8781")
@@ -43,7 +43,7 @@ def speech(path: Path, text: str = SPOKEN, seconds: int = 8) -> None:
 
 
 def voice(path: Path, wav: bytes, seconds: int = 8) -> None:
-    """A loop of a WAV file's sound."""
+    """A loop of a WAV file's audio."""
     write(path, _encode_audio(_resampled(wav)[: seconds * AUDIO_CLOCK], seconds, 24_000))
 
 

@@ -1,4 +1,4 @@
-"""One picture for a recording, from its widest camera or screen segment."""
+"""The thumbnail of a recording, taken from a camera or screen segment near its middle."""
 
 import io
 from collections.abc import Container

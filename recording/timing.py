@@ -1,14 +1,15 @@
-"""When media was captured, on the recorder's clock.
+"""Audio and video synchronisation: maps RTP timestamps to capture times on the recorder's clock.
 
-A publisher stamps sound and picture with one clock of his own (sender reports); the least delay
-seen between his clock and ours, over all his tracks, places that clock on ours. So a delayed
-picture path does not move the picture against the sound, as arrival times would."""
+A publisher stamps audio and video with one clock (sender reports). The smallest offset seen between
+that clock and ours, over all the publisher's tracks, places it on ours. So a delayed video path
+does not shift the video against the audio, as arrival times would.
+"""
 
 WINDOW_NS = 30_000_000_000  # clocks drift some 3 ms in this time
 
 
 class MinOffset:
-    """The least of (ours - theirs) over the last one to two windows."""
+    """The minimum of (our clock - theirs) over the last one to two windows."""
 
     def __init__(self) -> None:
         self._current: int | None = None
@@ -42,7 +43,7 @@ class TrackClock:
         self.reports += 1
 
     def restart(self) -> None:
-        """The stream's time stood still: what was known of it dates nothing that follows."""
+        """Forgets the mapping, which is invalid after the stream's RTP clock has stopped."""
         self._report, self._arrival = None, MinOffset()
 
     def arrived(self, ticks: int, arrival_ns: int) -> None:

@@ -1,4 +1,5 @@
-"""One track on its way to segments: order, validate, cut, date, and say what is missing.
+"""The recorder of one track: reorders and validates packets, cuts segments, timestamps them and
+reports gaps.
 
 Pure: packets, reports and the time go in, effects for the disk and for the client come out."""
 
@@ -19,7 +20,7 @@ ASK_FOR_CUT_NS = 3_000_000_000  # LiveKit repairs no loss between a request and 
 MUTED_QUIET_NS = 1_500_000_000  # LiveKit sends a second of silence after a mute
 JUMP_NS = 2_000_000_000  # time within a segment should run on; a longer pause begins another
 GAP_NS = 100_000_000  # shorter holes are only counted as lost packets
-STILL_NS = 1_000_000_000  # what reports differ by less is the network's delay
+STILL_NS = 1_000_000_000  # smaller differences between sender reports are network delay
 MS = 1_000_000
 
 
@@ -71,7 +72,7 @@ Effect = Begin | Append | Close | WantKeyframe | Gap
 
 
 def joined(effects: Iterable[Effect]) -> list[Effect]:
-    """The same, with all that is appended to a segment as one effect in the place of the first."""
+    """Merges all appends to a segment into one effect, at the position of the first."""
     found: list[Effect] = []
     runs: dict[tuple[str, int], tuple[int, list[Append]]] = {}
     for effect in effects:
@@ -89,7 +90,7 @@ def joined(effects: Iterable[Effect]) -> list[Effect]:
 
 @dataclass(frozen=True, slots=True)
 class _Stall:
-    """The last that was heard, and how many reports by then."""
+    """The last unit before a stall, and the number of sender reports until then."""
 
     unit: Unit
     utc_ns: int
@@ -134,7 +135,7 @@ class TrackRecorder:
         self._reports = 0  # by then
         self._asked_ns = 0
         self._lost_in_segment = 0
-        self._unheard = 0  # packets of sound that never came, if sound it was
+        self._unheard = 0  # packets missing by number; they may have been padding
         self._new_packets = 0  # received for the segment, not yet counted there
         self._loudest = rtp.SILENT
 
@@ -200,8 +201,8 @@ class TrackRecorder:
         return effects
 
     def _is_static_screen(self, now_ns: int) -> bool:
-        """Whether a shared page is only not moving. Browsers send nothing of it then, and some
-        clients call it muted; who really stops sharing ends the track."""
+        """Whether a screen share is merely static. Browsers send nothing then, and some clients
+        report it as muted; a participant who stops sharing ends the track."""
         if self._clock.reports != self._reports:
             self._reports, self._reported_ns = self._clock.reports, now_ns
         still = now_ns - self._heard_ns > MUTED_QUIET_NS
@@ -209,7 +210,7 @@ class TrackRecorder:
         return self.track.source == "screen_share" and self._open is not None and still and known
 
     def _extend_last_frame(self, now_ns: int) -> list[Effect]:
-        """The last picture goes on being what is shown."""
+        """Counts the last frame as still being shown."""
         assert self._open is not None
         self._covered_ns = now_ns
         return [Append(self._open.head, b"", now_ns)]
@@ -311,8 +312,8 @@ class TrackRecorder:
         return self.track.source == "camera" and not self.muted and waited > JUMP_NS
 
     def _judge_loss(self, unit: Unit) -> None:
-        """Browsers number padding and sound alike. Between two packets of sound of which one
-        begins where the other ends nothing was lost, whatever the numbers say."""
+        """Browsers give padding and audio the same sequence numbers. If one audio packet begins
+        where the one before it ends, nothing was lost, whatever the numbers say."""
         before = self._newest
         joins = before is not None and (
             0 < unit.ticks - before.ticks <= (opus.samples(before.data) or 0)
@@ -338,8 +339,8 @@ class TrackRecorder:
         return Gap(since // MS, utc // MS, hole) if utc - since >= GAP_NS else None
 
     def _stood_still(self, unit: Unit, utc: int) -> Gap | None:
-        """A device that stops may stop its RTP time too: then the sound after the stall joins the
-        sound before it, and only the next report shows the time between."""
+        """A device that stops may stop its RTP time too: then the audio after the stall joins the
+        audio before it, and only the next report shows the time between."""
         stall = self._stall
         if stall is None or self._clock.reports == stall.reports:
             return None

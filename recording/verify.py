@@ -1,5 +1,5 @@
-"""Is a recording what it was when it was recorded? The chain of its manifest and the hash of
-every segment are recomputed; the first thing that does not hold is named."""
+"""Fixity check of a recording: recomputes the manifest's hash chain and every segment's hash, and
+names the first mismatch."""
 
 import hashlib
 from collections.abc import Callable, Iterable

@@ -1,4 +1,4 @@
-"""VP8 from RTP: payload descriptors, frame headers, whole frames (RFC 7741, RFC 6386 §9.1).
+"""VP8 depacketisation: payload descriptors, frame headers, whole frames (RFC 7741, RFC 6386 §9.1).
 
 What does not parse is dropped, because a forwarding server passes any publisher's junk on."""
 
@@ -90,7 +90,7 @@ class PictureAssembler:
         if isinstance(item, Lost):
             self._break()
             return []
-        if not item.payload:  # padding, sent to probe the line
+        if not item.payload:  # padding, sent as a bandwidth probe
             return []
         parsed = descriptor(item.payload)
         if parsed is None:

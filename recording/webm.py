@@ -1,4 +1,4 @@
-"""Writes one track's frames, untranscoded, as a WebM file that browsers play and seek."""
+"""The WebM muxer: writes one track's frames, untranscoded, as a file that browsers can seek."""
 
 import io
 from collections.abc import Sequence
@@ -45,10 +45,10 @@ def last_unit_ticks(head: SegmentHead, units: Sequence[Unit]) -> int:
 
 
 def _without_pauses(units: Sequence[Unit], last_ticks: int) -> tuple[list[Unit], int]:
-    """Sound that fills its time. Silence suppression and loss leave packets out, but players lay
-    what they decode end to end, so that the sound would run ahead of the picture."""
+    """Fills pauses with empty packets. Silence suppression (DTX) and loss leave packets out, and
+    players join what they decode end to end, so the audio would run ahead of the video."""
     filled: list[Unit] = []
-    heard = units[0].ticks  # until when the sound so far lasts
+    heard = units[0].ticks  # until when the audio so far lasts
     ends = [unit.ticks for unit in units[1:]] + [units[-1].ticks + last_ticks]
     for unit, end in zip(units, ends, strict=True):
         filled.append(unit)

@@ -1,4 +1,4 @@
-"""The engine's HTTP face: signalling sockets, token checks, RoomService, health and metrics."""
+"""The engine's ASGI application: signalling sockets, RoomService, health check and metrics."""
 
 from __future__ import annotations
 

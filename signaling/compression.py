@@ -1,8 +1,8 @@
-"""Signalling messages compressed where it pays: a session description shrinks to a sixth.
+"""WebSocket compression (permessage-deflate) for large signalling messages.
 
-On a long lossy line each packet less is a round trip that is not waited for; on a narrow one, time.
-Nothing is compressed together with another message, so that no length tells of a secret beside it,
-and nothing is kept between messages.
+An SDP shrinks to a sixth. On a lossy link with a long round trip, fewer packets mean fewer
+retransmissions to wait for; on a slow link they save time. Each message is compressed alone, with
+no state between messages, so that its length cannot reveal a secret in another.
 """
 
 from __future__ import annotations

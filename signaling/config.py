@@ -12,7 +12,7 @@ from signaling.errors import LocalError
 
 VIDEO_CODECS = ("vp8", "h264", "vp9", "av1")
 MAX_WORKERS = 64
-SOCKET_BUFFER = 4 << 20  # bytes that the kernel is asked to keep of what comes while we are busy
+SOCKET_BUFFER = 4 << 20  # bytes of kernel buffer for packets that arrive while we are busy
 SUPPORTS_WORKERS = sys.platform == "linux"  # elsewhere the kernel does not end orphans
 MIN_SECRET = 32  # bytes: an HS256 key shorter than its hash is weaker than the hash
 

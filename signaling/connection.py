@@ -1,4 +1,4 @@
-"""One participant's live connection: signalling queue, transports, and what flows over them."""
+"""One participant's connection on the server: send queue, peer transports and tracks."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ log = logging.getLogger(__name__)
 RID_ORDER = {"q": 0, "h": 1, "f": 2, "2": 0, "1": 1, "0": 2}
 CHANNELS = ("_reliable", "_lossy")
 JOIN_TIMEOUT = 60.0  # seconds from joining to a standing media connection
-LAGGING_NACK_DELAY = 0.5  # seconds between two requests for a packet that may wait at our own port
+LAGGING_NACK_DELAY = 0.5  # seconds added between NACKs while the packet may be queued at our port
 RESUME_TIMEOUT = 5.0  # seconds a client may take to resume after its media connection has failed
 
 
@@ -82,7 +82,7 @@ class RoomContext(Protocol):
 
 
 class Connection:
-    """The edge of one participant: executes what the room decides, reports what the client does."""
+    """One participant's I/O: executes the room's decisions and reports the client's actions."""
 
     def __init__(
         self,
@@ -167,7 +167,7 @@ class Connection:
         reason: DisconnectReason,
         action: LeaveRequest.Action = LeaveRequest.DISCONNECT,
     ) -> None:
-        """Says why it is over, then frees everything."""
+        """Sends a leave message with the reason, then closes."""
         self.send(leave(reason, action))
         self.close()
 
@@ -357,7 +357,7 @@ class Connection:
         )
 
     def _plan_flush(self) -> None:
-        """One renegotiation for all changes until its turn comes."""
+        """Queues one renegotiation for all changes made until it runs."""
         if not self._flush_planned:
             self._flush_planned = True
             self.room.work_queue.add(self._flush)
@@ -475,7 +475,7 @@ class Connection:
         return max([self.downlink.worst_loss, *(t.loss for t in self._uplink.tracks)])
 
     def is_idle(self, now: float) -> bool:
-        """Whether it needs no upkeep now, as most do most of the time."""
+        """Whether `tick` can be skipped now, as it mostly can."""
         return now < self.downlink.idle_until and now < self._uplink.idle_until
 
     def tick(self, now: float, load_state: LoadState) -> DisconnectReason | None:

@@ -34,7 +34,7 @@ CONTRACT = {
         "_srtp_profiles",
         "_write_ssl",
     ),
-    # What aiortc's DTLS calls of its ICE transport, for which `Records` stands in.
+    # What aiortc's DTLS calls of its ICE transport, for which `RecordChannel` stands in.
     "aiortc.RTCIceTransport": ("_recv", "_send"),
     "pylibsrtp.Session": ("_srtp",),
     "pylibsrtp._binding.lib": (
@@ -105,11 +105,11 @@ def _address(pointer: Any) -> int:
 
 
 class RecordChannel:
-    """The wire under DTLS: records come in by `push` and leave by `send`. To aiortc it is an ICE
-    transport that has long found its way.
+    """The datagram channel under DTLS: records come in by `push` and leave by `send`. To aiortc it
+    is a connected ICE transport.
 
-    Those of a handshake leave several times (`signaling.flights`). `on_flight` sees each once,
-    before it leaves.
+    Handshake flights are sent several times (`signaling.flights`). `on_flight` sees each flight
+    once, before it is sent.
     """
 
     def __init__(self, send: Callable[[bytes], None]) -> None:
@@ -240,11 +240,11 @@ class Srtp:
 
 
 class Handshake:
-    """One end of DTLS over `records`. `on_end` is called when an established one ends.
+    """One end of DTLS over `records`. `on_end` is called when an established connection ends.
 
-    The end that sent first has its keys half a round trip before the other end's last word, and
-    `on_keys` tells of them then (False Start, RFC 7918): the other's certificate has been compared
-    and has signed the key exchange, and only what is secret for ever is agreed to this early.
+    The DTLS client has its keys half a round trip before the server's Finished message, and
+    `on_keys` delivers them then (False Start, RFC 7918). By then the server's certificate has been
+    checked and has signed the key exchange; only forward-secret ciphers are accepted this early.
     """
 
     def __init__(self, records: RecordChannel) -> None:
@@ -309,5 +309,5 @@ class Handshake:
             self.on_end()
 
     async def stop(self) -> None:
-        """Says goodbye to the other end."""
+        """Sends DTLS close_notify."""
         await self.transport.stop()

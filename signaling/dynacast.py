@@ -1,4 +1,4 @@
-"""Which layers of a track its publisher should send: those that somebody asks for. Pure."""
+"""Dynacast: tells publishers to send only the simulcast layers that somebody asks for. Pure."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from signaling.load_shedding import ShedLevel
 from signaling.sfu.preferences import OFF
 
 PAUSE_DELAY = 5.0  # seconds before a layer nobody takes is switched off: people scroll back
-FIRST_REPEAT, MAX_REPEAT = 1.0, 16.0  # seconds until the same is said again: at first, and at last
+FIRST_REPEAT, MAX_REPEAT = 1.0, 16.0  # seconds until an announcement is repeated: first, longest
 
 
 @dataclass(slots=True)
@@ -29,12 +29,12 @@ class _Announced:
 
 
 class Dynacast:
-    """What publishers were told. More is asked for at once, less only after a delay, unless the
-    machine is full.
+    """What was announced to publishers. More layers are requested at once, fewer only after a
+    delay, unless the engine is shedding load.
 
-    Wishes count, not what a narrow line lets through: else no line could become better. It is all
-    said again now and then: a browser passes over what comes before it has finished publishing,
-    and goes on with what it was told in its last room.
+    Subscribers' preferences count, not what their bandwidth allows: otherwise no estimate could
+    rise again. Announcements are repeated with backoff, because a browser ignores those that arrive
+    before it has finished publishing, and keeps the setting of its last room.
     """
 
     def __init__(self) -> None:

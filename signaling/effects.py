@@ -1,4 +1,4 @@
-"""What a room asks its surroundings to do: one type per effect, carried out in order."""
+"""The effects that a room's state machine returns: one type for each, executed in order."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
-"""Runs the engine as a process: `chibo media` calls `run`.
+"""The entry point of the engine process: `chibo media` calls `run`.
 
-Nothing heavy is imported at the top: the signalling port is open, so that clients wait at it and
-are not refused, while the rest is loaded.
+Nothing heavy is imported at the top. The signalling port is opened first, so that clients wait in
+its backlog instead of being refused while the rest is loaded.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""All rooms of one process: joins and resumes, the media ports, the clock that drives them."""
+"""The media engine of one process: its rooms, joins and resumes, media ports and timer loop."""
 
 from __future__ import annotations
 
@@ -46,11 +46,9 @@ log = logging.getLogger(__name__)
 VERSION = "1.13.5"  # the LiveKit server version whose behaviour clients may assume
 PROTOCOL = 16
 TICK = 0.05  # seconds between rounds of media upkeep
-OVERLOADED_TICK = (
-    0.2  # the same on a full machine; browsers take feedback up to 0.25 s apart as usual
-)
+OVERLOADED_TICK = 0.2  # the same under overload; browsers accept feedback up to 0.25 s apart
 TOKEN_INTERVAL = 300.0  # seconds between token refreshes, LiveKit's default
-GC_DELAY = 15.0  # seconds from a departure until what is left of it is looked for
+GC_DELAY = 15.0  # seconds from a departure until a garbage collection
 
 
 class Engine:
@@ -101,7 +99,7 @@ class Engine:
         self._mux.close()
 
     async def disconnect_all(self) -> None:
-        """Tells every client that it must connect anew."""
+        """Tells every client to reconnect, and closes its connection."""
         connections = [c for runtime in self.rooms.values() for c in runtime.connections.values()]
         for runtime in self.rooms.values():
             runtime.close(DisconnectReason.SERVER_SHUTDOWN)
@@ -143,7 +141,7 @@ class Engine:
                 gc.collect()
 
     def _update_shedding(self, behind: float, now: float) -> bool:
-        """Whether it has taken a step."""
+        """Returns whether the shedding level has changed."""
         before = self.shedder.shed_level
         if (shed_level := self.shedder.update(behind, now)) > before:
             waits = round(max(behind, self.shedder.behind) * 1000)
@@ -158,8 +156,9 @@ class Engine:
         return shed_level != before
 
     def _departed(self) -> None:
-        """A connection and its transports refer to each other, with some hundred kilobytes of C
-        behind them; Python, which sees a few small objects, would not look for hours."""
+        """Schedules a garbage collection. A connection and its transports form a reference cycle
+        that holds some hundred kilobytes in C; Python sees a few small objects and would not
+        collect for hours."""
         if self._gc_at is None:
             self._gc_at = self.clock() + GC_DELAY
 

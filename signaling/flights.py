@@ -1,4 +1,4 @@
-"""How the flights of a DTLS 1.2 handshake leave, and which go out again unasked. Pure.
+"""DTLS 1.2 handshake flights: splitting into datagrams and early retransmission. Pure.
 
 OpenSSL waits a second before it repeats what may be lost (RFC 6347 §4.2.4.1), which is most of the
 time that joining may take. A copy of the same bytes is to the receiver what a network that doubles
@@ -12,10 +12,10 @@ OPENING = (b"\x01", b"\x02", b"\x03")  # client, server hello, its verification:
 RECORD_HEADER = 13  # bytes before the handshake type
 MAX_DATAGRAM = 1200  # bytes; tunnels and relays take them whole
 
-# Seconds after sending; a line with a shorter round trip has answered before the first.
+# Seconds after sending; a link with a shorter round trip has answered before the first.
 RESEND_DELAYS = (0.05, 0.15, 0.35)
-# What completes the keys. Media follow it at once and are lost with it, and on a server's side no
-# answer is due that would show the loss.
+# For the last flight. Media follows it at once and is useless without it, and a server expects no
+# answer that would reveal its loss.
 FINAL_RESEND_DELAYS = (0.0, 0.02, 0.06, 0.15)
 
 

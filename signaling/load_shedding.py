@@ -1,29 +1,30 @@
-"""How far this process is behind its media, and which pictures give way for that. Pure."""
+"""Load shedding: measures how far the process lags behind its media, and decides which video is
+reduced or dropped. Pure."""
 
 from __future__ import annotations
 
 from enum import IntEnum
 from typing import NamedTuple
 
-WEIGHT = 0.1  # of each look, twenty of which come in a second
-MAX_SAMPLE = 0.25  # seconds that one look may add: a single stall is no lasting one
-SHED_LAG = 0.06  # seconds behind, on average: more waits than a burst of keyframes
-RECOVER_LAG = 0.03  # two cores that are four fifths busy are some 0.01 behind
-SEVERE_LAG = 0.15  # on average, though members hardly get a picture: what comes in is too much
-OVERRUN_LAG = 0.5  # seconds behind at which the port is about to lose media: no time for steps
-STEP_INTERVAL = 1.0  # seconds until a step shows in how far we are behind
-# Seconds of relief before pictures grow again: at first, after one attempt in vain, at most.
+WEIGHT = 0.1  # of each sample in the moving average; there are twenty a second
+MAX_SAMPLE = 0.25  # seconds that one sample may count: a single stall is no overload
+SHED_LAG = 0.06  # seconds of average lag: more than a burst of keyframes causes
+RECOVER_LAG = 0.03  # two cores that are four fifths busy lag by about 0.01
+SEVERE_LAG = 0.15  # average lag although members get hardly any video: too much comes in
+OVERRUN_LAG = 0.5  # seconds of lag at which the socket is about to overflow: shed all at once
+STEP_INTERVAL = 1.0  # seconds until a step shows in the lag
+# Seconds without lag before a level is left: at first, after one failed attempt, at most.
 FIRST_BACKOFF, SECOND_BACKOFF, MAX_BACKOFF = 1.5, 4.0, 60.0
-SPREAD = 25  # relieved looks over which rooms grow in turn: all at once might overrun the port
+SPREAD = 25  # samples over which rooms recover one by one: all at once might overflow the socket
 
 
 class ShedLevel(IntEnum):
-    """What gives way. Sound never does, and a recorder never loses a picture."""
+    """What is shed. Audio never is, and a recorder never loses a video."""
 
     NONE = 0
-    SMALL_LISTENERS = 1  # who does not speak is seen small
+    SMALL_LISTENERS = 1  # participants who do not speak are seen in the smallest layer
     SMALL_ALL = 2  # everybody is
-    SPEAKERS_ONLY = 3  # only who speaks is seen, small
+    SPEAKERS_ONLY = 3  # only speakers are seen, in the smallest layer
     NO_HIGH_LAYER = 4  # cameras leave out their large layer, and are recorded in the middle one
     LOW_LAYER_ONLY = 5  # they send only the smallest
 
@@ -35,7 +36,7 @@ class ShedLevel(IntEnum):
 
 
 class LoadState(NamedTuple):
-    """The strain as one room bears it."""
+    """The load as it applies to one room."""
 
     shed_level: ShedLevel = ShedLevel.NONE
     late: bool = False
@@ -43,7 +44,7 @@ class LoadState(NamedTuple):
 
 
 class LoadShedder:
-    """`look` is asked every round with how far behind the process is, in seconds."""
+    """Call `update` at every tick with the lag of the process in seconds."""
 
     def __init__(self) -> None:
         self.shed_level = ShedLevel.NONE
@@ -51,7 +52,7 @@ class LoadShedder:
         self.overrun = False
         self._stepped = float("-inf")
         self._relieved_since: float | None = None
-        self._backoff = dict.fromkeys(ShedLevel, FIRST_BACKOFF)  # before each step is left upwards
+        self._backoff = dict.fromkeys(ShedLevel, FIRST_BACKOFF)  # before each level is left
         self._grew = float("-inf")
         self._grown = SPREAD
 
@@ -62,12 +63,12 @@ class LoadShedder:
 
     @property
     def late(self) -> bool:
-        """Whether what lines seem to delay may have waited here."""
+        """Whether apparent network delay may be our own lag."""
         return self.behind > RECOVER_LAG
 
     def update(self, behind: float, now: float) -> ShedLevel:
         self.behind += (min(behind, MAX_SAMPLE) - self.behind) * WEIGHT
-        # Recordings grow again on a machine that is still too late for members' pictures to.
+        # Recordings recover at a lag that is still too high for members' video to recover.
         recorded_small = self.shed_level + (self._grown < SPREAD) >= ShedLevel.NO_HIGH_LAYER
         relieved = self.behind <= (SHED_LAG if recorded_small else RECOVER_LAG)
         if not relieved:
@@ -95,8 +96,8 @@ class LoadShedder:
         return self.shed_level
 
     def _shed(self, now: float) -> None:
-        """What was too much when it last grew is tried again only after a longer while; the
-        steps below it, which held, come back as soon as ever."""
+        """Sheds one more level. If the last recovery failed, its backoff doubles; the other levels
+        keep theirs."""
         self.shed_level = ShedLevel(self.shed_level + 1)
         if now - self._grew < MAX_BACKOFF:
             self._backoff[self.shed_level] = min(

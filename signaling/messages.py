@@ -1,4 +1,4 @@
-"""LiveKit's signalling messages: what a join asks for, requests read, answers made, ids."""
+"""LiveKit's signalling messages: parsing of join parameters and requests, leave messages, ids."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ class JoinParameters:
     participant_sid: str = ""
     offer: SessionDescription | None = None
     request: JoinRequest | None = None
-    agent: str = ""  # what the browser calls itself
+    agent: str = ""  # the User-Agent header
 
     @property
     def knows_gcm(self) -> bool:

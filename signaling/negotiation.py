@@ -1,4 +1,4 @@
-"""Answers to the client's offers: which section carries which track, with which codec. Pure.
+"""SDP answers to the client's offers: which section carries which track, with which codec. Pure.
 
 They are for its only transport in single-connection mode, for its publishing one in dual mode.
 """
@@ -10,8 +10,8 @@ from dataclasses import dataclass, replace
 
 from signaling.wire import rtp, sdp
 
-# The picture's orientation is not among them: who may send it no longer turns the picture itself,
-# and Firefox and recordings would show an iPhone's lying on its side.
+# The video orientation extension is left out: a sender that may use it no longer rotates the video
+# itself, and Firefox and recordings would show an iPhone's video on its side.
 UP_EXTENSIONS = (
     rtp.MID,
     rtp.RID,
@@ -33,7 +33,7 @@ DOWN_EXTENSIONS = (
 )
 LAYERED = ("vp9", "av1")  # codecs whose receivers need the dependency descriptor
 UP_FEEDBACK = ("transport-cc", "nack", "nack pli", "ccm fir")
-# Browsers repair sound too, both ways, where the other side says so; they never say it first.
+# Browsers use NACK for audio too, both ways, if the other side declares it; they never offer it.
 AUDIO_FEEDBACK = ("nack",)
 DOWN_FEEDBACK = ("transport-cc", "goog-remb", "nack", "nack pli", "ccm fir")
 
@@ -176,7 +176,7 @@ def _kept_feedback(codec: sdp.Codec, supported: Iterable[str]) -> sdp.Codec:
 
 
 def with_audio_nack(codec: sdp.Codec) -> sdp.Codec:
-    """Sound whose lost packets are asked for again, as LiveKit agrees it too."""
+    """Adds NACK to Opus, as LiveKit does."""
     added = tuple(item for item in AUDIO_FEEDBACK if item not in codec.feedback)
     return replace(codec, feedback=codec.feedback + added) if codec.name == "opus" else codec
 

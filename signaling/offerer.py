@@ -1,4 +1,4 @@
-"""The server's own offers, for the subscribing transport of dual mode. Pure: no I/O, no clock."""
+"""The server's SDP offers, for the subscribing transport of dual mode. Pure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""One participant as the room sees it: identity, rights, tracks, what it takes. Pure state."""
+"""A participant's state in a room: identity, permissions, publications, subscriptions. Pure."""
 
 from __future__ import annotations
 
@@ -29,8 +29,8 @@ class Publication:
 
 
 class TrackRules:
-    """Who may take a publisher's tracks, as the publisher says; the first rule that names somebody
-    counts. Looked up, not searched: it is asked for every track of everybody."""
+    """A publisher's subscription permissions; the first rule that names a participant applies. They
+    are indexed, because they are checked for every track and participant."""
 
     def __init__(self, said: SubscriptionPermission) -> None:
         self._everybody = said.all_participants
@@ -97,9 +97,9 @@ class Participant:
         return not sources or source in sources
 
     def lets_subscribe(self, other: Participant, track_sid: str) -> bool:
-        """Whether this publisher's own track permissions let `other` take the track.
+        """Whether this publisher's track permissions let `other` subscribe to the track.
 
-        Recorders are exempt: nobody can hide from the record.
+        Recorders are exempt: nobody can hide from the recording.
         """
         if self.track_rules is None or other.permission.recorder:
             return True

@@ -1,4 +1,5 @@
-"""What RoomService decided about people and must hold when they come back: pure, bounded."""
+"""Token revocations and permission changes by RoomService, which apply on rejoining. Pure,
+bounded."""
 
 from __future__ import annotations
 

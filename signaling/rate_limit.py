@@ -5,7 +5,7 @@ MESSAGES_PER_SECOND = 100.0
 
 
 class RateLimiter:
-    """Messages a client may send: bursts are natural when it joins, floods are not."""
+    """Allows the burst of messages with which a client joins, and refuses a flood."""
 
     def __init__(self) -> None:
         self._left = MESSAGE_BURST

@@ -1,4 +1,4 @@
-"""What a client may ask over its signalling socket: one handler per message."""
+"""Handlers for the requests that a client sends over its signalling socket."""
 
 from __future__ import annotations
 

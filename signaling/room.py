@@ -366,7 +366,7 @@ class Room:
     def _subscribe(
         self, participant: Participant, publisher: Participant, publication: Publication
     ) -> list[Effect]:
-        """Brings one subscription into agreement with rights and wishes."""
+        """Updates one subscription to match permissions and the subscriber's choice."""
         track_sid = publication.info.sid
         if not publication.live:
             return []

@@ -13,7 +13,7 @@ from livekit.protocol.room import CreateRoomRequest
 
 @dataclass(frozen=True, slots=True)
 class RoomSnapshot:
-    """A part of a lost room: how it was created, if RoomService did that, and changed rights."""
+    """A part of a lost room: its settings, if RoomService created it, and changed permissions."""
 
     room: str
     created: CreateRoomRequest | None

@@ -1,4 +1,4 @@
-"""A room at work: its state machine, the connections in it, and the execution of effects."""
+"""The runtime of one room: executes its state machine's effects on its connections."""
 
 from __future__ import annotations
 
@@ -40,11 +40,11 @@ from signaling.work_queue import WorkQueue
 
 log = logging.getLogger(__name__)
 
-QUALITY_INTERVAL = 0.5  # seconds between looks at what layers are wanted
+QUALITY_INTERVAL = 0.5  # seconds between checks of which layers are wanted
 CONNECTION_INTERVAL = 5.0
 GOOD_LOSS, POOR_LOSS = 0.02, 0.08
 NO_LOAD = LoadState()
-BATCH = 10  # connections looked after or written to before media that came meanwhile is sent on
+BATCH = 10  # connections served before the event loop may forward media again
 
 
 class RoomRuntime:
@@ -157,8 +157,9 @@ class RoomRuntime:
             self.remove(connection, reason, action)
 
     async def _in_turn(self, those: list[Connection]) -> AsyncIterator[Connection]:
-        """A few at a time: for a hundred at once, media would wait for many ms. Not while pictures
-        give way: they would do so only after as many long turns of the event loop."""
+        """Yields the connections in batches; a hundred at once would hold media up for many ms.
+        There are no pauses while load is being shed: shedding would take effect only after as many
+        long iterations of the event loop."""
         shed_level, late, _ = self._load_state
         for number, connection in enumerate(those):
             if number and number % BATCH == 0 and not (shed_level and late):
@@ -196,7 +197,7 @@ class RoomRuntime:
             connection.downlink.speaking(tracks)
 
     def plan_quality(self) -> None:
-        """A wish changed: look at once whether a layer has to be switched on."""
+        """A subscriber's preference changed: runs dynacast at the next tick."""
         self._next_quality = 0.0
 
     def _announce_wanted(self, now: float) -> None:

@@ -1,4 +1,4 @@
-"""The two ends of one signalling socket: what waits to be sent, and how much may come in."""
+"""The bounded send queue of one signalling socket."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The whole engine in one process: HTTP, WebSocket and media on one event loop."""
+"""Single-process mode: HTTP, WebSocket and media on one event loop."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ MAX_FRAME = 1 << 20  # bytes of one signalling message
 
 
 class Server(ReloadingServer):
-    """Says goodbye to clients before their sockets are closed, so that they come back at once."""
+    """Tells clients to reconnect before their sockets are closed, so that they return at once."""
 
     def __init__(self, config: uvicorn.Config, engine: Engine) -> None:
         super().__init__(config)

@@ -1,6 +1,6 @@
-"""A certificate renewed on the disk is taken up while we run: a restart would interrupt a session.
+"""Reloads the TLS certificate when its files change, because a restart would interrupt a session.
 
-Lines that exist keep theirs; new ones get the new.
+Open connections keep the old certificate; new ones get the new.
 """
 
 from __future__ import annotations
@@ -14,11 +14,11 @@ from pathlib import Path
 import uvicorn
 
 log = logging.getLogger(__name__)
-POLL_INTERVAL = 5.0  # seconds; readiness reads the files, and must not be well long before we are
+POLL_INTERVAL = 5.0  # seconds; the readiness check reads the files and must not pass long before us
 
 
 class CertificateReloader:
-    """What `context` has loaded from these files."""
+    """Watches the certificate and key files of `context`."""
 
     def __init__(self, context: ssl.SSLContext, cert: str, key: str) -> None:
         self._context, self._files = context, (cert, key)
@@ -30,7 +30,7 @@ class CertificateReloader:
             self.refresh()
 
     def refresh(self) -> None:
-        """The files are written one after the other: until they fit, the former stays."""
+        """Keeps the old certificate until the two files, written one after the other, match."""
         times = self._times()
         if times == self._seen:
             return
@@ -42,8 +42,8 @@ class CertificateReloader:
                 log.warning("the new certificate cannot be used: %s", error)
             self._refused = times
             return
-        # Not loaded into the context at work, which keeps a certificate of another kind of key
-        # beside it and may prefer that. It is called for clients that name no host, too.
+        # Not loaded into the live context, which would keep a certificate with another key type
+        # beside it and may prefer that. The SNI callback also runs for clients that name no host.
         self._context.sni_callback = lambda connection, *_: setattr(connection, "context", renewed)
         self._seen = times
         log.info("the certificate was renewed")

@@ -1,4 +1,4 @@
-"""LiveKit access tokens: HS256 JWTs that say who may join which room and do what there."""
+"""LiveKit access tokens: verifies and refreshes the HS256 JWTs that grant joining a room."""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
-"""Signalling one piece of work at a time, so that media that came meanwhile leave in between.
+"""A work queue for signalling: one item for each event loop iteration, so that media is forwarded
+in between.
 
-When a hundred people enter at the same minute, offers and answers of all of them would else stand
-in the media's way for as long as a second.
+When a hundred people join in the same minute, their offers and answers would otherwise block media
+for up to a second.
 """
 
 from __future__ import annotations
@@ -11,10 +12,10 @@ import time
 from collections import deque
 from collections.abc import Callable
 
-# On a full machine a turn of the event loop is long. With one piece in each, pings would queue up
-# until their sockets are closed for silence.
+# On an overloaded machine an iteration of the event loop is long. With one item in each, pings
+# would queue up until their sockets time out.
 OVERDUE = 2.0  # seconds
-CATCH_UP = 32  # overdue pieces in one turn
+CATCH_UP = 32  # overdue items in one iteration
 
 
 class WorkQueue:
@@ -23,7 +24,7 @@ class WorkQueue:
         self._waiting: deque[tuple[float, Callable[[], None]]] = deque()
 
     def add(self, work: Callable[[], None]) -> None:
-        """Does it soon, one turn of the event loop after what was added before it."""
+        """Runs `work` one event loop iteration after the item before it."""
         self._waiting.append((self._clock(), work))
         if len(self._waiting) == 1:
             asyncio.get_running_loop().call_soon(self._next)

@@ -1,4 +1,5 @@
-"""The rules of a Party cell's votes as pure functions: who counts, what passes, which ballots hold.
+"""The voting rules of a Party cell as pure functions: who counts, what passes, which ballots are
+valid.
 
 Nothing here reads a clock, a socket, a disk or a random source.
 """

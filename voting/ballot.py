@@ -1,8 +1,8 @@
-"""A signed open ballot, and the pure decision whether it is accepted.
+"""A signed open ballot, and the pure decision whether to accept it.
 
-Each ballot names the hash of its member's previous one in the session, so that a ballot which
-the server drops leaves a visible hole, and the log head its device had seen, so that it witnesses
-the history.
+Each ballot names the hash of its member's previous one in the session, so that a ballot dropped by
+the server leaves a visible gap. It also names the log head that its device had seen, and so
+witnesses the log.
 """
 
 from collections.abc import Mapping
@@ -90,7 +90,7 @@ _FIELDS = tuple(f.name for f in fields(Ballot))
 
 @lru_cache(maxsize=4096)
 def _hash_of(ballot: Ballot) -> str:
-    """Every screen of a session asks for it anew."""
+    """Cached, because every screen of a session asks for it again."""
     return statement_hash(ballot.to_statement())
 
 
@@ -126,7 +126,7 @@ class Motion:
 
 
 class Ledger(Protocol):
-    """What `accept` asks of the ballots accepted so far and of the log."""
+    """The queries that `accept` makes about earlier ballots and about the log."""
 
     def find(self, ballot_hash: str) -> Ballot | None:
         """The accepted ballot with that hash."""
@@ -196,7 +196,8 @@ _REFUSAL_VI = {
 
 @dataclass(frozen=True, slots=True)
 class Accepted:
-    """The ballot counts. `repeated`: it already did, so append nothing and acknowledge again."""
+    """The ballot counts. If `repeated`, it was accepted before: append nothing and acknowledge it
+    again."""
 
     ballot_hash: str
     choice: Choice

@@ -1,4 +1,4 @@
-"""Finding a dropped, inserted or forked ballot in what is said to be all of them."""
+"""Checks each member's hash chain of ballots for a dropped, inserted or forked ballot."""
 
 from collections import defaultdict
 from collections.abc import Iterable

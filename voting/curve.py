@@ -1,6 +1,7 @@
-"""P-256 by `cryptography`: all that signatures need of a library.
+"""The P-256 operations that signatures need, implemented with `cryptography`.
 
-The page that verifies dossiers has `normal_spki` and `verifies` by another (web/src/verifier).
+The dossier verifier page supplies `normal_spki` and `verifies` from another library
+(web/src/verifier).
 """
 
 from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
@@ -17,7 +18,7 @@ Secret = ec.EllipticCurvePrivateKey
 
 
 def normal_spki(spki: bytes) -> bytes:
-    """The one spelling of that key. Raises KeyUnusable."""
+    """The canonical encoding of that key. Raises KeyUnusable."""
     try:
         key = serialization.load_der_public_key(spki)
     except (ValueError, TypeError, UnsupportedAlgorithm) as error:
@@ -28,7 +29,7 @@ def normal_spki(spki: bytes) -> bytes:
 
 
 def spki_at(x: int, y: int) -> bytes:
-    """Raises ValueError for what is no point of the curve."""
+    """The SPKI of a point. Raises ValueError if the point is not on the curve."""
     return spki_of(ec.EllipticCurvePublicNumbers(x, y, ec.SECP256R1()).public_key())
 
 

@@ -1,4 +1,5 @@
-"""What a cell decides: which majority, of whom, by which ballot, and whether online at all."""
+"""Kinds of decision: the majority and voting base of each, its ballot, and whether it may be taken
+online."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -37,7 +38,7 @@ class BallotForm(StrEnum):
 
 
 class Content(StrEnum):
-    """What an agenda item or motion touches, as far as the online bar cares."""
+    """The subject of an agenda item or motion, as far as it matters for meeting online."""
 
     STATE_SECRET = "state_secret"
     CONGRESS = "congress"

@@ -1,5 +1,4 @@
-"""Who is in the voting base, and whether enough of them are here (208-QĐ/TW, of which we know the
-words of 24-QĐ/TW §9.3.2)."""
+"""The voting base and the quorum (208-QĐ/TW, whose wording we know from 24-QĐ/TW §9.3.2)."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass

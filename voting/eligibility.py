@@ -1,4 +1,4 @@
-"""Whether a cell may meet online at all (03-HD/TW II.1.1)."""
+"""The eligibility test for meeting online (03-HD/TW II.1.1)."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

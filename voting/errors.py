@@ -1,4 +1,4 @@
-"""What can go wrong in `voting`.
+"""The error types of `voting`.
 
 VotingError
 ├── RuleMissing        the rule set in force has no such rule, or it has another type

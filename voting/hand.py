@@ -1,4 +1,4 @@
-"""Hands raised in the room, entered by name by the session's secretary."""
+"""Votes by show of hands in the room, entered by name by the session's secretary."""
 
 from collections.abc import Collection
 from dataclasses import dataclass

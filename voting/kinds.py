@@ -1,4 +1,4 @@
-"""Kinds of session, and what each changes of the rules by which a monthly one is held."""
+"""Kinds of session, and how each modifies the rules of a monthly session."""
 
 from dataclasses import replace
 from typing import Literal
@@ -23,10 +23,8 @@ MONTHLY = REGULAR | {"group"}  # the month's session, which has a least length a
 
 
 def held_under(rules: RuleSet, kind: str, mode: str) -> RuleSet:
-    """The rules as they hold for such a session, under the same version.
-
-    Whoever counts a base or a quorum asks these, and need not know the kind.
-    """
+    """The rules for such a session, under the same version. Code that counts a base or a quorum
+    uses these and need not know the kind."""
     values: dict[str, RuleValue] = {}
     if mode == ONE_ROOM:
         values |= {"recording.required": False, "online.authorisation_required": False}
@@ -43,7 +41,7 @@ def held_under(rules: RuleSet, kind: str, mode: str) -> RuleSet:
 
 
 def may_decide(kind: str, decision: str, rules: RuleSet) -> bool:
-    """A part of the cell takes none of the decisions that are the cell's."""
+    """Whether such a session may take that decision: a part cannot decide for the whole cell."""
     return kind not in PARTIAL or decision in rules.names("kind.part_decisions")
 
 

@@ -1,4 +1,4 @@
-"""Decisions that are more than a text: whom they are about, to what end, and on which slip."""
+"""The structured subject of a motion: whom it is about, what it proposes, and its ballot slip."""
 
 from dataclasses import dataclass
 from enum import StrEnum

@@ -1,7 +1,7 @@
-"""The ways of taking a vote, behind one interface.
+"""Voting methods (open ballot, paper ballot) behind one interface.
 
-A further one, such as an encrypted ballot from afar, is a class here with evidence of its own, and
-a row among those that tests/voting/test_methods.py holds to the same contract.
+A new method, such as a remote encrypted ballot, is a class here with its own evidence, and a row in
+the contract test in tests/voting/test_methods.py.
 """
 
 from collections.abc import Collection, Iterable
@@ -18,7 +18,7 @@ Evidence_contra = TypeVar("Evidence_contra", contravariant=True)
 
 
 class Outcome(Protocol):
-    """What any vote comes to."""
+    """The result of a vote by any method."""
 
     @property
     def base(self) -> int: ...
@@ -35,7 +35,7 @@ class Method(Protocol[Evidence_contra]):
         """Those of the base who can vote this way now. The others stay in the base."""
 
     def count(self, base: Base, threshold: Threshold, evidence: Evidence_contra) -> Outcome:
-        """Raises a VotingError for evidence that cannot be."""
+        """Counts the evidence. Raises a VotingError if it is impossible."""
 
 
 @dataclass(frozen=True, slots=True)

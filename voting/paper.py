@@ -1,6 +1,7 @@
-"""A secret ballot on paper: what stands on the slip, the counting board's sheet, and the result.
+"""Secret paper ballots: the slip, the counting board's sheet, and the result.
 
-Nobody's choice is known, only sums; so the sums must be such as real papers could have given.
+Only totals are known, never a member's choice, so the totals are checked to be ones that real
+papers could have produced.
 """
 
 from collections.abc import Iterator, Sequence
@@ -75,7 +76,7 @@ class Sheet:
 
 @dataclass(frozen=True, slots=True)
 class Mismatch:
-    """A sum that cannot be: what was `found`, against the `limit`; `row` counts from 0."""
+    """An impossible total: the value `found` and its `limit`; `row` counts from 0."""
 
     code: str
     found: int = 0
@@ -84,7 +85,7 @@ class Mismatch:
 
 
 def mismatches(slip: Slip, sheet: Sheet, voters: int) -> Iterator[Mismatch]:
-    """All that does not add up, where so many could be given a paper."""
+    """Every total that does not add up, given how many voters could get a paper."""
     papers = (sheet.issued, sheet.returned, sheet.valid, sheet.invalid)
     shaped = [len(row) for row in sheet.marks] == [len(slip.columns)] * slip.rows
     if not shaped or min(*papers, *map(min, sheet.marks)) < 0:

@@ -1,4 +1,4 @@
-"""Lists of points as rules write them: "Thông báo: 1; Dự thảo: 2", or a scale, "90: 4; 0: 1"."""
+"""Parses the point lists in rule values: "Thông báo: 1; Dự thảo: 2", or a scale, "90: 4; 0: 1"."""
 
 import re
 from itertools import pairwise
@@ -8,7 +8,7 @@ _ENTRY = re.compile(r"([^:;]{1,120}): ?([0-9]{1,2})")
 
 
 def entries(written: str) -> tuple[tuple[str, int], ...]:
-    """Empty when it is no such list."""
+    """The names and points of a list; empty if the text is not such a list."""
     found = [_ENTRY.fullmatch(part.strip()) for part in written.split(";")]
     if not all(found) or len(found) > MOST_ENTRIES or not written.isprintable():
         return ()
@@ -16,7 +16,8 @@ def entries(written: str) -> tuple[tuple[str, int], ...]:
 
 
 def scale(written: str) -> tuple[tuple[int, int], ...]:
-    """From which per cent how many points, falling to 0 per cent. Empty when it is no scale."""
+    """Per cent thresholds with their points, falling to 0 per cent; empty if the text is no
+    scale."""
     found = entries(written)
     if not found or not all(least.isdecimal() for least, _ in found):
         return ()
@@ -26,7 +27,7 @@ def scale(written: str) -> tuple[tuple[int, int], ...]:
 
 
 def worth_the_same(old: str, new: str) -> bool:
-    """A body may share out the points of the frame otherwise, but add none."""
+    """Whether the totals match: a body may redistribute the points, but may not add any."""
     if steps := scale(old):
         return [points for _, points in scale(new)[:1]] == [steps[0][1]]
     before, after = (sum(points for _, points in entries(one)) for one in (old, new))

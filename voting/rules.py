@@ -1,4 +1,4 @@
-"""The rule set of a day, also as a body ruled on it, and of a log."""
+"""Selects the rule set in force: for a day, with a body's rulings applied, or for a session log."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -70,5 +70,6 @@ def rules_for(day: date, rulings: tuple[Ruling, ...]) -> RuleSet:
 
 
 def rules_of_log(data: Mapping[str, Any]) -> RuleSet:
-    """The rules that a log carries, under their own version, and what held unsaid beside them."""
+    """The rules that a log carries, under their own version, completed with those that applied then
+    without being written down."""
     return RuleSet.from_data(data).completed(UNSAID)

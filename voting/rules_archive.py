@@ -1,4 +1,5 @@
-"""How long what a session leaves is kept. No document that we have seen gives a period."""
+"""Rule entries for retention periods of session records. No document that we have seen gives
+one."""
 
 from datetime import date
 

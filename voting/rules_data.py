@@ -1,8 +1,9 @@
-"""Every number and choice a session needs, as dated entries; our own choices in rules_product,
-what no document answers in rules_open.
+"""The main table of rules: every number and choice that a session needs, as dated entries.
+
+The product's own choices are in rules_product, unanswered questions in rules_open.
 
 Append only: to change a rule, give the old entry its last day and add a new one, so that old
-sessions recount under the rules of their day. Where only the document changed, a line of
+sessions recount under the rules of their day. Where only the source document changed, a line of
 rules_renewed does both.
 """
 

@@ -1,4 +1,4 @@
-"""The product's own choices where no document says anything, as dated entries like the rest."""
+"""Rule entries for the product's own choices, where no document says anything."""
 
 from datetime import date
 

@@ -1,4 +1,4 @@
-"""What replaced the document that an entry cites: the value stands, source and first day are new.
+"""Renewals of rules whose source document was replaced: same value, new source and first day.
 
 Append only, as rules_data.
 """

@@ -1,4 +1,4 @@
-"""Rules as data: each with its source, how sure we are of it, and the days it is in force."""
+"""The types of rules as data: each rule has a source, a confidence and the days it is in force."""
 
 import re
 from collections.abc import Iterable, Mapping

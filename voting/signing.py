@@ -1,4 +1,4 @@
-"""Canonical JSON, hashes and signatures in exactly the forms that WebCrypto speaks.
+"""Canonical JSON, hashes and signatures, in the same formats as WebCrypto.
 
 RFC 8785 bytes; ECDSA P-256 with SHA-256; signatures are r||s, 64 bytes, base64url unpadded.
 """

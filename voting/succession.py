@@ -1,5 +1,4 @@
-"""How an installation's signing key passes to its successor, so that whoever knew the one can
-follow to the other."""
+"""Key rotation of an installation's signing key: a signed chain from each key to its successor."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Majorities in whole numbers. A rounded percentage never decides anything."""
+"""Majority thresholds in whole numbers. A rounded percentage never decides anything."""
 
 from dataclasses import dataclass
 from enum import StrEnum

@@ -1,5 +1,8 @@
-"""Which kind of decision the words of a motion speak of. A help against slips, no proof: whoever
-means to hide a sanction finds other words, and those stand in the minutes."""
+"""Guesses the kind of decision from the wording of a motion.
+
+It guards against mistakes and proves nothing: someone who wants to hide a sanction can use other
+words, which then stand in the minutes.
+"""
 
 import re
 import unicodedata

@@ -1,4 +1,4 @@
-"""Pre-encoded pictures and sound: a file of length-prefixed frames with their times.
+"""Media assets: files of encoded video or audio, as length-prefixed frames with timestamps.
 
 Layout: the line `chibo-media 1`, one line of JSON (kind, clock_rate, duration, width, height),
 then for each frame a header `!IIBB` (bytes of data, time in clock units, 1 for a keyframe,

@@ -1,4 +1,4 @@
-"""The headless client: stays in a room until stopped, coming back by itself when it is cut off."""
+"""The headless client: stays in a room until it is stopped, and reconnects with backoff."""
 
 import asyncio
 import contextlib
@@ -14,7 +14,7 @@ from signaling.client.transport import now_ns
 
 log = logging.getLogger(__name__)
 
-FIRST_RETRY = 0.1  # a killed engine is back within a second; we should not be what is slow
+FIRST_RETRY = 0.1  # a killed engine is back within a second; the client must not be slower
 LAST_RETRY = 0.5
 
 
@@ -47,7 +47,7 @@ class HeadlessClient:
             self._task = asyncio.create_task(self._reconnect_loop())
 
     def restart(self) -> None:
-        """Tries again after the server sent this client away for good."""
+        """Joins again after the server removed this client for good."""
         if self._task is not None and self._task.done():
             self._task = asyncio.create_task(self._reconnect_loop())
 
@@ -64,12 +64,12 @@ class HeadlessClient:
 
     @property
     def unread(self) -> float:
-        """For how many seconds this process has not caught up with what comes."""
+        """Seconds for which received packets have been waiting unread."""
         subscriber = self._connection.subscriber if self._connection else None
         return subscriber.unread if subscriber else 0.0
 
     def take_layer(self, layer: int) -> None:
-        """Of every picture, 0 (small) to 2; each connection begins with the largest."""
+        """Selects the simulcast layer of all video, 0 (small) to 2; connections begin with 2."""
         if self._connection and self._connection.subscriber:
             self._connection.subscriber.take_layer(layer)
 

@@ -1,4 +1,5 @@
-"""One life of a client's connection: join, serve the server's messages, notice its end."""
+"""One signalling connection of the client: joins, handles the server's messages, detects its
+end."""
 
 import asyncio
 import json

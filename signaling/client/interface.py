@@ -1,5 +1,5 @@
-"""What a user of the headless client sees: tracks, people, the handler it implements, and what
-reads the packets handed to that."""
+"""The public types of the headless client: tracks, participants, the handler protocol, and the RTP
+and RTCP parsers for the packets that a handler receives."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

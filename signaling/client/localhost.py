@@ -1,7 +1,7 @@
-"""Connections that never leave this machine.
+"""Local addresses, and TLS for connections that stay on this machine.
 
-A certificate names the public host, and our processes ask each other by an inner address. Nobody
-stands between them there, so the name need not fit; anywhere else it must.
+A certificate names the public host, but our processes reach each other by a local address. Nobody
+can intercept such a connection, so its certificate is not checked; every other one is.
 """
 
 import contextlib
@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 
 def reachable(host: str) -> str:
-    """Where to reach, from this machine, what listens on `host`; as it stands in an address."""
+    """The host to put into a URL to reach, from this machine, a server listening on `host`."""
     if host in ("0.0.0.0", ""):
         return "127.0.0.1"
     if host == "::":
@@ -21,7 +21,7 @@ def reachable(host: str) -> str:
 
 
 def tls_context(url: str) -> ssl.SSLContext:
-    """What an https or wss connection to `url` demands of the certificate."""
+    """The TLS context for an https or wss connection to `url`."""
     context = ssl.create_default_context()
     if is_local(urlsplit(url).hostname or ""):
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
@@ -29,7 +29,7 @@ def tls_context(url: str) -> ssl.SSLContext:
 
 
 def is_local(host: str) -> bool:
-    """Whether this is an address of this very machine: nobody can bind another's."""
+    """Whether the address belongs to this machine, tested by binding to it."""
     if host == "localhost":
         return True
     with contextlib.suppress(ValueError, OSError):

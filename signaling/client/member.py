@@ -1,4 +1,4 @@
-"""A synthetic member: shows a pre-encoded picture and speaks pre-encoded speech when unmuted."""
+"""A synthetic member: a headless client that publishes encoded video, and audio when unmuted."""
 
 from pathlib import Path
 
@@ -8,7 +8,7 @@ from signaling.client.interface import QuietHandler
 
 
 class _SendOnlyHandler(QuietHandler):
-    """A member for show receives nothing, which is what keeps eight of them cheap."""
+    """A synthetic member subscribes to nothing, which keeps eight of them cheap."""
 
     def __init__(self) -> None:
         self.expelled = ""

@@ -1,4 +1,4 @@
-"""This client's offers and answers, and what it reads in the server's (RFC 8829, 8843). Pure."""
+"""SDP negotiation of the headless client: its offers and answers (RFC 8829, 8843). Pure."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -41,7 +41,7 @@ def media_ssrc(section: sdp.Section) -> int | None:
 
 
 def level_id(section: sdp.Section) -> int:
-    """The number under which packets tell how loud they are; 0: they do not."""
+    """The id of the audio-level header extension; 0 if there is none."""
     return next((n for n, uri in section.extensions.items() if uri == rtp.AUDIO_LEVEL), 0)
 
 

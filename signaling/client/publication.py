@@ -1,7 +1,9 @@
-"""A track made of a pre-encoded asset: which packets it sends at which moment.
+"""The RTP packetiser of the headless client: turns an asset into packets that are due at given
+times.
 
-Pure: the time goes in, packets come out. Times are seconds since the client's media epoch, one
-for all its tracks, so that picture and sound stay together."""
+Pure: the time goes in, packets come out. Times are seconds since the client's media epoch, one for
+all its tracks, so that picture and audio stay together.
+"""
 
 import secrets
 import struct

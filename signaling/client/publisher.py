@@ -1,4 +1,4 @@
-"""The publisher connection: offers the client's publications and sends their packets in time."""
+"""The client's publishing peer connection: offers its publications and sends their packets."""
 
 import asyncio
 from collections.abc import Callable

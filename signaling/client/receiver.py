@@ -1,4 +1,4 @@
-"""What one incoming stream needs said about it: receiver reports and retransmission requests.
+"""Reception statistics of one incoming stream: receiver reports and NACKs.
 
 Pure: packets and the time go in, report blocks and sequence numbers come out."""
 

@@ -1,4 +1,4 @@
-"""Who is in the room and what they publish, kept from `join` and `update` messages."""
+"""The client's list of participants and their tracks, kept from `join` and `update` messages."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

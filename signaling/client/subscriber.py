@@ -1,4 +1,5 @@
-"""The subscriber connection: answers the server's offers, hands over packets, asks for repairs."""
+"""The client's subscribing peer connection: answers offers, delivers packets, sends NACK and
+PLI."""
 
 import asyncio
 from collections.abc import Callable, Mapping
@@ -199,7 +200,7 @@ class Subscriber:
         waiting = False
         for stream in self._streams.values():
             receiver = stream.receiver
-            # Repeats would queue behind what is unread, and be asked for again and again.
+            # Retransmissions would queue behind the unread packets and be requested repeatedly.
             due = [] if self._transport.behind else receiver.due_nacks(now)
             if due:
                 self._transport.send_rtcp(rtcp.nack(OWN_SSRC, receiver.ssrc, due))

@@ -1,4 +1,4 @@
-"""One ICE, DTLS and SRTP connection of the client over one UDP socket. Packets go straight from
+"""The client's media transport: ICE, DTLS and SRTP over one UDP socket. Packets go straight from
 the socket through SRTP to the caller."""
 
 import asyncio
@@ -17,12 +17,12 @@ log = logging.getLogger(__name__)
 
 RECEIVE_BUFFER = 4 << 20  # a burst of keyframes from a whole room
 DATAGRAMS_PER_WAKE = 64
-# A connection that brings packets is not waited at but looked at: each wake-up costs as much as
-# half a packet, and nobody sees what is recorded sooner than that. All connections of a process
-# are looked at in the same wake-up. No multiple of a frame's length, so that some packets of each
-# stream are seen the moment they come: the recorder dates a track by its quickest packet.
+# A busy socket is polled instead of waited on: each wake-up costs as much as half a packet, and a
+# recording needs no lower latency. All sockets of a process are polled in the same wake-up. The
+# interval is no multiple of a frame's length, so that some packets of each stream are read just as
+# they arrive: the recorder timestamps a track by its fastest packet.
 POLL_INTERVAL = 0.037  # seconds
-# A look that comes so late shows a full machine, and the next one takes more packets at once.
+# A poll that is this late shows an overloaded machine; the next one reads a larger batch.
 LATE, LONG_POLL_INTERVAL = 0.008, 3 * POLL_INTERVAL
 EARLY = 0.001  # seconds by which a timer may come before its time
 CONNECT_WITHIN = 10.0
@@ -71,8 +71,8 @@ class MediaTransport:
         self._connected = False
         self._closed = False
         self._heard = False
-        self._due = NEVER  # when the look that comes, or goes on, was to begin
-        self._late = 0.0  # seconds after that at which the last one ended
+        self._due = NEVER  # when the next or current poll is due
+        self._late = 0.0  # seconds by which the last poll ended after it was due
         self.behind = False  # more has come than was read
         self._buffer = bytearray(2048)
         self._view = memoryview(self._buffer)
@@ -168,7 +168,7 @@ class MediaTransport:
             self._socket.sendto(data, address)
 
     def _readable(self) -> None:
-        """Something has come after a while of nothing."""
+        """A packet has arrived on an idle socket: switches to polling once connected."""
         if self._connected:
             self._loop.remove_reader(self._socket)
             self._due = self._loop.time()

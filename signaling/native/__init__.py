@@ -1,4 +1,5 @@
-"""The native media path: C that forwards packets without Python per subscriber, if it was built.
+"""The native media path: optional C code that forwards packets without a Python call for each
+subscriber.
 
 `load` finds what `signaling.native.build` made of exactly these sources, here or for the wheel.
 """

@@ -1,4 +1,5 @@
-/* One incoming stream to all who take it: renumbering, header extensions, retransmission.
+/* Fan-out of one incoming stream to its subscribers: renumbering, header extensions,
+ * retransmission.
  *
  * signaling/sfu/fanout.py does the same in Python; the two must agree to the byte.
  */
@@ -11,8 +12,8 @@
 
 #define BLOCK (4 + (PASSED + 2) * 257 + 4)
 #define MAX_KEPT 4096
-/* How full the port is when members miss packets so that it does not run over: the recorder would
- * miss them too, and no vote could be opened. */
+/* Load shedding: at this fill of the socket buffer, packets are forwarded only to recorders.
+ * After an overflow the recorder would miss packets too, and no vote could be opened. */
 #define SHED_VIDEO 0.5
 #define SHED_AUDIO 0.75
 #define PICTURE_CLOCK 90000
@@ -86,7 +87,7 @@ typedef struct {
     uint16_t number, picture;
     uint8_t tl0;
     int original; /* the number of the packet repeated by RTX, or -1 */
-} header_fields_t;
+} header_t;
 
 static int item_put(uint8_t *at, int wide, int number, const uint8_t *value, int size)
 {
@@ -103,13 +104,13 @@ static int item_put(uint8_t *at, int wide, int number, const uint8_t *value, int
 
 /* Writes the extension block, two-byte form only when one item needs it. Returns its size. */
 static int block_put(uint8_t *block, const outlet_t *outlet, const packet_t *packet,
-                     const header_fields_t *label)
+                     const header_t *header)
 {
     int count = 0, wide = 0, at = 4, index, numbers[PASSED + 2], sizes[PASSED + 2];
     const uint8_t *values[PASSED + 2];
     uint8_t transport[2], stamp[3];
     if (outlet->transport_cc) {
-        put16(transport, label->number);
+        put16(transport, header->number);
         numbers[count] = outlet->transport_cc;
         sizes[count] = 2;
         values[count++] = transport;
@@ -123,9 +124,9 @@ static int block_put(uint8_t *block, const outlet_t *outlet, const packet_t *pac
         }
     }
     if (outlet->abs_send_time) {
-        stamp[0] = (uint8_t)(label->send_time >> 16);
-        stamp[1] = (uint8_t)(label->send_time >> 8);
-        stamp[2] = (uint8_t)label->send_time;
+        stamp[0] = (uint8_t)(header->send_time >> 16);
+        stamp[1] = (uint8_t)(header->send_time >> 8);
+        stamp[2] = (uint8_t)header->send_time;
         numbers[count] = outlet->abs_send_time;
         sizes[count] = 3;
         values[count++] = stamp;
@@ -143,42 +144,42 @@ static int block_put(uint8_t *block, const outlet_t *outlet, const packet_t *pac
     return at;
 }
 
-/* Builds and queues one packet; one that is too large for the line is left out. */
-static void send_labelled(media_t *media, outlet_t *outlet, const packet_t *packet,
-                          const vp8_t *vp8, const header_fields_t *label)
+/* Builds and queues one packet; one that exceeds MAX_PACKET is dropped. */
+static void send_packet(media_t *media, outlet_t *outlet, const packet_t *packet,
+                        const vp8_t *vp8, const header_t *header)
 {
     uint8_t block[BLOCK], *out;
-    int size = block_put(block, outlet, packet, label), at = 12 + size;
-    int total = at + packet->payload_size + (label->original >= 0 ? 2 : 0);
+    int size = block_put(block, outlet, packet, header), at = 12 + size;
+    int total = at + packet->payload_size + (header->original >= 0 ? 2 : 0);
     if (total > MAX_PACKET || !(out = slot_next(media)))
         return;
     out[0] = size ? 0x90 : 0x80;
-    out[1] = (uint8_t)(packet->marker | label->payload_type);
-    put16(out + 2, (uint16_t)label->seq);
-    put32(out + 4, label->timestamp);
-    put32(out + 8, label->ssrc);
+    out[1] = (uint8_t)(packet->marker | header->payload_type);
+    put16(out + 2, (uint16_t)header->seq);
+    put32(out + 4, header->timestamp);
+    put32(out + 8, header->ssrc);
     memcpy(out + 12, block, (size_t)size);
-    if (label->original >= 0) {
-        put16(out + at, (uint32_t)label->original);
+    if (header->original >= 0) {
+        put16(out + at, (uint32_t)header->original);
         at += 2;
     }
     memcpy(out + at, packet->payload, (size_t)packet->payload_size);
     if (vp8)
-        vp8_put(out + at, vp8, label->picture, label->tl0);
-    slot_send(media, outlet->to, 12 + size, total, (uint32_t)(label->seq >> 16));
+        vp8_put(out + at, vp8, header->picture, header->tl0);
+    slot_send(media, outlet->to, 12 + size, total, (uint32_t)(header->seq >> 16));
 }
 
 /* The time of sending in 6.18 fixed point, and the transport-wide number where negotiated. */
-static void label_time(header_fields_t *label, const outlet_t *outlet, int payload_size, double now)
+static void header_time(header_t *header, const outlet_t *outlet, int payload_size, double now)
 {
-    label->send_time = (uint32_t)(uint64_t)(now * 262144.0) & 0xFFFFFF;
-    label->number = 0;
+    header->send_time = (uint32_t)(uint64_t)(now * 262144.0) & 0xFFFFFF;
+    header->number = 0;
     if (outlet->transport_cc) {
         uint64_t number = (*outlet->log_counter)++;
         outlet->log_times[number & outlet->log_mask] = now;
         outlet->log_sizes[number & outlet->log_mask] =
             (uint32_t)payload_size + outlet->log_overhead;
-        label->number = (uint16_t)number;
+        header->number = (uint16_t)number;
     }
 }
 
@@ -234,24 +235,24 @@ void outlet_skip(outlet_t *outlet, int64_t seq)
     }
 }
 
-static void remember(outlet_t *outlet, const header_fields_t *label, int kind, uint32_t seq)
+static void remember(outlet_t *outlet, const header_t *header, int kind, uint32_t seq)
 {
-    sent_t *sent = &outlet->ring[label->seq & outlet->mask];
+    sent_t *sent = &outlet->ring[header->seq & outlet->mask];
     sent->seq = seq;
-    sent->send_time = label->send_time;
-    sent->wire = (uint16_t)label->seq;
-    sent->number = label->number;
-    sent->rollover = (uint32_t)(label->seq >> 16);
+    sent->send_time = header->send_time;
+    sent->wire = (uint16_t)header->seq;
+    sent->number = header->number;
+    sent->rollover = (uint32_t)(header->seq >> 16);
     sent->segment = outlet->segment;
-    sent->picture = label->picture;
-    sent->tl0 = label->tl0;
+    sent->picture = header->picture;
+    sent->tl0 = header->tl0;
     sent->kind = (uint8_t)kind;
 }
 
 static void outlet_forward(media_t *media, outlet_t *outlet, const packet_t *packet,
                            const vp8_t *vp8, int64_t seq, double now)
 {
-    header_fields_t label = {.ssrc = outlet->ssrc, .payload_type = outlet->payload_type, .original = -1};
+    header_t header = {.ssrc = outlet->ssrc, .payload_type = outlet->payload_type, .original = -1};
     int size = packet->payload_size - (vp8 ? vp8->size : 0);
     int64_t offset;
     if (vp8 && !temporal_passes(&outlet->temporal, vp8, size, now)) {
@@ -261,22 +262,22 @@ static void outlet_forward(media_t *media, outlet_t *outlet, const packet_t *pac
     }
     if (!shifts_find(&outlet->shifts, seq, &offset))
         return;
-    label.seq = seq + offset;
-    label.timestamp = packet->timestamp + outlet->time_offset;
+    header.seq = seq + offset;
+    header.timestamp = packet->timestamp + outlet->time_offset;
     if (seq > outlet->highest) {
         outlet->highest = seq;
         outlet->last_seq = seq + offset;
-        outlet->last_time = label.timestamp;
+        outlet->last_time = header.timestamp;
         outlet->last_sent = now;
         outlet->mid_frame = !packet->marker;
     }
-    label_time(&label, outlet, packet->payload_size, now);
+    header_time(&header, outlet, packet->payload_size, now);
     if (vp8)
-        pictures_map(outlet, vp8, &label.picture, &label.tl0);
-    remember(outlet, &label, SENT_MEDIA, (uint32_t)seq);
+        pictures_map(outlet, vp8, &header.picture, &header.tl0);
+    remember(outlet, &header, SENT_MEDIA, (uint32_t)seq);
     outlet->packets++;
     outlet->octets += (uint64_t)size;
-    send_labelled(media, outlet, packet, vp8, &label);
+    send_packet(media, outlet, packet, vp8, &header);
 }
 
 static inline __attribute__((always_inline)) void prefetch(const void *from, size_t size)
@@ -286,9 +287,10 @@ static inline __attribute__((always_inline)) void prefetch(const void *from, siz
         __builtin_prefetch((const char *)from + at);
 }
 
-/* Fetches what packets to the next outlets need, one step along the pointers for all at once:
- * memory answers many questions as soon as one. */
-static inline __attribute__((always_inline)) void outlets_prefetch(outlet_t *const *outlets, int left)
+/* Prefetches the state of the next outlets, one level of pointers at a time for all of them:
+ * parallel memory loads take no longer than one. */
+static inline __attribute__((always_inline)) void outlets_prefetch(outlet_t *const *outlets,
+                                                                   int left)
 {
     outlet_t *const *end = outlets + (left < AHEAD ? left : AHEAD), *const *at;
     for (at = outlets; at < end; at++) {
@@ -309,7 +311,7 @@ static inline __attribute__((always_inline)) void outlets_prefetch(outlet_t *con
     }
 }
 
-/* Sends up to RUN packets to all who take the stream, and keeps them for those who will miss one. */
+/* Sends up to RUN packets to all subscribers, and keeps them for retransmission. */
 void forward(media_t *media, fanout_t *fanout, const packet_t *packets, const int64_t *seqs,
              int count, double now)
 {
@@ -336,7 +338,7 @@ void forward(media_t *media, fanout_t *fanout, const packet_t *packets, const in
     }
 }
 
-/* A packet that Python has looked at; its extensions as (number, size, value) items. */
+/* Forwards a packet that Python intercepted; its extensions are (number, size, value) items. */
 void media_forward(media_t *media, fanout_t *fanout, outlet_t *outlet, int64_t seq, int marker,
                    uint32_t timestamp, const uint8_t *extensions, int extension_size,
                    const uint8_t *payload, int payload_size, double now)
@@ -365,48 +367,48 @@ void fanout_skip(fanout_t *fanout, int64_t seq)
 
 /* Padding */
 
-static void send_padding(media_t *media, outlet_t *outlet, const header_fields_t *label)
+static void send_padding(media_t *media, outlet_t *outlet, const header_t *header)
 {
     static const packet_t nothing;
     uint8_t block[BLOCK], *out = slot_next(media);
     outlet_t bare = {.transport_cc = outlet->transport_cc};
-    int size = block_put(block, &bare, &nothing, label), total = 12 + size + PADDING;
+    int size = block_put(block, &bare, &nothing, header), total = 12 + size + PADDING;
     out[0] = size ? 0xB0 : 0xA0;
-    out[1] = (uint8_t)label->payload_type;
-    put16(out + 2, (uint16_t)label->seq);
-    put32(out + 4, label->timestamp);
-    put32(out + 8, label->ssrc);
+    out[1] = (uint8_t)header->payload_type;
+    put16(out + 2, (uint16_t)header->seq);
+    put32(out + 4, header->timestamp);
+    put32(out + 8, header->ssrc);
     memcpy(out + 12, block, (size_t)size);
     memset(out + 12 + size, 0, PADDING - 1);
     out[total - 1] = PADDING;
-    slot_send(media, outlet->to, 12 + size, total, (uint32_t)(label->seq >> 16));
+    slot_send(media, outlet->to, 12 + size, total, (uint32_t)(header->seq >> 16));
 }
 
-static void label_rtx(header_fields_t *label, outlet_t *outlet)
+static void header_rtx(header_t *header, outlet_t *outlet)
 {
-    label->ssrc = outlet->rtx_ssrc;
-    label->payload_type = outlet->rtx_payload_type;
-    label->seq = outlet->rtx_seq++;
+    header->ssrc = outlet->rtx_ssrc;
+    header->payload_type = outlet->rtx_payload_type;
+    header->seq = outlet->rtx_seq++;
 }
 
 /* Sends one packet of padding; by RTX where agreed, else under one of the picture's numbers.
  * Returns 0 in the middle of a picture or before any. */
 int media_pad(media_t *media, outlet_t *outlet, double now)
 {
-    header_fields_t label = {.ssrc = outlet->ssrc, .payload_type = outlet->payload_type};
+    header_t header = {.ssrc = outlet->ssrc, .payload_type = outlet->payload_type};
     if (!outlet->shifts.count || (outlet->mid_frame && !outlet->rtx_payload_type))
         return 0;
-    label.timestamp = outlet->last_time;
-    label_time(&label, outlet, PADDING, now);
+    header.timestamp = outlet->last_time;
+    header_time(&header, outlet, PADDING, now);
     if (outlet->rtx_payload_type) {
-        label_rtx(&label, outlet);
+        header_rtx(&header, outlet);
     } else {
         outlet->last_seq++;
         outlet_shift(outlet, 1);
-        label.seq = outlet->last_seq;
-        remember(outlet, &label, SENT_PADDING, outlet->last_time);
+        header.seq = outlet->last_seq;
+        remember(outlet, &header, SENT_PADDING, outlet->last_time);
     }
-    send_padding(media, outlet, &label);
+    send_padding(media, outlet, &header);
     return 1;
 }
 
@@ -449,20 +451,20 @@ int media_resend(media_t *media, outlet_t *outlet, uint16_t wire, double now)
     const sent_t *sent = sent_as(outlet, wire);
     const kept_t *kept;
     const segment_t *segment;
-    header_fields_t label = {.ssrc = outlet->ssrc, .payload_type = outlet->payload_type, .original = -1};
+    header_t header = {.ssrc = outlet->ssrc, .payload_type = outlet->payload_type, .original = -1};
     packet_t packet;
     vp8_t vp8;
     int has_vp8;
     if (!sent)
         return -2;
-    label.seq = (int64_t)sent->rollover << 16 | wire;
-    label.send_time = sent->send_time;
-    label.number = sent->number;
-    label.picture = sent->picture;
-    label.tl0 = sent->tl0;
+    header.seq = (int64_t)sent->rollover << 16 | wire;
+    header.send_time = sent->send_time;
+    header.number = sent->number;
+    header.picture = sent->picture;
+    header.tl0 = sent->tl0;
     if (sent->kind == SENT_PADDING) {
-        label.timestamp = sent->seq;
-        send_padding(media, outlet, &label);
+        header.timestamp = sent->seq;
+        send_padding(media, outlet, &header);
         return sent->number;
     }
     kept = kept_of(outlet, sent);
@@ -475,12 +477,12 @@ int media_resend(media_t *media, outlet_t *outlet, uint16_t wire, double now)
     has_vp8 = segment->fanout->codec == VP8;
     if (has_vp8 && !vp8_parse(&vp8, packet.payload, packet.payload_size))
         return -2;
-    label.timestamp = kept->timestamp + segment->time_offset;
+    header.timestamp = kept->timestamp + segment->time_offset;
     if (outlet->rtx_payload_type) {
-        label_rtx(&label, outlet);
-        label.original = wire;
-        label_time(&label, outlet, packet.payload_size + 2, now);
+        header_rtx(&header, outlet);
+        header.original = wire;
+        header_time(&header, outlet, packet.payload_size + 2, now);
     }
-    send_labelled(media, outlet, &packet, has_vp8 ? &vp8 : NULL, &label);
-    return label.original >= 0 ? -1 : sent->number;
+    send_packet(media, outlet, &packet, has_vp8 ? &vp8 : NULL, &header);
+    return header.original >= 0 ? -1 : sent->number;
 }

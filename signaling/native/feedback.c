@@ -1,7 +1,8 @@
-/* Transport-wide feedback of a subscriber, summed up, and that to a publisher.
+/* Transport-wide congestion control (TWCC) feedback: sums up a subscriber's, writes a
+ * publisher's.
  *
- * Source: draft-holmer-rmcat-transport-wide-cc-extensions-01 §3.1. signaling/sfu/{twcc,sent,gauge}.py
- * say the same at length; the two must agree.
+ * Source: draft-holmer-rmcat-transport-wide-cc-extensions-01 §3.1. twcc.py, send_history.py and
+ * link_stats.py in signaling/sfu do the same in Python; the two must agree.
  */
 
 #include <math.h>
@@ -11,9 +12,9 @@
 #define TICK 0.000250           /* seconds per unit of a receive delta */
 #define REFERENCE 0.064         /* seconds per unit of the reference time */
 #define WRAP (16777216 * 0.064) /* seconds after which arrival times begin anew */
-#define JUMP 60                 /* seconds by which no line delays */
+#define JUMP 60                 /* seconds; a larger change of delay is a clock jump */
 #define MAX_STATUSES 4096
-#define REPORT_EVERY 0.9        /* seconds between a calm line's reports that Python sees */
+#define REPORT_EVERY 0.9        /* seconds between a stable link's reports that Python sees */
 
 #define RR 201
 #define SDES 202
@@ -78,8 +79,9 @@ static int arrivals_read(double *arrivals, const uint8_t *body, int size)
     return total;
 }
 
-/* The size kept for a packet if the feedback has news of it, else 0. */
-static uint32_t unreported(const summary_t *summary, int64_t number, int64_t following, double arrived)
+/* The stored size of a packet if the feedback reports something new about it, else 0. */
+static uint32_t unreported(const summary_t *summary, int64_t number, int64_t following,
+                           double arrived)
 {
     uint32_t size;
     if (number < following - ((int64_t)summary->mask + 1) || number >= following)
@@ -88,7 +90,7 @@ static uint32_t unreported(const summary_t *summary, int64_t number, int64_t fol
     return size & REPORTED || (isnan(arrived) && size & MISSED) ? 0 : size;
 }
 
-/* Takes a packet's fate into the sums. Returns 0 if the receiver's clock has jumped. */
+/* Adds one packet's result to the summary. Returns 0 if the receiver's clock has jumped. */
 static int add(summary_t *summary, uint32_t size, double sent, double arrived)
 {
     int late = !!(size & MISSED);
@@ -122,8 +124,8 @@ static int add(summary_t *summary, uint32_t size, double sent, double arrived)
     return 1;
 }
 
-/* Sums up what the feedback tells that was not known, and notes that it is known now. Returns 0 and
- * notes nothing if it is malformed, needs more thought, or ends the `calm`. */
+/* Sums up what is new in the feedback and marks it as reported. Returns 0 and marks nothing if
+ * the feedback is malformed, needs Python, or shows that the link is no longer `stable`. */
 static int sum_up(summary_t *summary, const uint8_t *body, int size, const stable_t *stable)
 {
     double arrivals[MAX_STATUSES];
@@ -138,7 +140,8 @@ static int sum_up(summary_t *summary, const uint8_t *body, int size, const stabl
     first = following + (int16_t)(get16(body) - (uint16_t)following);
     for (index = 0; index < total; index++) {
         found = unreported(summary, first + index, following, arrivals[index]);
-        if (found && !add(summary, found, summary->times[(first + index) & summary->mask], arrivals[index]))
+        if (found &&
+            !add(summary, found, summary->times[(first + index) & summary->mask], arrivals[index]))
             return 0;
     }
     if (stable && (summary->lost || !summary->arrived || summary->quickest > stable->ceiling))
@@ -175,7 +178,7 @@ static int stable_feedback(stable_t *stable, const uint8_t *body, int size, doub
     return 1;
 }
 
-/* Whether a compound packet is receiver reports without loss, and nothing else but names. */
+/* Whether a compound packet has only receiver reports without loss and SDES. */
 static int reports_no_loss(const uint8_t *data, int size)
 {
     int at, end, block;
@@ -190,8 +193,8 @@ static int reports_no_loss(const uint8_t *data, int size)
     return 1;
 }
 
-/* Takes RTCP that only says that all is still well. Returns 0 if Python has
- * to: anything else, and now and then a report, which tells the round trip. */
+/* Absorbs RTCP that only confirms a stable link. Returns 0 if Python has to handle it: anything
+ * else, and now and then a receiver report, which gives the round-trip time. */
 int stable_absorbs(stable_t *stable, const uint8_t *data, int size, double now)
 {
     if (size < 12 || data[0] >> 6 != 2)

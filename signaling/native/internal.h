@@ -1,4 +1,4 @@
-/* What the parts of the native media path share. */
+/* Types and functions shared by the C files of the native media path. */
 
 #ifndef CHIBO_MEDIA_INTERNAL_H
 #define CHIBO_MEDIA_INTERNAL_H
@@ -44,8 +44,8 @@ typedef struct {
     size_t at;
 } handed_t;
 
-/* Packets of one stream that came one right after another. They go to one taker after the other,
- * and not each to all: a taker's numbers and keys are then at hand for all but the first. */
+/* Consecutive packets of one stream. The whole run is sent to one subscriber, then to the next,
+ * so that a subscriber's state and keys are in the CPU cache for all packets but the first. */
 typedef struct {
     const transport_t *from;
     fanout_t *fanout;

@@ -1,7 +1,8 @@
-/* What Python sees of the native media path: read by the C compiler and, as it stands, by cffi.
+/* The interface of the native media path: read by the C compiler and, unchanged, by cffi.
  *
- * One thread only. Memory belongs to Python except the packets a fanout keeps. Times are seconds of
- * the caller's clock. Sequence numbers of type int64_t are extended; they never wrap.
+ * One thread only. Memory belongs to Python, except for the packets that a fanout keeps. Times
+ * are seconds of the caller's clock. Sequence numbers of type int64_t are extended; they never
+ * wrap.
  */
 
 #define MAX_PACKET 1500
@@ -17,7 +18,7 @@
 #define ARRIVALS 256
 #define STREAMS 256
 
-/* What Python has to look at itself. */
+/* Kinds of item that Python has to handle. */
 #define DATAGRAM 1
 #define RTP 2
 #define RTCP 3
@@ -29,8 +30,8 @@ typedef struct fanout fanout_t;
 typedef struct outlet outlet_t;
 typedef struct stable stable_t;
 
-/* A known incoming SSRC of a transport, with the payload type of its media. Redundant sound goes
- * to `whole` as it comes, and to `fanout` without its repetitions. */
+/* A known incoming SSRC of a transport, with the payload type of its media. Redundant audio
+ * (RED) goes to `whole` unchanged, and to `fanout` without its redundant blocks. */
 typedef struct {
     uint32_t ssrc;
     int payload_type;
@@ -60,7 +61,7 @@ typedef struct {
  * sends what is protected, as over TCP. */
 typedef struct {
     int id, open, plain;
-    int records; /* it gets all, and its feedback is read, however late */
+    int records; /* a recorder: it gets every packet and its feedback is read, also in overload */
     void *tx, *rx;
     cipher_t cipher;
     int socket, address_size;
@@ -88,11 +89,11 @@ typedef struct {
     uint8_t *data;
 } kept_t;
 
-/* What of a stream Python has to look at: the beginnings of keyframes, or every packet. */
+/* Which packets of a stream Python intercepts: the first of each keyframe, or all. */
 #define KEYFRAMES 1
 #define EVERYTHING 2
 
-/* One incoming stream: its figures, what it keeps, and who takes it. */
+/* One incoming stream: its statistics, retransmission buffer and subscribers. */
 struct fanout {
     int codec, started, muted, intercept, paced;
     uint32_t ssrc, timestamp; /* of the newest packet that was no padding */
@@ -184,8 +185,8 @@ typedef struct {
     double waited; /* seconds in the kernel before it was read */
 } item_t;
 
-/* A log of what was sent, as signaling/sfu/send_history.py keeps it, and one feedback about it summed up.
- * `latest` is the newest arrival known, on the receiver's clock made continuous. */
+/* The send history of signaling/sfu/send_history.py, and the summary of one feedback packet.
+ * `latest` is the newest known arrival, on the receiver's unwrapped clock. */
 typedef struct {
     uint64_t *counter;
     double *times;
@@ -196,8 +197,8 @@ typedef struct {
     double quickest, last, sent, latest;
 } summary_t;
 
-/* The feedback of a line on which all is well, summed up until Python asks: nothing is lost, and
- * the quickest packet of each took no longer than `ceiling`. The last one came `at`. */
+/* The feedback of a stable link, accumulated until Python takes it: nothing is lost, and the
+ * fastest packet of each feedback took no longer than `ceiling`. The last one arrived `at`. */
 struct stable {
     summary_t summary;
     double ceiling, at, next_report;
@@ -224,7 +225,7 @@ int media_receive(media_t *media, port_t *port, int fd, double now, item_t *item
 int media_ingest(media_t *media, transport_t *transport, const uint8_t *data, int size,
                  double now, item_t *item);
 
-/* To all who take a fanout, or (`outlet` not NULL) to one alone. */
+/* To all subscribers of a fanout, or (`outlet` not NULL) to one. */
 void media_forward(media_t *media, fanout_t *fanout, outlet_t *outlet, int64_t seq, int marker,
                    uint32_t timestamp, const uint8_t *extensions, int extension_size,
                    const uint8_t *payload, int payload_size, double now);

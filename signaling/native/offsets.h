@@ -1,5 +1,5 @@
-/* How far numbers are moved, and from which one on: of packets in fanout.c, of pictures in vp8.c.
- * In a header, because every packet to every taker asks. */
+/* Offset tables for rewriting sequence numbers (fanout.c) and picture ids (vp8.c). Inline,
+ * because they are read for every packet and subscriber. */
 
 #ifndef CHIBO_MEDIA_OFFSETS_H
 #define CHIBO_MEDIA_OFFSETS_H

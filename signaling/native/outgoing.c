@@ -1,7 +1,8 @@
-/* What goes out, by the batch: SRTP, and as few calls of the kernel as there can be.
+/* Batched sending: SRTP encryption, sendmmsg and UDP segmentation offload (GSO).
  *
- * What a kernel costs is a matter of datagrams handed over, hardly of bytes. A burst to one client
- * is handed over as one, and the kernel cuts it into packets of equal size (UDP_SEGMENT, Linux 4.18).
+ * The kernel's cost depends on the number of datagrams, hardly on bytes. A burst to one client
+ * is passed as one datagram, which the kernel cuts into packets of equal size (UDP_SEGMENT,
+ * Linux 4.18).
  */
 
 #define _GNU_SOURCE
@@ -158,7 +159,7 @@ static int batch_add(send_batch_t *batch, media_t *media, int at)
     return at;
 }
 
-/* The parts of a message one by one, where the kernel or the line does not cut. */
+/* Sends a message's packets one by one, where segmentation offload fails. */
 static void send_parts(media_t *media, int socket, const struct msghdr *whole)
 {
     struct msghdr part = {.msg_name = whole->msg_name, .msg_namelen = whole->msg_namelen};

@@ -1,6 +1,6 @@
-/* RTP packets (RFC 3550 section 5.1) and header extensions (RFC 8285).
+/* RTP parsing (RFC 3550 section 5.1) with header extensions (RFC 8285).
  *
- * Everything here reads what a stranger wrote: no byte is touched before its place is checked.
+ * All input here is untrusted: every read is bounds-checked first.
  */
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* What comes in, by the batch: addresses, SRTP, and what Python has to look at. */
+/* Batched receiving: recvmmsg, lookup by address, SRTP decryption, and hand-off to Python. */
 
 #define _GNU_SOURCE
 #include <errno.h>
@@ -12,8 +12,9 @@
 #include "internal.h"
 
 #define LONGEST_WAIT 5.0 /* seconds; beyond that the clock was set meanwhile */
-/* Seconds that a datagram has waited, from which the port is about to run over. Every loss there
- * makes work for Python, and all who miss the packet ask for it: that would keep it running over. */
+/* Seconds that a datagram has waited, from which the socket buffer is about to overflow. Every
+ * loss there makes work for Python and brings NACKs from all subscribers, which would prolong
+ * the overflow. */
 #define STALE 0.2
 #define SENDER_REPORT 200
 
@@ -160,8 +161,9 @@ static const stream_t *stream_of(const transport_t *transport, const packet_t *p
     return NULL;
 }
 
-/* An awaited keyframe is Python's, and so are the sender's pictures after it in this batch: else
- * the layer that is being left would run ahead of it, by as long as the batch has waited. */
+/* An awaited keyframe goes to Python, and so does the sender's video after it in this batch.
+ * Otherwise the layer being left would overtake the keyframe, by as long as the batch has
+ * waited. */
 static int is_held(media_t *media, const transport_t *transport, const fanout_t *fanout,
                    const packet_t *packet)
 {
@@ -272,8 +274,8 @@ static int demultiplex(media_t *media, int index, int size, transport_t *transpo
     return item->address_size > 0;
 }
 
-/* How long before `read` a datagram came, by the kernel's stamp. Senders are told when it came:
- * they would take our own waiting for a narrow line, and send worse pictures to the recorder. */
+/* How long before `read` a datagram arrived, by the kernel's timestamp. Feedback reports that
+ * time: senders would take our own lag for congestion, and send worse video to the recorder. */
 static double waited(struct msghdr *header, const struct timespec *read)
 {
     struct cmsghdr *control = CMSG_FIRSTHDR(header);

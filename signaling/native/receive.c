@@ -1,4 +1,4 @@
-/* The packets of one stream as they come in order: measured, and gathered for those who take it. */
+/* The in-order receive path of one stream: statistics, RED splitting, batching for forwarding. */
 
 #include "internal.h"
 
@@ -62,15 +62,15 @@ int awaited(const fanout_t *fanout, const packet_t *packet)
            !(packet->payload[vp8.size] & 1);
 }
 
-/* Not gaps and repeats, nor packets that Python wants to see. */
+/* False for gaps and duplicates, and for packets that Python intercepts. */
 static int is_next(const fanout_t *fanout, const packet_t *packet)
 {
     return fanout->started && fanout->intercept != EVERYTHING &&
            packet->seq == (uint16_t)(fanout->highest + 1);
 }
 
-/* Of a picture that nobody takes, what is missing before `seq` will not be asked for. Not while
- * a keyframe is awaited: it may be on its way to Python, and only look missing. */
+/* Skips the NACKs for packets before `seq` of video without subscribers. Not while a keyframe is
+ * awaited: it may be on its way to Python and only seem missing. */
 void fanout_give_up(fanout_t *fanout, uint16_t seq)
 {
     int16_t missing = (int16_t)(uint16_t)(seq - fanout->highest - 1);
@@ -89,7 +89,7 @@ static void fanout_count(fanout_t *fanout, const packet_t *packet, double now)
     fanout_measure(fanout, packet, now);
 }
 
-/* Where the new data of redundant sound begin (RFC 2198); 0 if it is malformed or has none. */
+/* Where the primary data of a RED payload begin (RFC 2198); 0 if it is malformed or has none. */
 static int red_primary_offset(const uint8_t *payload, int size)
 {
     int at = 0, repeated = 0;
@@ -102,7 +102,7 @@ static int red_primary_offset(const uint8_t *payload, int size)
     return at < size ? at : 0;
 }
 
-/* Sends redundant sound to those who take it whole, and leaves only its new data in `packet`. */
+/* Forwards a RED packet to the subscribers of RED, and leaves only its primary data in `packet`. */
 static int split(media_t *media, fanout_t *whole, packet_t *packet, double now)
 {
     int at = red_primary_offset(packet->payload, packet->payload_size);

@@ -1,8 +1,8 @@
-/* Outgoing RTP under AES-GCM (RFC 7714 section 8), by the OpenSSL that libsrtp uses.
+/* SRTP encryption of outgoing RTP with AES-GCM (RFC 7714 section 8), by libsrtp's own OpenSSL.
  *
- * libsrtp searches a list for the stream of each packet, guesses its index and keeps a replay
- * window, which together cost more than the cipher. An outlet knows its indexes. All that comes in,
- * RTCP and the other ciphers are libsrtp's.
+ * libsrtp searches a list for the stream of each packet, estimates its index and keeps a replay
+ * window, which together cost more than the cipher. An outlet knows its indexes. Incoming
+ * packets, RTCP and the other ciphers stay with libsrtp.
  */
 
 #include <string.h>

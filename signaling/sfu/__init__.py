@@ -1,1 +1,1 @@
-"""The RTP plane: receives each track once and forwards it, undecoded, to those who take it."""
+"""The selective forwarding unit (SFU): receives each track once and forwards it undecoded."""

@@ -1,4 +1,4 @@
-"""Which addresses the media ports listen on, admit and announce."""
+"""ICE host candidates: the addresses that the media ports listen on, admit and announce."""
 
 from __future__ import annotations
 

@@ -1,4 +1,5 @@
-"""Which version of each track a subscriber gets, by wish, liveness and bandwidth. Pure."""
+"""Bandwidth allocation: chooses each track's simulcast and temporal layer for a subscriber.
+Pure."""
 
 from __future__ import annotations
 
@@ -14,8 +15,8 @@ DEFAULT_BITRATES = (
     1_700_000,
 )  # bit/s of a layer not measured yet, small to large
 HEADERS = 1.06  # of a picture's payload: what RTP, SRTP, UDP and IP add
-# What is shown may take a little more than there is, and what is new must fit with room to spare:
-# rates vary from second to second, and a picture that changes its size all the time is worse.
+# Hysteresis: the current layer may exceed the budget a little, and a new one must fit with room to
+# spare. Bitrates vary from second to second, and video that keeps changing its size is worse.
 KEEP_FACTOR, UPGRADE_FACTOR = 0.9, 1.1
 
 
@@ -29,7 +30,7 @@ class LayerState:
 
 @dataclass(frozen=True, slots=True)
 class Option:
-    """Layer `layer` with temporal layers up to `temporal`, for `cost` bit/s on the line."""
+    """Layer `layer` with temporal layers up to `temporal`, for `cost` bit/s on the link."""
 
     layer: int
     temporal: int
@@ -38,7 +39,7 @@ class Option:
 
 @dataclass(frozen=True, slots=True)
 class Demand:
-    """A wish for one video track: `options` from the cheapest to the best, `current` among them.
+    """A request for one video track: `options` from the cheapest to the best, `current` among them.
 
     Demands of a higher `priority` are served first; equal ones share, larger `area` first.
     """
@@ -57,13 +58,13 @@ def options(
     temporal: int,
     guessed: bool = False,
 ) -> list[Option]:
-    """What can be had of a track, at most layer `wanted` with temporal layers up to `temporal`.
+    """The options for a track, at most layer `wanted` with temporal layers up to `temporal`.
 
-    `shares` are the parts of a layer's rate that its temporal layers need, cumulated; the last of
-    them means ALL, in case there are more after all. If they are only `guessed`, they serve to
-    begin with the smallest layer. A larger
-    picture of the lowest frame rate is no option: fluent and small is better. With no layer up to
-    the wish alive the next one above it is the only option, and with none at all the wish itself.
+    `shares` are the cumulated parts of a layer's bitrate that its temporal layers need; the last of
+    them means ALL, in case there are more. Shares that are only `guessed` apply to the smallest
+    layer alone. A larger layer at the lowest frame rate is no option: small and smooth is better.
+    If no layer up to `wanted` is alive, the next one above it is the only option; if none is alive,
+    `wanted` itself.
     """
     usable = usable_layers([layer.alive for layer in layers], wanted)
     last = min(temporal, len(shares) - 1)
@@ -79,7 +80,7 @@ def options(
 
 
 def usable_layers(alive: Sequence[bool], wanted: int) -> list[int]:
-    """The layers that serve a wish, small to large; never none."""
+    """The layers that can serve a request for `wanted`, small to large; never empty."""
     top = min(wanted, len(alive) - 1)
     usable = [index for index in range(top + 1) if alive[index]]
     if usable:
@@ -94,12 +95,13 @@ def rate(layer: LayerState, index: int) -> float:
 def allocate(
     demands: Sequence[Demand], budget: float | None, audio: float = 0.0
 ) -> dict[str, int | None]:
-    """Index of an option per track within `budget` bit/s (None: unlimited); None means paused.
+    """The index of an option for each track within `budget` bit/s (None: unlimited); None means
+    paused.
 
-    `audio` bit/s are taken off first: sound is never paused. Then every picture gets its cheapest
-    option before any gets a better one; only those of a higher priority become fluent before
-    others get anything. What does not fit at all is paused rather than starving everybody. What is
-    left raises the pictures of each priority in turns, step by step.
+    `audio` bit/s are taken off first: audio is never paused. Then every video gets its cheapest
+    option before any gets a better one; only videos of a higher priority get their full frame rate
+    before others get anything. A video that does not fit is paused, so that it does not starve the
+    others. The rest of the budget upgrades the videos of each priority in round robin.
     """
     if budget is None:
         return {demand.track_sid: len(demand.options) - 1 for demand in demands}

@@ -1,4 +1,4 @@
-"""What forwarding must know of each codec: where a picture begins anew, and what to renumber."""
+"""Codec-specific parts of forwarding: keyframe detection and VP8 picture id rewriting."""
 
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
-"""The budget of one subscriber's line, from transport-wide feedback. Pure; times are arguments.
+"""Send-side bandwidth estimation for one subscriber, from transport-wide feedback (TWCC). Pure.
 
-A line counts as wide until it shows a queue or loss. Then the budget is what it delivered, and
-probes find out when it takes more (the queue as the sign follows LiveKit's send-side estimator,
-cut and probe sizes follow draft-ietf-rmcat-gcc-02 §5.5).
+A link counts as unlimited until it shows queueing delay or loss. Then the budget is the rate that
+it delivered, and probes find out when it carries more. Queueing delay as the signal follows
+LiveKit's send-side estimator; the sizes of cuts and probes follow draft-ietf-rmcat-gcc-02 §5.5.
 """
 
 from __future__ import annotations
@@ -15,34 +15,33 @@ from signaling.sfu.probing import Probe
 from signaling.sfu.send_history import PacketResult
 
 QUEUE = 0.08  # seconds of standing queue that mean congestion
-EMPTY = 0.04  # seconds of queue below which a line counts as calm again
+EMPTY = 0.04  # seconds of queue below which a link counts as stable again
 DRAINED = 1.0  # seconds of sending less after which a queue this side of QUEUE is not ours
 PERSIST = 0.25  # seconds a queue that is not LONG_QUEUE must stand: jitter makes shorter ones
-FILL = 0.92  # of what a probe delivered that was too much
+FILL = 0.92  # of the rate that a failed probe delivered
 LONG_QUEUE = 0.15  # seconds of queue that must run empty before any picture is sent again
 CUT = 0.85  # of the delivered rate, so that the queue runs empty
-HEAVY_LOSS = 0.1  # above the usual loss of the line
+HEAVY_LOSS = 0.1  # above the usual loss of the link
 EXTREME_LOSS = 0.4  # loss at which even the smallest picture is too much
 LOSS_FLOOR = 250_000  # bit/s below which lesser loss without a queue does not lower the budget
 CLEAN = 0.01  # usual loss below which there is nothing left to learn
-LOSS_WEIGHT = 0.01  # weight of each look (ten a second) in the usual loss
+LOSS_WEIGHT = 0.01  # weight of each update (ten a second) in the usual loss
 TRIAL = 1.5  # seconds, beyond the round trip, of sending less to see whether the loss is our doing
-STALL = 1.5  # seconds without feedback while sending: the line is gone
+STALL = 1.5  # seconds without feedback while sending: the link is gone
 SILENCE = 5.0  # seconds without feedback after which this estimate says nothing any more
 LOSSY = 0.22  # usual loss above which pictures of many packets are seldom whole in time
 FLOOR = 30_000  # bit/s
 STEP = 1.5  # factor of the first probe over the budget
 FAST_STEP, FAR_FAST_STEP = 2.0, 3.0  # factor of the probes after one that passed, near and FAR away
 FAR = 0.5  # seconds of round trip: each probe takes more than that
-MARGIN = 1.15  # a probe goes this far above what is wished, so that wishes may vary
-FIRST_WAIT, MAX_WAIT = 1.0, 3.0  # seconds of calm before a probe
+MARGIN = 1.15  # a probe goes this far above the demand, which varies
+FIRST_WAIT, MAX_WAIT = 1.0, 3.0  # seconds of stability before a probe (backoff)
 STABLE_AFTER = 10.0  # seconds without congestion after which a budget counts as good
 STALL_PACKETS = 10  # packets sent without an answer that make a stall
 JUMP = 0.5  # seconds in which a queue that came at once must grow, else it is a longer route
-LOCAL_DELAY_WINDOW = 2.0  # seconds, before and after, for which a delay of our own excuses the line
-MAX_USELESS_CUTS = (
-    3  # cuts that did not move the queue: it is not ours, the route has become longer
-)
+# Seconds before and after local lag in which delay is not held against the link.
+LOCAL_DELAY_WINDOW = 2.0
+MAX_USELESS_CUTS = 3  # cuts without effect after which the delay counts as a longer route
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +66,7 @@ class BandwidthEstimator:
         self._sent_since = 0
         self._sent_at = 0.0
         self._trial: _Trial | None = None
-        self._draining: float | None = None  # the queue at the last look, while it runs empty
+        self._draining: float | None = None  # the queue at the last check, while it drains
         self._drains_since = 0.0
         self._full_since: float | None = None
         self._quiet_until = self._local_delay_until = 0.0
@@ -77,7 +76,7 @@ class BandwidthEstimator:
         self._unknown = False  # the last probe told nothing
         self._useless_cuts = 0
         self._emptying = False  # after a cut, unlike after a probe, whose queue is its own
-        self._queue = 0.0  # at the last look
+        self._queue = 0.0  # at the last check
         self._jump: tuple[float, float] | None = None  # when a queue came at once, how long it was
         self._wait = FIRST_WAIT
 
@@ -94,8 +93,8 @@ class BandwidthEstimator:
     def budget(self) -> float | None:
         """bit/s to divide now.
 
-        Only sound is sent while nothing is heard from the client, and while a long queue runs
-        empty: it would go on losing packets, those of sound as well.
+        Only audio is sent while nothing is heard from the client, and while a long queue runs
+        empty: it would go on losing packets, those of audio as well.
         """
         if self.stalled or (self._emptying and self._stats.queue() > LONG_QUEUE):
             return 0.0
@@ -136,7 +135,7 @@ class BandwidthEstimator:
         self._stats.add(summary, now)
         if self.stalled:
             self.stalled = False
-            # What waited in queues during the stall says nothing about the line after it.
+            # What waited in queues during the stall says nothing about the link after it.
             self._stable_since, self._quiet_until = now, now + 1.0
             self._stats.forget_loss()
         if self.probe is not None:
@@ -174,8 +173,8 @@ class BandwidthEstimator:
         return queue > LONG_QUEUE or (since is not None and now - since >= PERSIST)
 
     def note_local_delay(self, now: float) -> None:
-        """Whatever has waited lately did so at our side: it says nothing about the line. Nor
-        does silence, for feedback is what a full machine leaves unread."""
+        """Ignores recent delay, which arose on this machine. Missing feedback is ignored too,
+        because an overloaded machine leaves feedback unread."""
         self._local_delay_until, self._sent_since = now + LOCAL_DELAY_WINDOW, 0
         self._quiet_until = max(self._quiet_until, now + LOCAL_DELAY_WINDOW)
         if self.limit is not None and now - self._lowered_at < LOCAL_DELAY_WINDOW:
@@ -189,7 +188,7 @@ class BandwidthEstimator:
             self._stats.forget_loss()  # the queue's, which ran over
 
     def _longer_route(self, queue: float, now: float) -> bool:
-        """Whether a delay that came from one look to the next may be no queue: it does not grow."""
+        """Whether a delay that appeared at once may be a longer route: it does not grow."""
         if self._jump is None:
             return False
         at, begun = self._jump
@@ -218,7 +217,7 @@ class BandwidthEstimator:
         self._draining = queue
         self._drains_since = now
         self._emptying = True
-        # What arrived while the queue was short need not be all that the line takes.
+        # What arrived while the queue was short need not be all that the link takes.
         least = 0.9 * self.limit if self.limit is not None and queue < LONG_QUEUE else 0.0
         self._lower(max(least, CUT * delivered), now)
         # Packets sent from now on arrive after those that already wait.
@@ -252,8 +251,8 @@ class BandwidthEstimator:
             delivered = self._stats.delivered()
             if delivered is not None:
                 before = self.limit
-                # Bursts of a radio line look like congestion now and then: that alone starves
-                # nobody, unless hardly anything passes.
+                # Loss bursts on a radio link can look like congestion. They alone do not lower the
+                # budget to the bottom, unless hardly anything arrives.
                 least = LOSS_FLOOR if loss < EXTREME_LOSS else FLOOR
                 self._lower(max(least, CUT * delivered), now)
                 self._trial = _Trial(loss, before, now + self.round_trip + TRIAL)
@@ -265,7 +264,7 @@ class BandwidthEstimator:
         if sent:
             self._sent_at = now
         elif self.stalled and now - self._sent_at > STALL:
-            # Nobody speaks, and without a packet no answer can come: pictures have to ask.
+            # Nobody speaks, and without packets there is no feedback: video has to be tried again.
             self.stalled, self._heard, self._sent_since = False, now, 0
         silent = self._heard is not None and now - self._heard > STALL + self.round_trip
         if (
@@ -285,9 +284,9 @@ class BandwidthEstimator:
     # Probes
 
     def probe_due(self, need: float, now: float) -> float | None:
-        """The rate to probe at now in bit/s, None if there is no reason to.
+        """The rate to probe at now in bit/s; None if no probe is due.
 
-        `need` is what everything wished for would take.
+        `need` is the rate of everything that the subscriber asked for.
         """
         if self.limit is None or self.stalled or self.probe is not None:
             return None
@@ -324,9 +323,10 @@ class BandwidthEstimator:
         if verdict.passed:
             self.limit = max(self.limit, min(verdict.rate, probe.target))
             self._raised_at = now
-            self._wait = FIRST_WAIT  # it has become wider: should the next one fail by chance
+            # The link has grown; no backoff if the next probe fails by chance.
+            self._wait = FIRST_WAIT
             self._quiet_until = now + 0.1
-            return  # calm as before: the next one at once
+            return  # still stable: the next probe follows at once
         self._stable_since = now
         self._draining = float("inf")
         self._drains_since = now

@@ -1,4 +1,4 @@
-"""What one client receives: its down tracks, their feedback, and the choice of layers."""
+"""The downlink to one subscriber: its down tracks, RTCP feedback and layer selection."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ from signaling.sfu.subscription import Subscription
 from signaling.sfu.tracks import UpTrack
 from signaling.wire import rtcp
 
-CHOOSE_INTERVAL = 0.1  # seconds between looks at liveness and bandwidth
-IDLE = 0.5  # seconds without upkeep on a wide line on which nothing changes
-LONG_IDLE = 1.5  # the same while pictures give way
-REALLOCATE_INTERVAL = 0.5  # seconds after which frames a second and what they cost count anew
-REPORT_INTERVAL = 0.2  # seconds in which the publishers' clocks are gathered, to leave together
+CHOOSE_INTERVAL = 0.1  # seconds between checks of liveness and bandwidth
+IDLE = 0.5  # seconds without upkeep on an unlimited link on which nothing changes
+LONG_IDLE = 1.5  # the same while load is being shed
+REALLOCATE_INTERVAL = 0.5  # seconds after which measured frame rates and bitrates are used anew
+REPORT_INTERVAL = 0.2  # seconds over which sender reports are batched
 REPORTS = 40  # sender reports in one packet
 OVERSHOOT = 1.3  # times the budget, above which a layer is stopped before the smaller one has come
 LONG_ROUTE = 0.1  # seconds of round trip from which a first picture must not wait for a repair
@@ -40,10 +40,10 @@ PAUSE_NOTICE_DELAY = 1.0  # seconds a picture must be paused before the client i
 class Downlink:
     """The tracks of one subscriber. `on_paused(track_sid, paused)` reports lack of bandwidth.
 
-    `unlimited` is for recorders: a gap in the record is worse than a lost packet. Until the
-    transport is `ready` no layer is taken: its keyframe would be lost, and the next one is half a
-    second away. On a long route a picture begins small, in few packets, which are sent twice: the
-    loss of one would cost a round trip or two until anything is seen.
+    `unlimited` is for recorders: a gap in the recording is worse than a lost packet. No layer is
+    selected until the transport is `ready`: its keyframe would be lost, and the next one is half a
+    second away. On a long route video starts with the smallest layer, whose few first packets are
+    sent twice: losing one would delay the first frame by a round trip or two.
     """
 
     def __init__(self, send: Callable[[bytes], None], send_rtcp: Callable[[bytes], None]) -> None:
@@ -60,10 +60,10 @@ class Downlink:
         self._red_policy = RedPolicy()
         self._speaking: Set[str] = frozenset()
         self._heard: dict[str, float] = {}  # when those who speak were last heard
-        self._spoke: Set[str] = frozenset()  # of them, who is not to give way
+        self._spoke: Set[str] = frozenset()  # recent speakers, whose video is shed last
         self._yields = ShedLevel.NONE
         self._next_choice = self._next_report = 0.0
-        self._pending_reports: list[DownTrack] = []  # whose publishers' clocks are to be passed on
+        self._pending_reports: list[DownTrack] = []  # tracks with a sender report to forward
         self._octets = 0
         self._octets_at = 0.0
         self._sending = 0.0
@@ -74,7 +74,7 @@ class Downlink:
         self._long_route = False
         self._settled: tuple[object, ...] | None = None  # what the choice that holds was made from
         self._settled_at = 0.0
-        self._by_frames = False  # a wish depends on how many frames a second there are
+        self._by_frames = False  # a preference limits the frame rate
         self.idle_until = 0.0  # before which `tick` has nothing to do
         self.unlimited = False
         self.ready = False
@@ -129,7 +129,7 @@ class Downlink:
         redundant: bool = False,
         rtx: int | None = None,
     ) -> None:
-        """Begins sending under the negotiated numbers; `rtx` is the payload type of repeats."""
+        """Starts sending with the negotiated numbers; `rtx` is the RTX payload type."""
         entry = self._entries.get(track_sid)
         if entry is not None and not entry.down.bound:
             entry.down.bind(payload_type, extensions, redundant, rtx)
@@ -157,7 +157,7 @@ class Downlink:
         self._speaking = track_sids
 
     def set_load(self, shed_level: ShedLevel, late: bool, now: float) -> None:
-        """What the machine cannot do; `late`: what the line seems to delay may have waited here."""
+        """Applies load shedding. `late` says that apparent network delay may be our own lag."""
         self.late = late
         if late and shed_level:
             self._estimator.note_local_delay(now)
@@ -167,9 +167,9 @@ class Downlink:
             self._next_choice = 0.0
 
     def wanted(self, track_sid: str) -> int:
-        """The index of the layer wished for, as far as the machine takes it in; OFF if none.
+        """The index of the requested layer, capped by load shedding; OFF if none.
 
-        A recorder needs the layer that it has until a keyframe of the smaller one has come.
+        A recorder needs its current layer until a keyframe of the smaller one has arrived.
         """
         entry = self._entries.get(track_sid)
         if entry is None:
@@ -189,7 +189,7 @@ class Downlink:
                         self._remb.on_loss(item.lost, self._sending, now)
             case rtcp.Nack():
                 down = self._by_ssrc.get(item.ssrc)
-                # Pictures repeated to everybody would keep us behind; they are asked for again.
+                # Retransmitting video to everybody would prolong our lag; clients repeat the NACK.
                 spared = self.late and not self.unlimited
                 if down is not None and not (spared and down.source.kind == "video"):
                     down.on_nack(item.seqs, now)
@@ -208,7 +208,7 @@ class Downlink:
             self.idle_until = 0.0
 
     def _catch_up(self) -> None:
-        """With the feedback that stayed in native code while the line was calm."""
+        """Takes the feedback that native code accumulated while the link was stable."""
         if self._reader is not None and (gathered := self._reader.take()) is not None:
             self._estimator.on_summary(*gathered)
 
@@ -278,7 +278,7 @@ class Downlink:
             self._send_rtcp(b"".join(reports[at : at + REPORTS]))
 
     def _probe(self, now: float) -> None:
-        """Runs the probe of the line, if one is due."""
+        """Runs the probe of the link, if one is due."""
         estimator, log = self._estimator, self._log
         if estimator.probe is None:
             target = estimator.probe_due(self._need, now)
@@ -294,7 +294,7 @@ class Downlink:
                 missing -= entry.down.pad(missing, now)
 
     def budget(self, now: float) -> float | None:
-        """bit/s to divide, None if nothing says that the line is narrow."""
+        """bit/s to divide, None if nothing says that the link is narrow."""
         if self.unlimited:
             return None
         return self._estimator.budget if self._estimator.trusted(now) else self._remb.limit
@@ -325,24 +325,24 @@ class Downlink:
             self._choose_unlimited(now)
         else:
             self._allocate(budget, now)
-        # What is shown weighs in the next choice, and a pause is told after a while.
+        # The current layers affect the next choice, and a pause is announced after a delay.
         settled = budget is None or all(map(_same, before, (entry.shown for entry in entries)))
         settled = settled and all(e.paused or e.short_since is None for e in entries)
-        # On a long route pictures grow with time.
+        # On a long route video moves up to larger layers with time.
         growing = self._long_route and any(self._grows(entry, now) for entry in entries)
         self._settled = basis if settled and not growing else None
         self._settled_at = now
 
     def _note_speakers(self, now: float) -> None:
-        """Two who talk with each other both stay in sight, and who spoke last does in a silence."""
+        """Keeps both sides of a dialogue visible, and the last speaker during a silence."""
         self._heard |= dict.fromkeys(self._speaking, now)
         last = max(self._heard.values(), default=now)
         self._spoke = frozenset(sid for sid, at in self._heard.items() if last - at < SPEAKER_HOLD)
 
     def _requested_layers(self, now: float) -> list[tuple[str, Subscription, int]]:
-        """Aims all sound, ends the pictures that are not wished for, and returns the others, each
-        with the layer wished for: on a line that loses much always the smallest, on a long
-        one the smallest first; less where the machine cannot keep up."""
+        """Sets all audio targets, stops unwanted video, and returns the other video tracks with the
+        layer requested: always the smallest on a lossy link, the smallest at first on a long route,
+        and less under load shedding."""
         found = []
         for track_sid, entry in self._entries.items():
             down = entry.down
@@ -366,7 +366,7 @@ class Downlink:
         return found
 
     def _choose_unlimited(self, now: float) -> None:
-        """Everything as wished."""
+        """Gives every track the requested layer."""
         self._need = float("inf")  # what a budget will have to suffice for is not known yet
         self._pacer.run(now)  # before anything newer goes out
         for track_sid, entry, wanted in self._requested_layers(now):
@@ -380,13 +380,13 @@ class Downlink:
         return entry.shown is not None and not source.muted and self._opening(entry, now)
 
     def _opening(self, entry: Subscription, now: float) -> bool:
-        """Whether a picture is only about to be seen, over a route on which repairs take long."""
+        """Whether the video is just starting, on a route where retransmission is slow."""
         began = entry.down.began
         waits = SMALL_START + self.round_trip
         return self._long_route and (began is None or now - began < waits)
 
     def _allocate(self, budget: float, now: float) -> None:
-        """As much as fits."""
+        """Selects the best layers that fit into the budget."""
         demands = [
             entry.demand(wanted, track_sid in self._speaking, now)
             for track_sid, entry, wanted in self._requested_layers(now)

@@ -1,4 +1,5 @@
-"""One track as one subscriber gets it: renumbered so that layer changes look like one stream."""
+"""A down track: one track as sent to one subscriber, rewritten so that simulcast layer switches
+look like one stream."""
 
 from __future__ import annotations
 
@@ -15,25 +16,23 @@ from signaling.sfu.tracks import RING, STALE, Layer, SenderClock, UpTrack
 from signaling.wire import rtcp, rtp
 from signaling.wire.rtp import Packet
 
-SOUND_INTERVAL = 0.02  # seconds of sound in a packet
-# Packets of sound, and as many as a round trip holds, that are repeated. What a longer silence lost
-# would be played before all that follows, which then is late for seconds.
+SOUND_INTERVAL = 0.02  # seconds of audio in a packet
+# Age in packets, plus one round trip, up to which audio is retransmitted. Older audio would be
+# played before all that follows, which would then be late for seconds.
 MAX_AUDIO_AGE = 10
 # Streams begin in the lower half of the numbers. A receiver takes the first that it gets for one
 # before any wrap (RFC 3711 §3.3.1); if those before a wrap are lost, it decrypts nothing more.
 MAX_FIRST = 0x7FFF
-DUPLICATE_WINDOW = (
-    0.15  # seconds from the first packet on: the first picture and what leads on from it
-)
+DUPLICATE_WINDOW = 0.15  # seconds from the first packet on: the first keyframe and its successors
 PASSED_ON = (rtp.AUDIO_LEVEL, rtp.ABS_CAPTURE_TIME, rtp.DEPENDENCY)
 
 
 class DownTrack:
     """Forwards one UpTrack to one subscriber.
 
-    `aim` chooses the layer; the change happens at its next keyframe. The packets then pass through
-    `outlet`, which may be native code; its `temporal` leaves frames out. While the line is narrow
-    there is a `pacer`, and pictures wait their turn here.
+    `set_target` chooses the layer; the switch happens at its next keyframe. The packets then pass
+    through `outlet`, which may be native code and whose `temporal` drops frames. While bandwidth is
+    limited there is a `pacer`, which queues the video.
     """
 
     def __init__(
@@ -56,7 +55,7 @@ class DownTrack:
         self.round_trip = 0.0
         self.resent = 0
         self.bound = False
-        self.began: float | None = None  # when the first picture or sound went out
+        self.began: float | None = None  # when the first picture or audio went out
         self._by_rtx = False
         self._doubled = 0  # the number after the last one sent twice
         self.outlet = media_path.outlet(ssrc, RING[source.kind], send, log)
@@ -68,12 +67,12 @@ class DownTrack:
         self._log = log
         self._transport_cc = self._send_time = 0
         self._passed: list[tuple[int, int]] = []
-        self._redundant = 0  # the payload type of repetitions, if it takes them
+        self._redundant = 0  # the RED payload type, if the subscriber negotiated it
         self.send_red = False
         self._clock: SenderClock | None = None
         self._source_ssrc: int | None = None
         self._pending_report: tuple[int, int] | None = (
-            None  # the publisher's clock, not passed on yet
+            None  # the publisher's sender report, not forwarded yet
         )
         self.on_report_pending: Callable[[DownTrack], None] = lambda down: None
         self._reports: dict[int, float] = {}
@@ -107,9 +106,9 @@ class DownTrack:
     ) -> None:
         """Applies what the subscriber negotiated: payload types and header extension numbers.
 
-        `redundant`: it takes the sender's repetitions (`sfu.red`) besides plain audio, and gets
-        them while `repeats`. With an `rtx` payload type retransmissions go out under `rtx_ssrc`.
-        Numbers that RTP has no room for leave the track unbound.
+        `redundant`: it accepts RED (`sfu.red`) besides plain audio, and gets it while `send_red` is
+        set. With an `rtx` payload type, retransmissions go out under `rtx_ssrc`. Numbers that RTP
+        has no room for leave the track unbound.
         """
         if not 0 <= payload_type < 128:
             return
@@ -140,7 +139,7 @@ class DownTrack:
 
     @property
     def audio_layer(self) -> Layer:
-        """Of an audio track: the form of its stream that this subscriber is to get."""
+        """The form of an audio track that this subscriber should get: RED or plain."""
         red = self.source.red
         whole = self._redundant and self.send_red and red is not None
         return red.whole if whole and red is not None else self.source.layers[0]
@@ -148,7 +147,7 @@ class DownTrack:
     def set_target(self, layer: Layer | None, at_once: bool = False) -> None:
         """Takes `layer` from its next keyframe on; None stops at once.
 
-        `at_once` stops the present layer too: it is more than the line can take.
+        `at_once` stops the present layer too: it is more than the link can take.
         """
         if at_once and layer is not self.current:
             self._stop()
@@ -167,14 +166,14 @@ class DownTrack:
             layer.attach(self)
 
     def standby(self, wanted: int) -> None:
-        """Takes a layer above the target, up to `wanted`, from its first keyframe on: one that
-        begins only because it was asked for would else be waited for twice."""
+        """Stands by for layers above the target, up to `wanted`, and switches at their first
+        keyframe. A layer that dynacast is just starting would otherwise be waited for twice."""
         above = self.target.index + 1 if self.target is not None else 0
         self._set_standby(self.source.layers[above : wanted + 1])
 
     def standby_on_lower(self) -> None:
-        """To be called each second. Not every publisher sends keyframes when asked: once the target
-        has kept us waiting, any layer better than the present one will do meanwhile."""
+        """Call each second. Not every publisher answers keyframe requests: once the target is
+        overdue, any layer better than the current one is accepted meanwhile."""
         awaited = self.target if self.target is not self.current else None
         if awaited is not None and awaited is self._overdue and self._pacer is None:
             below = self.current.index + 1 if self.current is not None else 0
@@ -183,7 +182,7 @@ class DownTrack:
         self._overdue = awaited
 
     def _set_standby(self, layers: list[Layer]) -> None:
-        """The present layer needs none: it goes on by itself when its packets come again."""
+        """The current layer needs no standby: it continues when its packets return."""
         layers = [layer for layer in layers if layer is not self.current]
         for layer in self._standby_layers:
             if layer not in layers:
@@ -194,7 +193,7 @@ class DownTrack:
         self._standby_layers = layers
 
     def _switched_to(self, layer: Layer) -> None:
-        """A keyframe of the target or of a layer hoped for has come; better ones still may."""
+        """A keyframe of the target or of a standby layer arrived; better layers stay on standby."""
         for other in self._standby_layers:
             if other.index < layer.index:
                 other.detach(self)
@@ -250,7 +249,7 @@ class DownTrack:
         self.outlet.enter(layer.fanout, packet, seq, offset, vp8)
 
     def _switch_red(self, layer: Layer) -> None:
-        """Repetitions and plain sound have different payload types."""
+        """Switches between RED and plain audio, which have different payload types."""
         red = self.source.red
         if red is not None:
             wanted = self._redundant if layer is red.whole else red.inner
@@ -276,7 +275,7 @@ class DownTrack:
         return guess - timestamp & 0xFFFFFFFF
 
     def forward(self, packet: Packet, seq: int, vp8: Vp8Descriptor | None, now: float) -> None:
-        """One packet of the layer, while there is a pacer; else the relay does it alone."""
+        """One packet of the layer, while there is a pacer; else the fanout does it alone."""
         size = len(packet.payload) - (vp8.size if vp8 is not None else 0)
         self._pace(size, lambda at: self.outlet.forward(packet, seq, vp8, at), now)
 
@@ -290,9 +289,9 @@ class DownTrack:
             self._pacer.push(self, size, send, now)
 
     def pad(self, octets: int, now: float) -> int:
-        """Sends up to `octets` bytes of padding between two pictures, to try the line.
+        """Sends up to `octets` bytes of padding between two frames, as a bandwidth probe.
 
-        Returns what was sent with all headers, zero in the middle of a picture or before any.
+        Returns the bytes sent with all headers; zero in the middle of a frame or before the first.
         """
         sent = 0
         while self._transport_cc and sent < octets and self.outlet.pad(now):
@@ -306,7 +305,7 @@ class DownTrack:
         self._pending_report = ntp, timestamp + self._state.time_offset & 0xFFFFFFFF
 
     def take_report(self, now: float) -> bytes | None:
-        """The sender report that passes the publisher's clock on, if it has told any since."""
+        """The sender report to forward, if the publisher has sent one since the last call."""
         pending, self._pending_report = self._pending_report, None
         if pending is None or not self.packets:
             return None
@@ -332,7 +331,7 @@ class DownTrack:
             times = self._limiter.ask(seq, now, self.round_trip) if size >= 0 else 0
             if times and seq not in self._waiting:
                 self._waiting.add(seq)
-                # A narrow line needs its room for other things.
+                # A limited link has no room for two copies.
                 for _ in range(2 if times >= DUPLICATE_AFTER and self._pacer is None else 1):
                     self._pace(size, lambda at, seq=seq: self._resend(seq, at), now)  # type: ignore[misc]
             if times == KEYFRAME_AFTER and not sound:
@@ -348,11 +347,11 @@ class DownTrack:
                 self._log.repeated(number)
 
     def double(self, now: float) -> None:
-        """Sends what a picture began with once more, before anybody could have missed it."""
+        """Sends the first packets of a video once more, without waiting for a NACK."""
         if self.source.kind != "video" or self.began is None or now - self.began > DUPLICATE_WINDOW:
             return
-        # A narrow line needs its room for other things. Under its own number a copy would look to
-        # the client's feedback like a packet that came out of order.
+        # A limited link has no room for copies. Without RTX a copy would appear in the client's
+        # feedback as a reordered packet.
         if self._pacer is not None or not self._by_rtx:
             return
         following = self._state.last_seq + 1

@@ -1,7 +1,8 @@
-"""One incoming stream to all who take it: renumbering, header extensions, retransmission.
+"""Fan-out of one incoming stream to its subscribers: renumbering, header extensions,
+retransmission.
 
 signaling/native/fanout.c does the same in C; the two must agree to the byte. Each packet is kept
-once, however many take it; per subscriber only its numbers are remembered.
+once, however many subscribers there are; for each subscriber only its numbers are stored.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from signaling.sfu.temporal import Temporal
 from signaling.wire import rtp
 from signaling.wire.rtp import HEADER, Packet
 
-KEEP = 4.0  # seconds a packet can be asked for again: a few round trips of the slowest lines
+KEEP = 4.0  # seconds a packet can be asked for again: a few round trips of the slowest links
 MAX_PACKET = 1500  # bytes of an RTP packet; what is larger cannot leave
 SEGMENTS = 8  # changes of layer across which retransmission works
 RATE_WINDOW = 1.0  # seconds over which a stream's bitrate is measured
@@ -23,7 +24,7 @@ OFFSETS = 64  # left out packets whose place is remembered for others that come 
 HEAD = 20  # bytes counted for the RTP header and its extensions in congestion control
 MAX_PASSED = 8  # header extensions copied per packet
 PADDING = 224  # bytes of padding in one packet, a multiple of four below 256
-KEYFRAMES, EVERYTHING = 1, 2  # of `attention`
+KEYFRAMES, EVERYTHING = 1, 2  # values of `intercept`
 
 
 class CachedPacket(NamedTuple):
@@ -74,11 +75,11 @@ class Segment(NamedTuple):
 
 
 class PythonFanout:
-    """The outgoing side of one incoming stream, and its figures.
+    """Forwards one incoming stream to its subscribers, and keeps its statistics.
 
-    `attention` says which packets native code leaves to Python: the beginnings of KEYFRAMES while
-    somebody waits for one, or EVERYTHING. `paced` is the number of takers that `forward` does not
-    serve. `size` packets are kept, a power of two.
+    `intercept` says which packets native code leaves to Python: the first of KEYFRAMES while
+    somebody waits for one, or EVERYTHING. `paced` is the number of subscribers that `forward` does
+    not serve. `size` packets are kept, a power of two.
     """
 
     __slots__ = (
@@ -246,7 +247,7 @@ class PythonOutlet:
         time_offset: int,
         vp8: Vp8Descriptor | None,
     ) -> None:
-        """Takes `relay` from `packet`, whose extended number is `seq`, continuing our numbers."""
+        """Takes `fanout` from `packet`, whose extended number is `seq`, continuing our numbers."""
         self._offsets = [(seq, self.last_seq + 1 - seq)]
         self._highest = seq - 1
         self.time_offset = time_offset

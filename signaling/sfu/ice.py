@@ -1,4 +1,4 @@
-"""One ICE-lite agent (RFC 8445 §2.5): credentials, the path in use, consent by its checks."""
+"""The ICE-lite agent (RFC 8445 §2.5): credentials, candidate pair selection, consent checks."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ MAX_RELAYED = 32
 
 
 class Path(Protocol):
-    """A way to one remote address. `send` never blocks; it drops what does not fit."""
+    """A path to one remote address. `send` never blocks; it drops what does not fit."""
 
     preference: int  # of its kind (RFC 8445 §5.1.2.2)
 
@@ -44,8 +44,8 @@ def _place(key: object) -> tuple[str, int] | None:
 
 
 class IceLite:
-    """The mux calls `checked` for each authenticated request, `on_media` and `on_record` for what
-    follows; `records` is the wire under DTLS."""
+    """The mux calls `checked` for each authenticated STUN request, `on_media` for SRTP and
+    `on_record` for DTLS; `records` is the channel under DTLS."""
 
     def __init__(self, forget: Callable[[IceLite], None]) -> None:
         self.credentials: dict[str, str] = {}
@@ -120,7 +120,7 @@ class IceLite:
             self.on_path(pair.path)
 
     def lose(self, key: object) -> None:
-        """An address is the client's no more; if it was in use, the best of the others is."""
+        """Forgets an address of the client; if it was in use, selects the best other one."""
         pair = self.addresses.pop(key, None)
         if pair is None or pair is not self._pair:
             return

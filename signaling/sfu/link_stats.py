@@ -1,4 +1,4 @@
-"""What a line does to packets, from transport-wide feedback: delay, loss, delivered rate. Pure."""
+"""Link statistics from transport-wide feedback: queueing delay, loss, delivered rate. Pure."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ QUEUE_WINDOW = 0.2  # seconds of arrivals over which the smallest delay counts a
 BASE_WINDOW = 15.0  # seconds after which an old smallest delay is forgotten: routes and clocks move
 LOSS_WINDOW = 2.0  # seconds over which loss is counted
 MIN_PACKETS = 20  # packets below which a loss says nothing
-JUMP = 60.0  # seconds by which no line delays
+JUMP = 60.0  # seconds; a larger change of delay is a clock jump
 WRAP = (1 << 24) * 0.064  # seconds after which arrival times begin anew
 
 
@@ -77,7 +77,7 @@ class _Batch:
 
 
 class LinkStats:
-    """Works on sums, batch by batch, so that a busy line costs no more than a quiet one."""
+    """Works on sums, batch by batch, so that a busy link costs no more than a quiet one."""
 
     def __init__(self) -> None:
         self._batches: deque[_Batch] = deque()
@@ -108,7 +108,7 @@ class LinkStats:
         if summary.last is not None:
             self._note_base(summary.quickest, now)
             trip, known = now - summary.sent, self.round_trip
-            # The smallest, which slowly gives way to what has become usual.
+            # The minimum, which slowly rises towards the usual value.
             self.round_trip = trip if known is None else min(trip, known + (trip - known) * 0.02)
 
     def _note_base(self, delay: float, now: float) -> None:
@@ -128,13 +128,13 @@ class LinkStats:
 
     @property
     def least(self) -> float:
-        """The delay of the empty line, with the difference of the two clocks in it."""
+        """The base delay of the link without a queue, including the offset of the two clocks."""
         return self._least
 
     def queue(self) -> float:
-        """Seconds that every packet of the last while had to wait in a queue.
+        """The queueing delay in seconds.
 
-        The smallest delay of a while is looked at, so that jitter is not taken for a queue.
+        It uses the smallest delay of the recent window, so that jitter does not count as a queue.
         """
         quickest = self._quickest()
         if quickest == float("inf") or not self._base:

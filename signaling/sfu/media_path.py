@@ -1,4 +1,4 @@
-"""Which of the two media paths this process takes: native where it was built, else Python."""
+"""Selects the media path of this process: native code where it was built, else Python."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ SETTING = "CHIBO_MEDIA_NATIVE"  # "0" forces the Python path
 
 
 class Fanout(Protocol):
-    """The outgoing side of one incoming stream; its figures are attributes of `state`."""
+    """Forwards one incoming stream to its subscribers; its statistics are in `state`."""
 
     @property
     def state(self) -> Any: ...

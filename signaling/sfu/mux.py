@@ -1,4 +1,5 @@
-"""All peers on one UDP port and one TCP port: STUN finds the peer, its address then names it."""
+"""The port multiplexer: all peers share one UDP and one TCP port. A STUN check identifies the peer;
+later packets are routed by its address."""
 
 from __future__ import annotations
 
@@ -19,11 +20,11 @@ log = logging.getLogger(__name__)
 
 BATCH = 64  # datagrams read per wake-up, so that a flood cannot starve signalling
 MAX_DATAGRAM = 2048
-# A port that wakes us twice within BUSY seconds is not waited at, but looked at. It is waited at
-# again when EMPTY looks in a row have found nothing.
+# A port that wakes us twice within BUSY seconds is polled instead of waited on, until EMPTY polls
+# in a row have found nothing.
 BUSY, EMPTY = 0.004, 4
-# Batches read before anything else has its turn. With one, upkeep and signalling would get most of
-# a full machine, the port would run over, and repairing that is more upkeep still.
+# Batches read before other work runs. With only one, upkeep and signalling would get most of an
+# overloaded machine, the socket buffer would overflow, and the repairs would be more upkeep still.
 MAX_BATCHES = 16
 SO_TIMESTAMPNS = 35  # Linux; Python has no name for it
 
@@ -55,9 +56,9 @@ class Mux:
         self._woken = float("-inf")
         self._empty = 0
         self.polling = PollScheduler()
-        self._due = 0.0  # when the look under way was to begin
+        self._due = 0.0  # when the current poll was due
         self._emptied = clock()
-        self._full = False  # the last look found a whole batch
+        self._full = False  # the last read filled a whole batch
         self._admitted: frozenset[str] | None = None
         media = media_path.media()
         self._native = NativePort(media) if media is not None else None
@@ -89,7 +90,7 @@ class Mux:
         return int(sock.getsockname()[1])
 
     def _wake(self) -> None:
-        """Something has come after a while of nothing."""
+        """A packet has arrived on an idle port: reads it, or switches to polling."""
         sock, now = self._sock, self._clock()
         if sock is None:
             return
@@ -102,7 +103,7 @@ class Mux:
             self._poll()
 
     def _poll(self) -> None:
-        """Reads what has come since the last look, and looks again while there is something."""
+        """Reads what arrived since the last poll, and schedules the next one."""
         sock, count = self._sock, 1
         if sock is None:
             return

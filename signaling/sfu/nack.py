@@ -1,4 +1,4 @@
-"""Which packets of an incoming stream are missing, and when to ask for them again."""
+"""NACK generation: tracks the missing packets of an incoming stream and when to request them."""
 
 from __future__ import annotations
 

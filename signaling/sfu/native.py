@@ -1,4 +1,4 @@
-"""The native media path as Python sees it: sockets, transports, relays and outlets in C.
+"""Python bindings of the native media path: sockets, transports, fanouts and outlets in C.
 
 Same interfaces and same bytes as signaling/sfu/fanout.py.
 """
@@ -24,7 +24,7 @@ Plain = Callable[[bytes, float], None]
 
 
 class KnownStream(NamedTuple):
-    """An incoming stream and its NativeRelay; of redundant sound also the one of the whole form."""
+    """An incoming stream and its NativeFanout; for RED also the fanout of the RED form."""
 
     ssrc: int
     payload_type: int
@@ -92,7 +92,7 @@ class NativeMedia:
     def forward(
         self, fanout: NativeFanout, outlet: Any, packet: Packet, seq: int, now: float
     ) -> None:
-        """A packet that Python has looked at, to one outlet or (NULL) to all of the relay."""
+        """Forwards a packet that Python intercepted, to one outlet or (NULL) to all."""
         extensions = b"".join(
             bytes((number, len(value))) + value
             for number, value in packet.extensions.items()
@@ -145,7 +145,7 @@ class NativeTransport:
         self.on_rtp: Plain = lambda data, now: None
         self.on_rtcp: Plain = lambda data, now: None
         self.waited = 0.0  # seconds that the packet given to `on_rtp` lay in the kernel
-        self.feedback: object = None  # what `state.calm` points into
+        self.feedback: object = None  # what `state.stable` points into
         self._cipher: object = None  # what `state.cipher` points into
         self._streams: Any = None
         self._expected: list[KnownStream] = []  # what `_streams` points into
@@ -248,7 +248,7 @@ class NativePort:
 
 
 class NativeFanout:
-    """The outgoing side of one incoming stream, and its figures."""
+    """Forwards one incoming stream to its subscribers, and keeps its statistics."""
 
     def __init__(self, media: NativeMedia, codec: str, clock_rate: int, size: int) -> None:
         self._media = media

@@ -1,4 +1,4 @@
-"""A subscriber's transport-wide feedback as C sums it up: one packet, or all of a calm while."""
+"""Bindings for summing up transport-wide feedback in C: one packet, or a whole stable period."""
 
 from __future__ import annotations
 
@@ -26,14 +26,14 @@ class NativeFeedback:
             self._transport, transport.feedback = transport.state, self
 
     def read(self, body: bytes, latest: float | None) -> FeedbackSummary | None:
-        """As `SentLog.outcomes` and `summarize` do it; None, and nothing done, if the body is
+        """As `SendHistory.outcomes` and `summarize` do it; None, and nothing done, if the body is
         malformed or the receiver's clock has jumped."""
         summary = self._one
         summary.has_latest, summary.latest = latest is not None, latest or 0.0
         return _summary(summary) if self._read(summary, body, len(body)) else None
 
     def gather(self, ceiling: float, latest: float | None) -> None:
-        """Until `take`, feedback stays in C that tells of no loss and no delay above `ceiling`."""
+        """Until `take`, C absorbs feedback that reports no loss and no delay above `ceiling`."""
         if self._transport is not None:
             summary = self._gathered
             summary.known, summary.has_latest, summary.latest = 0, latest is not None, latest or 0.0

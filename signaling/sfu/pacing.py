@@ -1,4 +1,5 @@
-"""Sends pictures to a narrow line evenly, so that a keyframe is not lost as one burst. Pure."""
+"""The pacer: spreads video over time on a limited link, so that a keyframe is not lost as one
+burst. Pure."""
 
 from __future__ import annotations
 
@@ -6,7 +7,7 @@ from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass
 
-HEADROOM = 1.5  # of the budget: pictures are not to lag behind for want of pace
+HEADROOM = 1.5  # of the budget, so that pacing does not make video lag
 BURST = 0.02  # seconds' worth that may go at once
 LONGEST = 0.6  # seconds a packet may wait at most; the pace is raised beyond that
 

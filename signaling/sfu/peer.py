@@ -1,4 +1,4 @@
-"""One client transport: DTLS, SRTP and data channels over an ICE-lite agent."""
+"""The server's transport to one client: DTLS, SRTP and data channels over an ICE-lite agent."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ class Peer:
         self._data_task: asyncio.Task[None] | None = None
         self.only_gcm = False  # the client is known to take nothing less
         self.connected = False
-        self.secured = False  # DTLS itself stands too: data channels and goodbyes can go
+        self.secured = False  # the DTLS handshake is complete too: data channels can open
         self.closed = False
         self.on_rtp: Callable[[bytes, float], None] = lambda data, now: None
         self.on_rtcp: Callable[[bytes, float], None] = lambda data, now: None
@@ -129,7 +129,7 @@ class Peer:
             self._data_task = asyncio.create_task(self._start_data())
 
     def begin(self, srtp: Srtp) -> None:
-        """Media may flow, under these keys. Told twice where they came early."""
+        """Starts media with these keys. After a False Start it is called twice."""
         if self.connected or self.closed:
             return
         self._srtp = srtp
@@ -257,7 +257,7 @@ class Peer:
             path.send(protected)
 
     async def close(self) -> None:
-        """Says goodbye over DTLS and frees everything. Safe to call twice."""
+        """Closes DTLS and frees everything. Safe to call twice."""
         self.closed = True
         self.connected = False
         self.ice.on_media = None

@@ -1,23 +1,23 @@
-"""When a busy port, and a connection, is looked at again. Pure.
+"""Adaptive polling of a busy media port, and aligned timers for connections. Pure.
 
-What came meanwhile costs one wake-up and leaves together. So it waits for as long as it can and
-still be gone WITHIN its time, which is less where looks come late or take long.
+Packets that arrive between two polls cost one wake-up and leave as one batch. So the interval is as
+long as MAX_LATENCY allows, and shrinks when polls start late or take long.
 """
 
 MAX_LATENCY = (
     0.012  # seconds from a packet's arrival until it has left; receivers buffer 20 ms or more
 )
 SHORTEST = 0.002
-LONGEST = 0.02  # on a full machine: one packet of sound
-HALF_LIFE = 0.25  # seconds after which a slow look counts half
-# Seconds behind that one large room causes by itself. Longer pauses for that would make larger
-# batches, by which we are further behind.
+LONGEST = 0.02  # on an overloaded machine: the length of one audio packet
+HALF_LIFE = 0.25  # seconds after which a slow poll counts half
+# Seconds of lag that one large room causes by itself. Longer intervals for that would make larger
+# batches, and so more lag.
 NORMAL_LAG = 0.01
 
 
 def next_aligned(now: float, interval: float) -> float:
-    """About `interval` from now, and the same for all who ask: the second connection's upkeep
-    finds the code in the processor's cache."""
+    """A time about `interval` from now that is the same for all callers, so that the upkeep of
+    connections runs together and finds its code in the CPU cache."""
     return (int(now / interval + 0.25) + 1) * interval
 
 
@@ -27,15 +27,15 @@ class PollScheduler:
         self._least = SHORTEST
 
     def expect_handshake(self, now: float) -> None:
-        """Somebody is about to shake hands, and would wait at every step."""
+        """Polls quickly for a while: a handshake would wait at each of its steps."""
         self._slowest, self._at = 2 * MAX_LATENCY, now
 
     def set_lag(self, behind: float) -> None:
-        """The process waits so many seconds for a processor anyway."""
+        """Lengthens the shortest interval when the process lags by `behind` seconds anyway."""
         self._least = min(LONGEST, max(SHORTEST, 3 * (behind - NORMAL_LAG)))
 
     def next_delay(self, took: float, now: float) -> float:
-        """After a look that ended `took` seconds after it was due."""
+        """Seconds until the next poll, after one that ended `took` seconds after it was due."""
         self._slowest = max(took, self._slowest * 0.5 ** ((now - self._at) / HALF_LIFE))
         self._at = now
         return max(self._least, MAX_LATENCY - self._slowest)

@@ -1,4 +1,4 @@
-"""What a subscriber asks to get of a picture, and the layer that serves it. Pure."""
+"""A subscriber's preference for one video track, and the simulcast layer that serves it. Pure."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class VideoPreference:
     frames: int = 0
 
     def layer(self, layers: int, sizes: Sequence[tuple[int, int]]) -> int:
-        """The index of the layer wished for, OFF if none."""
+        """The index of the requested layer, OFF if none."""
         if self.disabled:
             return OFF
         top = layers - 1

@@ -1,4 +1,5 @@
-"""Trying whether a line takes more: a short while at a higher rate, padding included. Pure."""
+"""Bandwidth probing: sends at a higher rate for a moment, with padding, and judges the result.
+Pure."""
 
 from __future__ import annotations
 
@@ -16,9 +17,9 @@ GROWTH = 0.03  # seconds the queue may have grown by the end
 
 @dataclass(frozen=True, slots=True)
 class ProbeResult:
-    """`rate` is what arrived, in bit/s; `passed` says that the line took it without a queue.
+    """`rate` is what arrived, in bit/s; `passed` says that no queue built up.
 
-    Not `known`: some feedback came, but what tells of most packets was itself lost.
+    `known` is False when some feedback came, but that for most packets was lost.
     """
 
     passed: bool

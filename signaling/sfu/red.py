@@ -1,7 +1,7 @@
-"""Redundant audio (RFC 2198): each packet repeats the ones before it, so that loss need not matter.
+"""Redundant audio (RED, RFC 2198): each packet repeats the ones before it, which conceals loss.
 
-Whoever takes it gets it while the line loses packets. Everybody else gets plain Opus, in which the
-packets that were lost on the way to us stand again, from the repetitions in the packet after them.
+A subscriber that negotiated RED gets it while its link loses packets. Everybody else gets plain
+Opus, in which packets lost on the uplink are recovered from the redundant blocks that follow them.
 """
 
 from __future__ import annotations
@@ -11,10 +11,10 @@ from typing import Generic, Protocol, TypeVar
 
 from signaling.wire.rtp import Packet, unwrap
 
-MAX_BLOCKS = 8  # repetitions in one packet; browsers send one or two
-LOSSY, CLEAN = 0.03, 0.01  # parts lost from where repetitions begin and below which they end
-CLEAN_DURATION = 10.0  # seconds that a line must have been clean
-MIN_BANDWIDTH = 150_000  # bit/s below which sound without repetitions has to suffice
+MAX_BLOCKS = 8  # redundant blocks in one packet; browsers send one or two
+LOSSY, CLEAN = 0.03, 0.01  # loss from which RED is sent, and below which it stops
+CLEAN_DURATION = 10.0  # seconds that a link must have been clean
+MIN_BANDWIDTH = 150_000  # bit/s below which there is no room for RED
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +26,7 @@ class Block:
 
 
 def unpack(payload: bytes) -> tuple[list[Block], bytes] | None:
-    """The repetitions, oldest first, and the new data; None if the payload is malformed."""
+    """The redundant blocks, oldest first, and the primary data; None if malformed."""
     heads: list[tuple[int, int]] = []
     at = 0
     while True:
@@ -55,14 +55,14 @@ def pack(payload_type: int, data: bytes) -> bytes:
 
 
 class RedPolicy:
-    """Whether a subscriber is to get repetitions: its line loses packets and has room for more."""
+    """Decides whether a subscriber gets RED: its link loses packets and has spare bandwidth."""
 
     def __init__(self) -> None:
         self.on = False
         self._lost_at = 0.0
 
     def update(self, loss: float, budget: float | None, now: float) -> bool:
-        """Takes the part lost lately and the line's budget in bit/s, None if it is wide."""
+        """Takes the recent loss and the link's budget in bit/s, None if it is unlimited."""
         if loss > CLEAN:
             self._lost_at = now
         if budget is not None and budget < MIN_BANDWIDTH:
@@ -75,7 +75,7 @@ class RedPolicy:
 
 
 class Stream(Protocol):
-    """What takes one form of the sound."""
+    """The receiver of one form of the audio."""
 
     ssrc: int | None
 
@@ -90,9 +90,9 @@ S = TypeVar("S", bound=Stream)
 
 
 class RedStream(Generic[S]):
-    """The two forms of one audio stream: `whole` as it comes, and `plain`.
+    """The two forms of one audio stream: `whole` (RED as it arrives) and `plain` (Opus).
 
-    `payload_type` is that of the redundant packets, `inner` that of the data in them.
+    `payload_type` is that of the RED packets, `inner` that of the data in them.
     """
 
     def __init__(self, payload_type: int, inner: int, plain: S, whole: S) -> None:
@@ -106,8 +106,8 @@ class RedStream(Generic[S]):
         if packet.ssrc != self.whole.ssrc:
             self.whole.reset(packet.ssrc)
         if not packet.payload:
-            # Padding, by which browsers try the line, uses up a number of the sound's and says
-            # nothing: it leaves no hole in either form.
+            # Padding, which browsers send as a bandwidth probe, uses a sequence number of the
+            # audio: it must leave no gap in either form.
             self.plain.receive(packet, now)
             self.whole.receive(packet, now)
             return

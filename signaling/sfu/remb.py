@@ -1,4 +1,5 @@
-"""What one subscriber's line can take, from its REMB and loss reports. Pure; times are arguments.
+"""Bandwidth estimation from REMB and receiver reports, for subscribers without transport-wide
+feedback. Pure.
 
 REMB cannot rise far above what is being sent, so it only limits after it has shown congestion;
 from then on the limit is raised step by step, and each step that fails is waited for longer.
@@ -6,7 +7,7 @@ from then on the limit is raised step by step, and each step that fails is waite
 
 from __future__ import annotations
 
-HEAVY_LOSS = 0.1  # above this a line is congested whatever its REMB says
+HEAVY_LOSS = 0.1  # above this a link is congested whatever its REMB says
 STEP = 1.5  # factor by which the limit is raised when trying for more
 FIRST_WAIT = 3.0  # seconds without congestion before the first attempt
 MAX_WAIT = 60.0
@@ -19,7 +20,7 @@ LOW_DURATION = 1.0  # seconds a REMB must stay low: it lags behind when a stream
 
 
 class RembEstimator:
-    """`limit` is the budget in bit/s, None while there is no sign of a narrow line."""
+    """`limit` is the budget in bit/s, None while there is no sign of a limited link."""
 
     def __init__(self) -> None:
         self.limit: float | None = None
@@ -48,7 +49,7 @@ class RembEstimator:
         """A receiver report's loss; at most one reaction per second.
 
         Radio links lose packets at random: sending less does not help there. Only where the REMB,
-        which looks at delay, agrees that the line is full may the limit fall to the very bottom.
+        which looks at delay, agrees that the link is full may the limit fall to the very bottom.
         """
         if fraction > HEAVY_LOSS and now - self._loss_at > 1.0:
             self._loss_at = now
@@ -64,7 +65,7 @@ class RembEstimator:
         self._stable_since = now
 
     def tick(self, now: float) -> None:
-        """Tries for more after a calm while."""
+        """Raises the limit after a period without congestion."""
         if self.limit is None or now - self._stable_since < self._wait:
             return
         if self._raised_at and now - self._raised_at > STABLE_AFTER:

@@ -1,9 +1,9 @@
-"""How a subscriber's requests for lost packets are answered. Pure; times are arguments."""
+"""The rate limit for retransmissions that a subscriber requests by NACK. Pure."""
 
 from __future__ import annotations
 
-INTERVAL = 0.02  # seconds, or half the round trip, between two answers about one packet
-# Packets in so many seconds: a broken client must not amplify.
+INTERVAL = 0.02  # seconds, or half the round trip, between two retransmissions of a packet
+# At most so many packets in so many seconds, so that a broken client cannot amplify traffic.
 MAX_RESENDS, WINDOW = 200, 0.05
 DUPLICATE_AFTER = (
     3  # requests for one packet from which two copies are sent: loss took the former ones
@@ -13,7 +13,7 @@ KEYFRAME_AFTER = 6  # requests after which clients are about to give a packet up
 
 
 class RetransmissionLimiter:
-    """What was asked for lately, at most `kept` packets."""
+    """Remembers the recent NACKs, for at most `kept` packets."""
 
     def __init__(self, kept: int) -> None:
         self._kept = kept
@@ -25,10 +25,10 @@ class RetransmissionLimiter:
         self._note(seq, now, 0)
 
     def ask(self, seq: int, now: float, round_trip: float) -> int:
-        """How many times `seq` was asked for and is to be answered now.
+        """How many times `seq` has been requested, if it is to be retransmitted now.
 
-        0 if the last copy may still be on its way, where more of them would only fill the line, or
-        if too much is asked for.
+        0 if the last copy may still be in flight, where more would only fill the link, or if the
+        rate limit is reached.
         """
         if now - self._since >= WINDOW:
             self._answers, self._since = 0, now

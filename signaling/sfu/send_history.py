@@ -1,4 +1,4 @@
-"""What went out on one transport, by transport-wide number: the sending half of transport-cc.
+"""The send history of one transport by transport-wide sequence number: the sender's half of TWCC.
 
 Source: draft-holmer-rmcat-transport-wide-cc-extensions-01 §2.
 """
@@ -40,8 +40,8 @@ class SendHistory:
     """Numbers every packet of a transport and remembers its size and time.
 
     The three arrays are plain memory so that native code can do what `add` does: `counter[0]` is
-    the next extended number, its low 16 bits go on the wire, its remainder by SIZE is the index
-    of `times` (seconds) and `sizes` (bytes on the line).
+    the next extended number, its low 16 bits go on the wire, its remainder by SIZE is the index of
+    `times` (seconds) and `sizes` (bytes on the link).
     """
 
     __slots__ = ("counter", "sizes", "times")

@@ -1,4 +1,4 @@
-"""Who is speaking, from the audio levels (RFC 6464) in each packet. Pure; times are arguments."""
+"""Active speaker detection from the audio levels (RFC 6464) in each packet. Pure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The keys with which native code encrypts outgoing RTP itself (`native/srtp_encrypt.c`)."""
+"""SRTP key derivation for the native encryption of outgoing RTP (`native/srtp_encrypt.c`)."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ KEY_LABEL, SALT_LABEL = 0, 2  # RFC 3711 §4.3.2
 
 
 def prepare(ffi: Any, state: Any, master: bytes) -> object:
-    """Fills a `seal_t` from AES-GCM's master key and salt, and returns what owns its context.
+    """Fills a `cipher_t` from AES-GCM's master key and salt, and returns what owns its context.
     Where OpenSSL cannot be reached it stays empty, and libsrtp encrypts."""
     openssl = _openssl(ffi)
     if openssl is None or not (made := openssl.EVP_CIPHER_CTX_new()):

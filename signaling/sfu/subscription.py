@@ -1,4 +1,4 @@
-"""One track as one subscriber takes it: what is wished, what is shown, what it would cost."""
+"""One subscriber's subscription to one track: preference, current layer and bandwidth cost."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class Subscription:
     down: DownTrack
     preference: VideoPreference
     sizes: tuple[tuple[int, int], ...]
-    wanted: int = OFF  # the layer wished for
+    wanted: int = OFF  # the requested layer
     paused: bool = False  # as the client was told
     short_since: float | None = None  # since when there has been no bandwidth for it
     shown: Option | None = None
@@ -38,7 +38,7 @@ class Subscription:
         return layer, level if level < len(temporal.shares) - 1 else ALL
 
     def audio_rate(self, now: float) -> float:
-        """bit/s that a track of sound takes on the line; 0 for pictures."""
+        """bit/s that a track of audio takes on the link; 0 for pictures."""
         down, layer = self.down, self.down.audio_layer
         if down.source.kind != "audio" or not down.bound or self.preference.disabled:
             return 0.0
@@ -48,7 +48,7 @@ class Subscription:
         return layer.bitrate + min(AUDIO_HEADERS, layer.bitrate)
 
     def demand(self, wanted: int, speaks: bool, now: float) -> Demand:
-        """What the picture could be sent as on a narrow line, and how much it matters."""
+        """The video's options on a limited link, and its priority."""
         source, preference = self.down.source, self.preference
         layers = [LayerState(la.alive(now), la.steady_rate(now)) for la in source.layers]
         if source.muted:
@@ -56,7 +56,8 @@ class Subscription:
         temporal = self.down.temporal
         level = temporal.level_for(preference.frames) if preference.frames else ALL
         shares = temporal.shares
-        # What browsers send in layers; on a narrow line nothing might ever begin without it.
+        # Browsers send temporal layers with simulcast. Without this guess, video might never start
+        # on a slow link.
         simulcast = source.codec == "vp8" and len(layers) > 1
         guessed = simulcast and len(shares) == 1 and self.down.packets < MEASURED
         if guessed:

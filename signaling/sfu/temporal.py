@@ -1,4 +1,4 @@
-"""Temporal layers of VP8: fewer frames of the same picture, without a new keyframe. Pure."""
+"""VP8 temporal layer selection: lowers the frame rate without a new keyframe. Pure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,5 @@
-"""Published tracks: each incoming layer is received once and handed to those who take it."""
+"""Up tracks: each simulcast layer of a published track is received once and passed to its
+subscribers."""
 
 from __future__ import annotations
 
@@ -17,18 +18,18 @@ from signaling.wire import rtcp
 from signaling.wire.rtp import Packet, unwrap
 
 SILENT = 0.8  # seconds without a packet after which a layer counts as stopped
-# A layer's rate is looked at this often (seconds), with this weight of the newest figure. A camera
-# that hesitates for a moment must not make its large layer look cheap.
+# Smoothing of a layer's bitrate: seconds between samples, and the weight of a rising and a falling
+# one. A camera that stalls for a moment must not make its large layer seem cheap.
 RATE_INTERVAL, RISE, FALL = 0.09, 0.3, 0.02
 KEYFRAME_INTERVAL = 0.5  # seconds between keyframe requests for one layer
-STALE = 30  # packets of sound, 0.6 s, behind the newest: repeating them would only add delay
+STALE = 30  # packets of audio, 0.6 s, behind the newest: repeating them would only add delay
 RING = {"video": 512, "audio": 128}  # packets kept for retransmission: over a second of each
 
 
 class Sink(Protocol):
-    """Who takes a layer. `enter` is called once, at a packet where decoding can begin.
+    """A subscriber of a layer. `enter` is called once, at a packet where decoding can begin.
 
-    From then on its `outlet` gets every packet; those with a `pacer` get it by `forward`.
+    From then on its `outlet` gets every packet; a sink with a `pacer` gets them by `forward`.
     """
 
     @property
@@ -56,7 +57,7 @@ class SenderClock:
 class Layer:
     """One incoming RTP stream: a simulcast layer, or the whole track.
 
-    Its figures are in `relay.state`, because native code updates them too.
+    Its statistics are in `fanout.state`, because native code updates them too.
     """
 
     def __init__(self, track: UpTrack, rid: str, index: int) -> None:
@@ -95,7 +96,7 @@ class Layer:
         return (state.highest, state.timestamp) if state.started else None
 
     def steady_rate(self, now: float) -> float:
-        """The bitrate without its ups and downs, however often it is asked for."""
+        """The smoothed bitrate; the result does not depend on how often it is called."""
         since = now - self._rate_at
         if since >= RATE_INTERVAL:
             self._rate_at = now
@@ -121,7 +122,7 @@ class Layer:
         self._state.intercept = EVERYTHING if whole else KEYFRAMES if waited else 0
 
     def reroute(self, sink: Sink) -> None:
-        """Puts a taker where it belongs: with the relay, or with those whose pictures wait."""
+        """Routes a subscriber through the fanout or, while it is paced, through its pacer."""
         if sink in self._sinks:
             self.fanout.remove(sink.outlet)
             if sink.pacer is None:
@@ -295,7 +296,7 @@ class Layer:
             self._count_paced()
 
     def close(self) -> None:
-        """Nobody takes it any more, and native code leaves what still comes to us."""
+        """Detaches all subscribers; native code leaves further packets to Python."""
         for sink in self._sinks:
             self.fanout.remove(sink.outlet)
         self._sinks, self._waiting, self._standby_sinks = [], [], []
@@ -329,7 +330,7 @@ class UpTrack:
         self.request_keyframes: Callable[[float], None] = lambda now: None
 
     def take_red(self, payload_type: int, inner: int) -> None:
-        """The sender may repeat packets: see `Redundant`."""
+        """Enables redundant audio from the publisher: see `RedStream`."""
         if self.red is None:
             whole = Layer(self, "", 0)
             whole.mute(self._muted)
@@ -362,7 +363,7 @@ class UpTrack:
             changed()
 
     def update(self, now: float) -> None:
-        """To be called ten times a second, whoever takes the track."""
+        """Notifies watchers when layers start or stop. Call ten times a second."""
         alive = self.alive(now)
         if alive != self._alive:
             self._alive = alive

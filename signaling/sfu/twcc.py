@@ -1,4 +1,5 @@
-"""Transport-wide feedback: written to publishers, read from subscribers.
+"""Transport-wide congestion control (TWCC) feedback: encoded for publishers, decoded from
+subscribers.
 
 Source: draft-holmer-rmcat-transport-wide-cc-extensions-01 §3.1.
 """

@@ -1,4 +1,4 @@
-"""What one client sends: finds the layer of each packet, repairs loss, reports back."""
+"""The uplink from one publisher: demultiplexes packets to layers, sends NACK, PLI and reports."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from signaling.wire import rtcp, rtp
 
 REPORT_INTERVAL = 1.0  # seconds between receiver reports
 FEEDBACK_INTERVAL = 0.1  # seconds between reports of arrivals, as browsers send them
-OVERRUN_KEYFRAME_INTERVAL = 4.0  # seconds between requests for a keyframe while our port runs over
+OVERRUN_KEYFRAME_INTERVAL = 4.0  # seconds between keyframe requests while our socket overflows
 MAX_SSRCS = 256  # per client; the largest page sends a dozen
 
 
@@ -53,7 +53,7 @@ class Uplink:
         self._last_ssrc = 0
         self._next_feedback = self._next_report = 0.0
         self.idle_until = 0.0  # before which `tick` has nothing to do
-        self.overrun = False  # our own port loses packets: whatever we ask for, it loses more
+        self.overrun = False  # our socket buffer overflows: NACKs would only cause more loss
 
     def configure(self, sources: Iterable[Source], extensions: dict[str, int]) -> None:
         """Takes over the outcome of a negotiation; learned streams of kept tracks stay."""
@@ -243,7 +243,7 @@ class Uplink:
         blocks = []
         for source in self._sources.values():
             for layer in source.track.layers:
-                layer.steady_rate(now)  # known by the time that a line turns out narrow
+                layer.steady_rate(now)  # known by the time that a link turns out narrow
                 if (block := layer.report_block(now)) is not None:
                     blocks.append(block)
         for at in range(0, len(blocks), 31):

@@ -1,1 +1,2 @@
-"""What the application uses as well: care of connections, who may read figures, overload."""
+"""Code shared by the engine, the application and the recorder: the settings reader, connection
+limits, metrics authentication and overload tracking."""

@@ -1,7 +1,7 @@
-"""Open connections: how long one may take to ask for something, and how many an address may hold.
+"""HTTP connection limits: a header timeout and a maximum for each address (against slowloris).
 
-uvicorn serves them, and waits without end for whoever connects and says nothing, or a little at a
-time; each takes a file of the process, and memory for its encryption.
+uvicorn by itself waits forever for a client that sends nothing, or a little at a time. Each such
+connection takes a file descriptor, and memory for TLS.
 """
 
 from __future__ import annotations
@@ -17,13 +17,12 @@ import h11
 from uvicorn.protocols.http.h11_impl import H11Protocol, RequestResponseCycle
 
 HEADER_TIMEOUT = 30.0  # seconds from connecting, or from a first byte, to the last of the headers
-MAX_PER_ADDRESS = (
-    600  # of one address, live sockets apart: a hundred browsers that open a page at once
-)
+MAX_PER_ADDRESS = 600  # WebSockets not counted: a hundred browsers that open a page at once
 
 
 def network(host: str) -> str:
-    """An address; of IPv6 its network, for whoever has one line there has all 2^64 addresses."""
+    """The key for limits: an IPv4 address, or the /64 network of an IPv6 one, which is one
+    subscriber."""
     try:
         address = ipaddress.ip_address(host.partition("%")[0])
     except ValueError:
@@ -34,7 +33,8 @@ def network(host: str) -> str:
 
 
 class LimitedConnection(H11Protocol):
-    """A connection until it becomes a live socket, of which each sign-in has so many."""
+    """An HTTP connection, limited until it becomes a WebSocket; those are limited for each
+    sign-in."""
 
     header_timeout = HEADER_TIMEOUT
     max_per_address: float = MAX_PER_ADDRESS
@@ -51,13 +51,13 @@ class LimitedConnection(H11Protocol):
         held = self._held[self._address]
         held[self] = None
         if len(held) > self.max_per_address:
-            # Nobody misses a line on which nothing is asked; the newest is one of them.
+            # Closes the oldest idle connection; there always is one, because the newest is idle.
             next(connection for connection in held if connection.waiting).end()
         self._watch()
 
     def data_received(self, data: bytes) -> None:
         if self.conn.their_state is h11.SEND_BODY:
-            self._unwatch()  # the rest of what is refused already may come as slowly as it does
+            self._unwatch()  # the rest of a refused request's body may arrive as slowly as it likes
         super().data_received(data)
         self._watch()
 
@@ -71,7 +71,7 @@ class LimitedConnection(H11Protocol):
 
     @property
     def waiting(self) -> bool:
-        """Nothing is being answered: the next word is the other side's."""
+        """Whether the connection is idle: no response is in progress."""
         cycle: RequestResponseCycle | None = self.cycle
         return cycle is None or cycle.response_complete
 
@@ -80,7 +80,7 @@ class LimitedConnection(H11Protocol):
         self.transport.abort()
 
     def _watch(self) -> None:
-        """A little more of the same headers gives no more time."""
+        """Starts the header timeout; more bytes of the same headers do not extend it."""
         if not self.waiting or self not in self._held.get(self._address, ()):
             self._unwatch()
         elif self._limit is None:
@@ -100,13 +100,13 @@ class LimitedConnection(H11Protocol):
 
 
 class ProxiedConnection(LimitedConnection):
-    """One of a proxy's, which has many and bounds those of strangers itself."""
+    """A connection from a reverse proxy, which has many and limits its own clients."""
 
     max_per_address = float("inf")
 
 
 def raise_file_limit() -> None:
-    """As many as the system lets a process have at all: a shell gives it 1024, sockets included."""
+    """Raises the limit of open files to the hard limit: a shell gives 1024, sockets included."""
     most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     with contextlib.suppress(ValueError, OSError):
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))

@@ -1,4 +1,4 @@
-"""Who may read metrics: with the token that is set, else this machine alone. Pure."""
+"""Authentication for metrics: a bearer token if one is set, else loopback only. Pure."""
 
 from __future__ import annotations
 

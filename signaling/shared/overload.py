@@ -1,6 +1,7 @@
-"""When a process last had pictures recorded smaller for more than a moment. Pure.
+"""Overload tracking: when a process last recorded smaller video for more than a moment. Pure.
 
-Engine and recorder each keep this of themselves and tell the application, which raises the alarm.
+The engine and the recorder each track their own and report it to the application, which raises the
+alert.
 """
 
 MIN_DURATION = 10.0  # seconds; a burst of other work is over sooner

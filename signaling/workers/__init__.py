@@ -1,1 +1,2 @@
-"""Rooms spread over processes: a control process at the public port, workers with the media."""
+"""Multi-process mode: a control process owns the public port, and workers carry the rooms'
+media."""

@@ -1,7 +1,7 @@
-"""The public port: accepts connections, ends TLS, and keeps strangers' costs within bounds.
+"""The acceptor of the public port: accepts connections, terminates TLS, limits pending ones.
 
-Until a connection has shown what it wants it waits here. There are only so many places; when all
-are taken the one who has waited longest goes, so that who dawdles keeps nobody out.
+A connection is pending until it is handed to a worker or closed. When there are too many, the
+oldest is closed, so that slow clients cannot lock others out.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ class Acceptor:
             task.add_done_callback(lambda done: self._waiting.pop(done, None))
 
     def close(self) -> None:
-        """Sends away who still waits. What is being pumped goes on until a worker ends it."""
+        """Closes the pending connections. Proxied TLS ones last until a worker ends them."""
         for task in self._waiting:
             task.cancel()
 
@@ -63,7 +63,7 @@ class Acceptor:
                 connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             await self._serve(connection)
         except (OSError, TimeoutError):
-            pass  # it is gone; nothing is owed
+            pass  # the client is gone
         except Exception:
             log.exception("a connection could not be served")
         finally:
@@ -89,7 +89,7 @@ class Acceptor:
 
 
 async def _pump(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> None:
-    """Passes on what comes, no faster than it is taken; the end of one side ends the other."""
+    """Copies one direction with backpressure; the end of one side closes the other."""
     with contextlib.suppress(OSError):
         while data := await source.read(CHUNK):
             sink.write(data)
@@ -99,7 +99,7 @@ async def _pump(source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> Non
 
 
 async def linger(connection: socket.socket) -> None:
-    """Lets a client read a refusal though it was still sending: at once closed, it might not."""
+    """A lingering close: lets a client that is still sending read the refusal."""
     loop = asyncio.get_running_loop()
     with contextlib.suppress(OSError, TimeoutError):
         connection.shutdown(socket.SHUT_WR)

@@ -1,7 +1,7 @@
-"""What control and a worker say to each other: packets on a socket pair, some with a descriptor.
+"""IPC between the control process and a worker: messages on a socket pair, some with a descriptor.
 
-To the worker go connections (with the bytes that were read of them) and rooms to restore; from
-it comes one message, that it is ready. The end of either process closes the channel.
+The worker receives connections (with the bytes already read from them) and room snapshots. It sends
+one message, that it is ready. The end of either process closes the channel.
 """
 
 from __future__ import annotations

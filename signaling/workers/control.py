@@ -1,4 +1,4 @@
-"""The control process: the public port, and the way from it to each room's worker.
+"""The control process: owns the public port and routes each request to its room's worker.
 
 A WebSocket's connection is handed over to the worker, so that none of its bytes pass here (unless
 TLS has to be ended); RoomService, health and metrics are answered here with the workers' help.
@@ -88,7 +88,7 @@ def _tls(config: MediaConfig) -> ssl.SSLContext | None:
 
 
 class Control:
-    """Attends to one connection after another's first requests."""
+    """Handles the HTTP requests of accepted connections."""
 
     def __init__(self, config: MediaConfig, pool: WorkerPool) -> None:
         self._config, self._pool = config, pool

@@ -1,8 +1,9 @@
-"""A process that has loaded the engine and does nothing but fork: workers are there in moments.
+"""The fork server: a process that has loaded the engine and only forks workers, so they start at
+once.
 
-The control process cannot fork them itself, since it runs an event loop, and starting each anew
-would take half a second and memory of its own for the same code. The nursery dies with the
-control process and the workers with the nursery: the kernel sees to it.
+The control process cannot fork them itself, because it runs an event loop. Starting each one afresh
+would take half a second, and its own memory for the same code. The kernel ends the fork server with
+the control process, and the workers with the fork server.
 """
 
 from __future__ import annotations
@@ -37,14 +38,15 @@ class ForkServer:
         _in_child(lambda: _serve_forks(config, theirs, [self._link, *not_for_workers]), parent)
 
     def fork(self, index: int) -> socket.socket:
-        """A new worker with that index: our end of its channel. Raises OSError if we have died."""
+        """Forks worker `index`; returns our end of its channel. Raises OSError if the server
+        died."""
         ours, theirs = channel.pair()
         with theirs:
             socket.send_fds(self._link, [str(index).encode()], [theirs.fileno()])
         return ours
 
     def close(self) -> None:
-        """Ends the nursery, and by that whatever still runs of its workers."""
+        """Ends the fork server, and with it any worker that still runs."""
         self._link.close()
         with contextlib.suppress(ChildProcessError):
             os.waitpid(self.pid, 0)
@@ -55,7 +57,7 @@ def _serve_forks(config: MediaConfig, link: socket.socket, to_close: list[socket
         sock.close()
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, signal.SIG_IGN)  # control tells each worker, then ends us
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # the kernel buries the workers
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # the kernel reaps the workers
     from signaling.workers.worker import work
 
     gc.freeze()  # the collector would write to pages that all workers share

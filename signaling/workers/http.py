@@ -1,4 +1,5 @@
-"""HTTP/1.1 at the control process: heads and bodies from plain sockets, within bounds.
+"""A minimal HTTP/1.1 server and client on plain sockets, with size and time limits, for the control
+process.
 
 Only h11 parses; what a WebSocket's head was made of is kept, because a worker reads it again.
 """

@@ -1,4 +1,4 @@
-"""Many workers' metrics as one page: each sample says of which worker it is. Pure."""
+"""Merges the workers' Prometheus pages into one, with a `worker` label on each sample. Pure."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
-"""Which worker has which room, and which gets the next one. Pure: times are given, in seconds.
+"""Load balancing: assigns rooms to workers, and gives the restart backoff. Pure; times in seconds.
 
-A room stays where it is until its worker says that it has ended, or is lost.
+A room stays on its worker until the worker reports that it has ended, or the worker is lost.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ STEADY = 10.0  # a worker that lived this long is forked again at once
 
 @dataclass(slots=True)
 class WorkerSlot:
-    """One worker's place: empty, starting or serving."""
+    """One worker's slot: empty, starting or serving."""
 
     index: int
     started: float = -1.0  # -1: empty
@@ -50,7 +50,7 @@ class _Placed:
 
 
 class Placement:
-    """Rooms and seats. The caller forks workers and says what became of them."""
+    """Rooms and worker slots. The caller forks the workers and reports what became of them."""
 
     def __init__(self, workers: int) -> None:
         self.slots = [WorkerSlot(index) for index in range(workers)]

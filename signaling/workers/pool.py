@@ -1,4 +1,5 @@
-"""The workers together: forks them, looks after them, knows who has which room."""
+"""The worker pool: forks workers, runs their health checks, restarts them and routes rooms to
+them."""
 
 from __future__ import annotations
 
@@ -17,9 +18,9 @@ from signaling.workers.worker_handle import WorkerHandle
 
 log = logging.getLogger(__name__)
 
-HEALTH_CHECK_INTERVAL = 1.0  # seconds between looks at a worker's load and rooms
+HEALTH_CHECK_INTERVAL = 1.0  # seconds between polls of a worker's load and rooms
 STUCK_AFTER = 10.0  # a worker that has not answered for so long is replaced
-STOP_SECONDS = 2.5  # for the workers' farewell
+STOP_SECONDS = 2.5  # for the workers to disconnect their clients
 
 
 class WorkerPool:
@@ -46,12 +47,12 @@ class WorkerPool:
         self._monitoring = asyncio.create_task(self._monitor())
 
     async def stop(self) -> None:
-        """Lets the workers say goodbye, then ends whatever is left."""
+        """Stops the workers gracefully, then kills those that are left."""
         self._stopping = True
         if self._monitoring is not None:
             self._monitoring.cancel()
         for worker in list(self._workers.values()):
-            if worker.ready is None:  # has nobody to say goodbye to
+            if worker.ready is None:  # it has no clients yet
                 worker.close()
                 del self._workers[worker.index]
             worker.send_signal(signal.SIGTERM)
@@ -94,7 +95,7 @@ class WorkerPool:
         try:
             sock = self._fork_server.fork(index)
         except OSError:
-            raise SystemExit(1) from None  # no nursery: nobody can ever be replaced
+            raise SystemExit(1) from None  # without the fork server no worker can be replaced
         self.placement.started(index, time.monotonic())
         self._workers[index] = WorkerHandle(index, sock, self._on_ready, self._on_end)
 

@@ -1,4 +1,5 @@
-"""What the control process keeps of rooms, so that a lost worker's are as they were. Pure."""
+"""The control process's store of room state, from which a lost worker's rooms are restored.
+Pure."""
 
 from __future__ import annotations
 
@@ -10,7 +11,7 @@ from livekit.protocol.room import CreateRoomRequest
 from signaling.permissions import Permissions, Revocations
 from signaling.room_snapshot import RoomSnapshot
 
-PERMISSIONS_PER_MESSAGE = 200  # so that one stays far below what a channel takes
+PERMISSIONS_PER_MESSAGE = 200  # keeps a snapshot far below the channel's message size
 
 
 class RoomStore:

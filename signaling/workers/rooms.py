@@ -1,4 +1,4 @@
-"""RoomService at the control process: each call goes to the room's worker, or to all of them."""
+"""The RoomService proxy of the control process: sends each call to the room's worker, or to all."""
 
 from __future__ import annotations
 

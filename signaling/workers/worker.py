@@ -1,4 +1,4 @@
-"""One worker: today's engine, but its connections come from the control process."""
+"""A worker process: an engine whose connections are handed over by the control process."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def worker_config(config: MediaConfig, index: int) -> MediaConfig:
 
 
 def work(config: MediaConfig, index: int, link: socket.socket) -> None:
-    """Serves what comes over `link` until SIGTERM, or at once no more when control is gone."""
+    """Serves connections from `link` until SIGTERM; exits at once if the control process dies."""
     own = worker_config(config, index)
     app = create_app(own)
     app.router.routes.append(Route("/load", load))
@@ -102,7 +102,7 @@ class WorkerServer(Server):
 
 
 async def load(request: Request) -> Response:
-    """What control needs to know to place rooms, forget those that have ended, tell of overload."""
+    """The health check: CPU time, rooms and overload, which the control process polls."""
     engine = cast(Engine, request.app.state.engine)
     ago = engine.overload.ago(engine.clock())
     return JSONResponse({"cpu": time.process_time(), "rooms": list(engine.rooms), "overload": ago})

@@ -1,4 +1,4 @@
-"""One worker as the control process holds it: its channel, and requests to it."""
+"""The control process's handle on one worker: its channel, and HTTP requests to it."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ RESPONSE_TIMEOUT = 5.0
 
 
 class WorkerHandle:
-    """From fork to death, which `on_end` tells. Methods raise OSError when it is too late."""
+    """Lives from the fork until `on_end`. Methods raise OSError once the worker has died."""
 
     def __init__(
         self,

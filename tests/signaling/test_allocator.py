@@ -1,4 +1,4 @@
-"""How a line's budget is divided among pictures."""
+"""Bandwidth allocation among video tracks."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a viewer sees and hears on bad lines, in virtual time with seeds: Downlink as it is."""
+"""What a viewer sees and hears on bad links: the real Downlink, in virtual time with seeds."""
 
 from __future__ import annotations
 

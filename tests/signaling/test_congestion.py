@@ -1,4 +1,4 @@
-"""The budget from transport-wide feedback alone; lines and viewers are in test_bad_lines."""
+"""Bandwidth estimation from transport-wide feedback; whole links are in test_bad_links."""
 
 from signaling.sfu.congestion import BandwidthEstimator
 from signaling.sfu.link_stats import FeedbackSummary

@@ -1,4 +1,4 @@
-"""Which layer a subscriber is given, from its wishes and what its line reports."""
+"""Layer selection from a subscriber's preferences and feedback."""
 
 from __future__ import annotations
 

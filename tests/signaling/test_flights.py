@@ -1,4 +1,4 @@
-"""What of a handshake goes out again unasked."""
+"""Early retransmission of DTLS handshake flights."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Pictures give way while the machine cannot keep up, and come back; sound never does."""
+"""Load shedding reduces video while the machine lags and restores it; audio is never shed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Publisher, engine and subscriber in virtual time, with seeded loss on both lines."""
+"""Publisher, engine and subscriber in virtual time, with seeded loss on both links."""
 
 from __future__ import annotations
 

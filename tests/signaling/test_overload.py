@@ -1,4 +1,4 @@
-"""What engine and recorder tell of their overload."""
+"""Overload tracking of the engine and the recorder."""
 
 from signaling.shared.overload import MIN_DURATION, OverloadTracker
 

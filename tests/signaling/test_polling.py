@@ -1,4 +1,4 @@
-"""Packets wait for company only as long as they are still on time."""
+"""Adaptive polling batches packets only as long as they stay on time."""
 
 import pytest
 

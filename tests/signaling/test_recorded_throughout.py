@@ -1,4 +1,4 @@
-"""However the steps of a full machine follow each other, a camera that obeys is recorded whole."""
+"""A camera that follows dynacast is recorded without gaps at any sequence of shedding levels."""
 
 import random
 from itertools import pairwise

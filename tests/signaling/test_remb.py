@@ -1,4 +1,4 @@
-"""The budget for clients that report by REMB and receiver reports only."""
+"""Bandwidth estimation for clients that send only REMB and receiver reports."""
 
 import itertools
 

@@ -1,4 +1,4 @@
-"""How often a packet is sent again for those who ask for it again and again."""
+"""The rate limit on retransmissions for repeated NACKs."""
 
 from signaling.sfu.retransmission import MAX_RESENDS, RetransmissionLimiter
 

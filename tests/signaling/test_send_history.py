@@ -1,4 +1,4 @@
-"""The numbers of what was sent, and what a receiver may make us believe about them."""
+"""The send history, under honest and hostile feedback."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""However many offers are due at once, media leave between two of them."""
+"""However many offers are due at once, media is forwarded between any two of them."""
 
 from __future__ import annotations
 

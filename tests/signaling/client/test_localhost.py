@@ -1,4 +1,4 @@
-"""Whose certificates our own processes believe."""
+"""Which connections of our own processes skip the certificate check."""
 
 import asyncio
 import ssl

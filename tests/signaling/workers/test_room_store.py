@@ -1,4 +1,4 @@
-"""What control keeps of rooms, its way to a worker, and what it means there."""
+"""The control process's room store, and restoring its snapshots on a worker."""
 
 import json
 
