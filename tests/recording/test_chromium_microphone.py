@@ -106,12 +106,12 @@ def told(effects: list[Effect], packets: list[Sent]) -> None:
     assert (close.start_ns - EPOCH) / MS == pytest.approx(packets[0].ms + 30, abs=25)
 
 
-def test_nothing_is_told_as_lost_that_came_through_our_engine() -> None:
+def test_nothing_is_reported_as_lost_that_came_through_our_engine() -> None:
     packets = trace()
     told(recorded(forwarded(packets)), packets)
 
 
-def test_nothing_of_steady_sound_is_told_as_lost_whoever_leaves_the_padding_out() -> None:
+def test_nothing_of_steady_sound_is_reported_as_lost_whoever_leaves_the_padding_out() -> None:
     """Where a pause of the sender meets missing numbers nobody can say more than that."""
     packets = trace()
     sound = [one for one in packets if not one.padding]

@@ -78,7 +78,7 @@ async def line(
         await member.stop()
 
 
-async def test_what_a_bad_line_drops_is_asked_for_and_comes(line: BadLine) -> None:
+async def test_what_a_bad_link_drops_is_asked_for_and_comes(line: BadLine) -> None:
     async with asyncio.timeout(90):
         await line.enough.wait()
     # LiveKit answers a request three times at most, so one packet may be lost for good.

@@ -197,7 +197,7 @@ def test_a_picture_that_does_not_decode_is_no_evidence(
         assert disk.apply(effects).keys() == vouched
 
 
-def test_a_sealed_segment_is_only_readable_with_the_key(asset: Path, tmp_path: Path) -> None:
+def test_an_encrypted_segment_is_only_readable_with_the_key(asset: Path, tmp_path: Path) -> None:
     identity = x25519.Identity.generate()
     disk = SessionDisk(tmp_path, "s1", "room", str(identity.to_public()))
     disk.open()

@@ -293,7 +293,7 @@ def test_a_device_whose_clock_stops_with_it_is_a_gap_too(flash_and_beep: tuple[P
     assert sum(c.packets for c in stage.closes()) == stage.publication.packets
 
 
-def test_sound_that_the_line_held_back_is_late_and_not_missing(
+def test_sound_that_the_link_held_back_is_late_and_not_missing(
     flash_and_beep: tuple[Path, Path],
 ) -> None:
     stage = Stage(flash_and_beep[1])

@@ -41,7 +41,7 @@ def test_fewer_frames_are_cheaper_and_come_before_a_smaller_picture_is_left() ->
     assert [round(o.cost / HEADERS) for o in found] == [60e3, 90e3, 150e3, 300e3, 500e3]
 
 
-def test_a_wished_frame_rate_leaves_upper_levels_out() -> None:
+def test_a_requested_frame_rate_leaves_upper_levels_out() -> None:
     found = options(THREE, 2, (0.4, 0.6, 1.0), 1)
     assert {o.temporal for o in found} == {0, 1}
     assert {o.temporal for o in options(THREE, 2, (1.0,), 1)} == {3}

@@ -18,7 +18,7 @@ def call(seed: int = 1, cameras: int = 1, **line: float) -> Call:
     return made
 
 
-def test_a_good_line_is_never_limited() -> None:
+def test_a_good_link_is_never_limited() -> None:
     good = call()
     good.run(20)
     assert good.layer() == 2
@@ -134,7 +134,7 @@ def test_the_full_picture_is_back_in_nine_seconds_whatever_befalls_a_probe(
 @pytest.mark.parametrize(
     ("rate", "depth", "layer"), [(600_000, 0.5, 1), (1_000_000, 0.2, 1), (300_000, 2.0, 0)]
 )
-def test_a_narrow_line_finds_its_layer_and_keeps_it(
+def test_a_narrow_link_finds_its_layer_and_keeps_it(
     seed: int, rate: float, depth: float, layer: int
 ) -> None:
     narrow = call(seed, rate=rate, depth=depth)
@@ -145,7 +145,7 @@ def test_a_narrow_line_finds_its_layer_and_keeps_it(
     assert narrow.sound_lost(12, 38) < 0.01
 
 
-def test_the_queue_of_a_narrow_line_stays_short_once_it_is_known() -> None:
+def test_the_queue_of_a_narrow_link_stays_short_once_it_is_known() -> None:
     narrow = call(rate=600_000, depth=2.0)
     narrow.run(12)
     narrow.down.longest_queue = 0
@@ -153,7 +153,7 @@ def test_the_queue_of_a_narrow_line_stays_short_once_it_is_known() -> None:
     assert narrow.down.longest_queue < 0.4
 
 
-def test_a_line_that_drops_instead_of_queueing_is_told_from_random_loss() -> None:
+def test_a_link_that_drops_instead_of_queueing_is_told_from_random_loss() -> None:
     policed = call(rate=600_000, depth=0.06)
     policed.run(40)
     budget = policed.downlink.budget(policed.world.now)
@@ -236,7 +236,7 @@ def test_pictures_are_paused_rather_than_all_starved_and_the_speaker_stays() -> 
     assert cell.sound_lost(8, 28) < 0.01
 
 
-def test_a_wished_frame_rate_is_kept_to() -> None:
+def test_a_requested_frame_rate_is_kept_to() -> None:
     calm = call()
     calm.set_preference(VideoPreference(frames=12))
     calm.run(15)
@@ -276,7 +276,7 @@ def test_without_transport_wide_feedback_a_squeeze_is_met_too_and_tried_ever_les
     assert old.changes(10, 50) <= 4, old.picture().layers
 
 
-def test_a_recorder_gets_everything_whatever_its_line_reports() -> None:
+def test_a_recorder_gets_everything_whatever_its_link_reports() -> None:
     recorder = call(loss=0.3)
     recorder.downlink.unlimited = True
     recorder.run(15)

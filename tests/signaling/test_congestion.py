@@ -23,7 +23,7 @@ class Feedback:
             self.line.tick(20, self.now)
 
 
-def test_a_delay_that_stays_when_less_is_sent_does_not_hold_the_line_down() -> None:
+def test_a_delay_that_stays_when_less_is_sent_does_not_hold_the_link_down() -> None:
     feedback = Feedback()
     feedback.run(3, queue=0.0)
     for tenths in range(1, 11):

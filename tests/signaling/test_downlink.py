@@ -74,7 +74,9 @@ class Rig:
         (VideoPreference(disabled=True), OFF),
     ],
 )
-def test_wishes_for_quality_or_size_choose_a_layer(preference: VideoPreference, index: int) -> None:
+def test_preferences_for_quality_or_size_choose_a_layer(
+    preference: VideoPreference, index: int
+) -> None:
     rig = Rig()
     now = rig.run(10, 1)
     assert rig.layer == 2
@@ -84,7 +86,7 @@ def test_wishes_for_quality_or_size_choose_a_layer(preference: VideoPreference, 
     assert rig.layer == (None if index == OFF else index)
 
 
-def test_on_a_narrow_line_pictures_are_chosen_anew_only_when_something_has_changed(
+def test_on_a_narrow_link_pictures_are_chosen_anew_only_when_something_has_changed(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """With sixty members the choice alone would else take half of the engine's time."""
@@ -136,7 +138,9 @@ def test_a_layer_that_begins_when_it_is_asked_for_is_shown_from_its_first_pictur
     assert rig.layer == 2
 
 
-def test_while_the_wished_layer_has_no_keyframe_for_long_a_smaller_one_that_has_is_shown() -> None:
+def test_while_the_requested_layer_has_no_keyframe_for_long_a_smaller_one_that_has_is_shown() -> (
+    None
+):
     rig = Rig()
     rig.downlink.set_preference("TR_v", VideoPreference(quality=0))
     now = rig.run(10, 1)
@@ -160,7 +164,7 @@ def test_a_layer_that_falls_silent_is_replaced_within_a_second_and_taken_again()
     assert rig.layer == 2
 
 
-def test_a_squeezed_line_gets_smaller_layers_then_pauses_and_comes_back() -> None:
+def test_a_squeezed_link_gets_smaller_layers_then_pauses_and_comes_back() -> None:
     rig = Rig()
     now = rig.run(10, 55)  # until it is sure that there are no temporal layers
     for _ in range(40):

@@ -111,7 +111,7 @@ def test_a_clock_that_jumps_is_left_to_python() -> None:
 
 
 @pytest.mark.usefixtures("native_library")
-def test_a_calm_line_costs_python_little_and_is_found_narrow_as_soon(monkeypatch) -> None:
+def test_a_stable_link_costs_python_little_and_is_found_narrow_as_soon(monkeypatch) -> None:
     read, found = {}, {}
     for path in "01":
         monkeypatch.setenv(media_path.SETTING, path)
@@ -127,7 +127,7 @@ def test_a_calm_line_costs_python_little_and_is_found_narrow_as_soon(monkeypatch
 
 
 @pytest.mark.usefixtures("native_library", "setting_kept")
-def test_a_calm_line_keeps_back_no_request_and_no_loss() -> None:
+def test_a_stable_link_keeps_back_no_request_and_no_loss() -> None:
     chance, seen = random.Random(4), []
     transport = NativeTransport(media_path.media(), seen.append, seen.append, plain=True)
     transport.on_rtcp = lambda data, now: seen.append(data)

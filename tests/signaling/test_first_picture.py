@@ -25,7 +25,7 @@ def seconds(call: Call) -> float:
     return call.picture().start + call.picture().layers[0][0] - call.start
 
 
-def test_on_a_long_lossy_line_the_first_picture_does_not_wait_for_repairs() -> None:
+def test_on_a_long_lossy_link_the_first_picture_does_not_wait_for_repairs() -> None:
     calls = [first_picture(seed, 0.15, 0.05) for seed in SEEDS]
     times = sorted(seconds(call) for call in calls)
     # One way, one keyframe request, and a copy in the next round of upkeep.
@@ -42,7 +42,7 @@ def test_the_picture_grows_once_it_is_seen(loss: float, within: float) -> None:
         assert call.layer() == 2, call.picture().layers
 
 
-def test_a_short_line_shows_the_full_picture_at_once() -> None:
+def test_a_short_link_shows_the_full_picture_at_once() -> None:
     call = first_picture(1, 0.02, 0.0)
     assert call.picture().layers[0][1] == 2
     assert seconds(call) < 0.2

@@ -10,7 +10,7 @@ def record(content: int, kind: int = 0) -> bytes:
 
 
 @pytest.mark.parametrize("hello", [1, 2, 3])
-def test_hellos_wait_until_a_short_line_would_have_answered(hello: int) -> None:
+def test_hellos_wait_until_a_short_link_would_have_answered(hello: int) -> None:
     times = flights.resend_delays(record(flights.HANDSHAKE, hello))
     assert min(times) >= 0.05
     assert not flights.finishes(record(flights.HANDSHAKE, hello))

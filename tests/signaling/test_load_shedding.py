@@ -37,7 +37,7 @@ def test_a_moment_of_waiting_takes_nothing_away() -> None:
         assert set(machine.run(1, 0.005)) == {ShedLevel.NONE}
 
 
-def test_pictures_give_way_in_steps_and_all_are_back_ten_seconds_after_a_burst() -> None:
+def test_pictures_are_shed_in_steps_and_all_are_back_ten_seconds_after_a_burst() -> None:
     machine = Machine()
     seen = machine.run(5, 0.2)
     assert [step for step in ShedLevel if step in seen] == list(ShedLevel)
@@ -94,7 +94,7 @@ def test_a_bad_hour_is_not_held_against_the_next_burst() -> None:
     assert machine.run(10, 0.002)[-1] == ShedLevel.NONE
 
 
-def test_rooms_give_way_together_and_grow_in_turn_while_there_is_time() -> None:
+def test_rooms_are_shed_together_and_grow_in_turn_while_there_is_time() -> None:
     machine = Machine()
 
     def small() -> int:
@@ -114,7 +114,7 @@ def test_rooms_give_way_together_and_grow_in_turn_while_there_is_time() -> None:
     assert small() == 0
 
 
-def test_feedback_that_we_left_unread_is_no_dead_line() -> None:
+def test_feedback_that_we_left_unread_is_no_dead_link() -> None:
     line = BandwidthEstimator()
     line.on_summary(FeedbackSummary(1, 1, 0, 100, 0.01, 1.0, 1.0, 1.0), 1.0)
     line.note_local_delay(4.0)
@@ -196,7 +196,7 @@ def test_a_shared_page_does_not_stand_still_while_others_talk_about_it() -> None
 
 
 @pytest.mark.usefixtures("media_path")
-def test_a_line_at_rest_follows_a_new_speaker_and_a_new_wish_at_once() -> None:
+def test_a_link_at_rest_follows_a_new_speaker_and_a_new_preference_at_once() -> None:
     viewer = Viewer()
     downlink = viewer.downlink
     viewer.shown(ShedLevel.SPEAKERS_ONLY)
@@ -223,7 +223,7 @@ def test_a_late_machine_repeats_sound_for_all_and_pictures_for_the_recorder(reco
 
 
 @pytest.mark.usefixtures("media_path")
-def test_the_recorder_gives_way_last_and_keeps_every_picture() -> None:
+def test_the_recorder_is_shed_last_and_keeps_every_picture() -> None:
     viewer = Viewer(recorder=True)
     assert viewer.shown(ShedLevel.SPEAKERS_ONLY) == {"a": 1, "b": 1, "s": 0}
     assert viewer.shown(ShedLevel.LOW_LAYER_ONLY) == {"a": 0, "b": 0, "s": 0}

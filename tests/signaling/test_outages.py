@@ -66,7 +66,7 @@ class Camera:
 
 
 @pytest.mark.parametrize("seed", range(30))
-def test_after_any_outage_the_wished_layer_flows_again(seed: int) -> None:
+def test_after_any_outage_the_requested_layer_flows_again(seed: int) -> None:
     camera = Camera(seed)
     for _ in range(6):
         camera.run(camera.chance.uniform(1, 4))

@@ -5,7 +5,7 @@ import pytest
 from signaling.sfu.polling import LONGEST, MAX_LATENCY, SHORTEST, PollScheduler
 
 
-def test_what_a_look_takes_is_taken_from_the_pauses_after_it() -> None:
+def test_what_a_poll_takes_is_taken_from_the_pauses_after_it() -> None:
     polling = PollScheduler()
     assert polling.next_delay(0.001, 10.0) == pytest.approx(MAX_LATENCY - 0.001)
     assert polling.next_delay(0.015, 10.03) == polling.next_delay(0.001, 10.04) == SHORTEST

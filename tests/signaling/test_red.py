@@ -166,7 +166,7 @@ def test_what_no_repetition_made_good_is_asked_for_while_it_can_still_be_played(
 
 
 @pytest.mark.parametrize("form", [RED, OPUS])
-def test_padding_that_tries_the_line_leaves_no_hole_in_either_form(form: int) -> None:
+def test_padding_that_tries_the_link_leaves_no_hole_in_either_form(form: int) -> None:
     """Chromium numbers its probes as sound, under the payload type of its last packet."""
     room, speech = Room(), Speech()
     for index in range(60):
@@ -251,7 +251,7 @@ def test_repetitions_begin_and_end_on_the_way_as_one_stream() -> None:
     assert again == [mine[-2].seq]  # never an old number under another type
 
 
-def test_repetitions_are_for_lines_that_lose_and_have_room() -> None:
+def test_repetitions_are_for_links_that_lose_and_have_room() -> None:
     repeating = RedPolicy()
     assert not repeating.update(0.02, None, 1.0)
     assert repeating.update(0.05, None, 2.0)

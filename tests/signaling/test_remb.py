@@ -5,7 +5,7 @@ import itertools
 from signaling.sfu.remb import RembEstimator
 
 
-def test_a_line_is_unlimited_until_it_shows_congestion() -> None:
+def test_a_link_is_unlimited_until_it_shows_congestion() -> None:
     estimator = RembEstimator()
     for step in range(100):
         estimator.on_estimate(500_000, 480_000, step / 10)
@@ -34,7 +34,7 @@ def test_heavy_loss_limits_even_where_no_estimate_comes() -> None:
     assert estimator.limit < 1_000_000
 
 
-def test_random_loss_on_a_line_that_is_not_full_never_takes_the_picture_away() -> None:
+def test_random_loss_on_a_link_that_is_not_full_never_takes_the_picture_away() -> None:
     estimator = RembEstimator()
     for second in range(10, 60):
         estimator.on_estimate(400_000, 200_000, second)

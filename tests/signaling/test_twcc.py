@@ -98,7 +98,9 @@ def test_a_feedback_cut_short_is_refused(seed: int, cut: int) -> None:
     assert cut >= len(body) or decode(body[:cut]) is None
 
 
-def test_arrivals_in_native_code_are_told_as_those_in_python(native_library, setting_kept) -> None:
+def test_arrivals_in_native_code_are_reported_as_those_in_python(
+    native_library, setting_kept
+) -> None:
     chance, singly, said = random.Random(3), Arrivals(), []
     client = NativeTransport(media_path.media(), pytest.fail, pytest.fail, plain=True)
     track, uplink = UpTrack("TR_1", "audio", "opus", "", 48000, []), Uplink(1, said.append, client)

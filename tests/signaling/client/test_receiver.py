@@ -49,7 +49,7 @@ def test_the_report_tells_the_loss_since_the_last_report() -> None:
     assert report(receiver, 0).lost == 0
 
 
-def test_the_highest_number_is_told_as_it_came() -> None:
+def test_the_highest_number_is_reported_as_it_came() -> None:
     """Servers take one that begins a cycle up for nonsense."""
     assert int.from_bytes(receiving(65534, 65537).report_block(0)[8:12]) == 65537
 
