@@ -1,7 +1,7 @@
 /** Lines and databases that fail half way: what somebody did is kept, sent again and acknowledged. */
 import { forceCloseDatabase } from 'fake-indexeddb';
 import { afterEach, expect, test, vi } from 'vitest';
-import { get, Refused, sentence } from '../src/lib/api/client';
+import { get, ApiError, errorMessage } from '../src/lib/api/client';
 import type { Ack, Motion } from '../src/lib/api/types';
 import * as disk from '../src/lib/session/disk';
 import { Outbox, type Item } from '../src/lib/session/outbox.svelte';
@@ -80,12 +80,12 @@ test('without a database an act is sent all the same, and its answer counts', as
   expect((await outbox.give('withdraw-floor')).seq).toBe(7);
   expect(ends).toEqual([7, 7]);
   const why = await disk.read('keys', 'a').catch((error: unknown) => error);
-  expect(why).toBeInstanceOf(Refused);
-  expect(sentence(why)).toContain('Trình duyệt không giữ được');
+  expect(why).toBeInstanceOf(ApiError);
+  expect(errorMessage(why)).toContain('Trình duyệt không giữ được');
 });
 
 test('a fault of this page is not blamed on the server', () => {
-  expect(sentence(new TypeError('x.toSorted is not a function'))).not.toContain('Máy chủ');
+  expect(errorMessage(new TypeError('x.toSorted is not a function'))).not.toContain('Máy chủ');
 });
 
 test('of two devices of one member, each shows the ballot that counts', () => {
@@ -118,7 +118,7 @@ test('a page that ends while a ballot is kept leaves no receipt without its ball
   });
   const item = outbox.item('cast-ballot', { ballot: 1 });
   const receipt = { account: 'a1', session: 's1', motion: 'm9', attempt: 1 } as Receipt;
-  await expect(outbox.keep(item, entryOf(receipt))).rejects.toBeInstanceOf(Refused);
+  await expect(outbox.keep(item, entryOf(receipt))).rejects.toBeInstanceOf(ApiError);
   expect(await receiptOf('a1', 's1', { id: 'm9', attempt: 1 })).toBeUndefined();
   vi.restoreAllMocks();
   await outbox.keep(item, entryOf(receipt));

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { Refused } from '../src/lib/api/client';
+import { ApiError } from '../src/lib/api/client';
 import type { Ack } from '../src/lib/api/types';
 import * as disk from '../src/lib/session/disk';
 import { Outbox, type Item } from '../src/lib/session/outbox.svelte';
@@ -25,7 +25,7 @@ class Line {
   }
 }
 
-const lost = () => new Refused('network', 'mất mạng');
+const lost = () => new ApiError('network', 'mất mạng');
 const kept = () => disk.readAll<Item>('outbox');
 
 beforeEach(async () => {
@@ -79,13 +79,13 @@ test('keeps the order of commands while the line is down', async () => {
 });
 
 test('gives up what the server refuses, and says why', async () => {
-  const outbox = new Outbox('s1', 'a1', new Line([new Refused('motion_closed', 'muộn', 409)]));
+  const outbox = new Outbox('s1', 'a1', new Line([new ApiError('motion_closed', 'muộn', 409)]));
   await expect(outbox.give('cast-ballot')).rejects.toThrow('muộn');
   expect(await kept()).toEqual([]);
 });
 
 test('asks again when there are too many requests', async () => {
-  const line = new Line([new Refused('too_many', 'chậm lại', 429)]);
+  const line = new Line([new ApiError('too_many', 'chậm lại', 429)]);
   const outbox = new Outbox('s1', 'a1', line);
   const answer = outbox.give('say', { text: 'x' });
   await vi.waitFor(() => expect(outbox.held).toBe(true));

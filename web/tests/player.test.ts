@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { reach, Refused } from '../src/lib/api/client';
+import { ApiError } from '../src/lib/api/client';
+import { checkFile } from '../src/lib/api/files';
 import type { Recording, TrackListed } from '../src/lib/api/types';
 import { Player } from '../src/routes/dossier/player.svelte';
 import { Reel } from '../src/routes/dossier/reel';
@@ -156,9 +157,9 @@ test('why a file cannot be had is learnt from its own address, by its first byte
     asked.push(init);
     return answers.shift();
   });
-  await reach('/b.webm');
-  await expect(reach('/b.webm')).rejects.toMatchObject({ code: 'step_up_needed' });
-  await expect(reach('/b.webm')).rejects.toBeInstanceOf(Refused);
+  await checkFile('/b.webm');
+  await expect(checkFile('/b.webm')).rejects.toMatchObject({ code: 'step_up_needed' });
+  await expect(checkFile('/b.webm')).rejects.toBeInstanceOf(ApiError);
   expect(asked.map((init) => init.headers)).toEqual(Array(3).fill({ range: 'bytes=0-0' }));
   vi.unstubAllGlobals();
 });

@@ -1,5 +1,5 @@
 /** Who is signed in here, and which installation this is. */
-import { get, post, Refused, useCsrf, whenSignedOut } from './api/client';
+import { get, post, ApiError, useCsrf, whenSignedOut } from './api/client';
 import type { Installation, Me, RoleHeld } from './api/types';
 
 class Self {
@@ -21,11 +21,11 @@ class Self {
   /** Asks the server; throws only when it could not be reached. */
   async load() {
     try {
-      this.take(await get<Me>('/api/me'));
+      this.take(await get('/api/me'));
     } catch (error) {
-      if (!(error instanceof Refused) || error.again) throw error;
+      if (!(error instanceof ApiError) || error.retryable) throw error;
       this.take(null);
-      this.installation ??= await get<Installation>('/api/installation');
+      this.installation ??= await get('/api/installation');
     }
     this.known = true;
   }

@@ -6,7 +6,7 @@ import { base64url, fromBase64url } from '$lib/session/canonical';
 type Options = Record<string, any>;
 
 /** `navigator.credentials.create` in JSON. */
-export async function make({ options }: PasskeyQuestion): Promise<unknown> {
+export async function make({ options }: PasskeyQuestion): Promise<Record<string, unknown>> {
   const { challenge, user, excludeCredentials }: Options = options;
   const publicKey: Options = {
     ...options,
@@ -22,7 +22,7 @@ export async function make({ options }: PasskeyQuestion): Promise<unknown> {
 }
 
 /** `navigator.credentials.get` in JSON. */
-export async function unlock({ options }: PasskeyQuestion): Promise<unknown> {
+export async function unlock({ options }: PasskeyQuestion): Promise<Record<string, unknown>> {
   const { challenge, allowCredentials }: Options = options;
   const publicKey: Options = {
     ...options,

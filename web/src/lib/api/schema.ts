@@ -4821,24 +4821,17 @@ export interface components {
         AddNote: {
             /** Command Id */
             command_id: string;
-            /**
-             * Item
-             * @default null
-             */
-            item: string | null;
-            /**
-             * Person
-             * @default null
-             */
-            person: string | null;
+            /** Item */
+            item?: string | null;
+            /** Person */
+            person?: string | null;
             /** Text */
             text: string;
             /**
              * Kind
-             * @default opinion
              * @enum {string}
              */
-            kind: "opinion" | "reserved" | "task" | "conclusion" | "question" | "reply" | "self_criticism" | "criticism";
+            kind?: "opinion" | "reserved" | "task" | "conclusion" | "question" | "reply" | "self_criticism" | "criticism";
         };
         /**
          * AddressBody
@@ -4908,11 +4901,8 @@ export interface components {
              * @enum {string}
              */
             about: "summary" | "petitions" | "months";
-            /**
-             * Item
-             * @default null
-             */
-            item: string | null;
+            /** Item */
+            item?: string | null;
         };
         /** AgendaItem */
         AgendaItem: {
@@ -4947,21 +4937,12 @@ export interface components {
             title: string;
             /** Minutes */
             minutes: number;
-            /**
-             * Motion
-             * @default null
-             */
-            motion: string | null;
-            /**
-             * Decision
-             * @default ordinary
-             */
-            decision: string;
-            /**
-             * Id
-             * @default null
-             */
-            id: string | null;
+            /** Motion */
+            motion?: string | null;
+            /** Decision */
+            decision?: string;
+            /** Id */
+            id?: string | null;
             /** Contents */
             contents?: ("state_secret" | "discipline" | "personnel" | "election")[];
         };
@@ -5057,21 +5038,12 @@ export interface components {
         AskBody: {
             /** Purpose */
             purpose: string;
-            /**
-             * Session Id
-             * @default
-             */
-            session_id: string;
-            /**
-             * Peer Id
-             * @default
-             */
-            peer_id: string;
-            /**
-             * Cell Id
-             * @default
-             */
-            cell_id: string;
+            /** Session Id */
+            session_id?: string;
+            /** Peer Id */
+            peer_id?: string;
+            /** Cell Id */
+            cell_id?: string;
         };
         /** Audit */
         Audit: {
@@ -5289,11 +5261,8 @@ export interface components {
             name: string;
             /** Committee */
             committee: string;
-            /**
-             * Code
-             * @default
-             */
-            code: string;
+            /** Code */
+            code?: string;
         };
         /** CellCalendar */
         CellCalendar: {
@@ -5537,11 +5506,8 @@ export interface components {
             command_id: string;
             /** Motion */
             motion: string;
-            /**
-             * Despite Disconnected
-             * @default false
-             */
-            despite_disconnected: boolean;
+            /** Despite Disconnected */
+            despite_disconnected?: boolean;
         };
         /** CodeBody */
         CodeBody: {
@@ -5615,11 +5581,8 @@ export interface components {
              * Format: date-time
              */
             starts_at: string;
-            /**
-             * Late Reason
-             * @default null
-             */
-            late_reason: string | null;
+            /** Late Reason */
+            late_reason?: string | null;
         };
         /**
          * CorrectNote
@@ -5639,11 +5602,8 @@ export interface components {
             command_id: string;
             /** Text */
             text: string;
-            /**
-             * By Section
-             * @default false
-             */
-            by_section: boolean;
+            /** By Section */
+            by_section?: boolean;
         };
         /**
          * Correction
@@ -5752,31 +5712,16 @@ export interface components {
          * @description A list of people: pasted, or the bytes of a file of any usual kind in base64.
          */
         CsvBody: {
-            /**
-             * Text
-             * @default
-             */
-            text: string;
-            /**
-             * File
-             * @default
-             */
-            file: string;
-            /**
-             * Kind
-             * @default null
-             */
-            kind: ("official" | "probationary") | null;
-            /**
-             * Notes Shown
-             * @default false
-             */
-            notes_shown: boolean;
-            /**
-             * Without Wrong
-             * @default false
-             */
-            without_wrong: boolean;
+            /** Text */
+            text?: string;
+            /** File */
+            file?: string;
+            /** Kind */
+            kind?: ("official" | "probationary") | null;
+            /** Notes Shown */
+            notes_shown?: boolean;
+            /** Without Wrong */
+            without_wrong?: boolean;
         };
         /** CsvLine */
         CsvLine: {
@@ -5971,11 +5916,8 @@ export interface components {
         DeviceKeyBody: {
             /** Spki */
             spki: string;
-            /**
-             * Label
-             * @default
-             */
-            label: string;
+            /** Label */
+            label?: string;
         };
         /**
          * DeviceKeyShown
@@ -6146,11 +6088,8 @@ export interface components {
              * @enum {string}
              */
             act: "hold" | "release" | "ask" | "approve" | "withdraw";
-            /**
-             * Reason
-             * @default
-             */
-            reason: string;
+            /** Reason */
+            reason?: string;
             /**
              * Kind
              * @enum {string}
@@ -6433,11 +6372,8 @@ export interface components {
             command_id: string;
             /** Motion */
             motion: string;
-            /**
-             * Seconds
-             * @default 60
-             */
-            seconds: number;
+            /** Seconds */
+            seconds?: number;
         };
         /** FactorChoice */
         FactorChoice: {
@@ -6570,11 +6506,8 @@ export interface components {
             command_id: string;
             /** Item */
             item: string;
-            /**
-             * Conclusion
-             * @default
-             */
-            conclusion: string;
+            /** Conclusion */
+            conclusion?: string;
         };
         /** Followers */
         Followers: {
@@ -6645,11 +6578,8 @@ export interface components {
              * Format: date
              */
             due: string;
-            /**
-             * Motion
-             * @default null
-             */
-            motion: string | null;
+            /** Motion */
+            motion?: string | null;
         };
         /** Grant */
         Grant: {
@@ -6707,10 +6637,9 @@ export interface components {
             key: string;
             /**
              * Wish
-             * @default look
              * @enum {string}
              */
-            wish: "look" | "ask" | "leave";
+            wish?: "look" | "ask" | "leave";
         };
         /** GuestScreen */
         GuestScreen: {
@@ -6793,43 +6722,22 @@ export interface components {
          * @description What the upper committee gets.
          */
         HandedTranscript: {
-            /**
-             * Title
-             * @default
-             */
-            title: string;
-            /**
-             * Cell Name
-             * @default
-             */
-            cell_name: string;
-            /**
-             * Recognisers
-             * @default []
-             */
-            recognisers: string[];
-            /**
-             * Items
-             * @default {}
-             */
-            items: {
+            /** Title */
+            title?: string;
+            /** Cell Name */
+            cell_name?: string;
+            /** Recognisers */
+            recognisers?: string[];
+            /** Items */
+            items?: {
                 [key: string]: string;
             };
-            /**
-             * Roster
-             * @default []
-             */
-            roster: string[];
-            /**
-             * Utterances
-             * @default []
-             */
-            utterances: components["schemas"]["Utterance"][];
-            /**
-             * Unread
-             * @default 0
-             */
-            unread: number;
+            /** Roster */
+            roster?: string[];
+            /** Utterances */
+            utterances?: components["schemas"]["Utterance"][];
+            /** Unread */
+            unread?: number;
         };
         /**
          * Handover
@@ -6968,11 +6876,8 @@ export interface components {
             revision: number;
             /** Version */
             version: number;
-            /**
-             * Reason
-             * @default
-             */
-            reason: string;
+            /** Reason */
+            reason?: string;
         };
         /** IssuedDocument */
         IssuedDocument: {
@@ -7119,11 +7024,8 @@ export interface components {
              * @enum {string}
              */
             act: "hold" | "release" | "ask" | "approve" | "withdraw";
-            /**
-             * Reason
-             * @default
-             */
-            reason: string;
+            /** Reason */
+            reason?: string;
         };
         /**
          * Keepings
@@ -7212,11 +7114,8 @@ export interface components {
             command_id: string;
             /** Text */
             text: string;
-            /**
-             * Person
-             * @default null
-             */
-            person: string | null;
+            /** Person */
+            person?: string | null;
         };
         /** MarkAbsent */
         MarkAbsent: {
@@ -7226,11 +7125,8 @@ export interface components {
             person: string;
             /** With Reason */
             with_reason: boolean;
-            /**
-             * Reason
-             * @default
-             */
-            reason: string;
+            /** Reason */
+            reason?: string;
         };
         /** MarkInRoom */
         MarkInRoom: {
@@ -7238,11 +7134,8 @@ export interface components {
             command_id: string;
             /** Person */
             person: string;
-            /**
-             * All Along
-             * @default false
-             */
-            all_along: boolean;
+            /** All Along */
+            all_along?: boolean;
         };
         /**
          * MatterOffer
@@ -7366,49 +7259,29 @@ export interface components {
             name: string;
             /** Phone */
             phone: string;
-            /**
-             * Email
-             * @default null
-             */
-            email: string | null;
+            /** Email */
+            email?: string | null;
             /**
              * Kind
              * @enum {string}
              */
             kind: "official" | "probationary";
-            /**
-             * Exempt
-             * @default false
-             */
-            exempt: boolean;
-            /**
-             * Suspended
-             * @default false
-             */
-            suspended: boolean;
-            /**
-             * Detained
-             * @default false
-             */
-            detained: boolean;
+            /** Exempt */
+            exempt?: boolean;
+            /** Suspended */
+            suspended?: boolean;
+            /** Detained */
+            detained?: boolean;
             /**
              * Temporary
-             * @default none
              * @enum {string}
              */
-            temporary: "none" | "elsewhere" | "here";
-            /** @default none */
-            circumstance: components["schemas"]["Circumstance"];
-            /**
-             * Honour
-             * @default
-             */
-            honour: string;
-            /**
-             * Left At
-             * @default null
-             */
-            left_at: string | null;
+            temporary?: "none" | "elsewhere" | "here";
+            circumstance?: components["schemas"]["Circumstance"];
+            /** Honour */
+            honour?: string;
+            /** Left At */
+            left_at?: string | null;
         };
         /** Members */
         Members: {
@@ -7621,11 +7494,8 @@ export interface components {
              * @enum {string}
              */
             standing: "suspended" | "prosecuted" | "as_convened";
-            /**
-             * Since
-             * @default null
-             */
-            since: string | null;
+            /** Since */
+            since?: string | null;
             /** Document */
             document: string;
         };
@@ -7684,16 +7554,10 @@ export interface components {
             token: string;
             /** New Password */
             new_password: string;
-            /**
-             * Name
-             * @default null
-             */
-            name: string | null;
-            /**
-             * Phone
-             * @default null
-             */
-            phone: string | null;
+            /** Name */
+            name?: string | null;
+            /** Phone */
+            phone?: string | null;
         };
         /** OpenPetition */
         OpenPetition: {
@@ -7711,21 +7575,12 @@ export interface components {
             command_id: string;
             /** Motion */
             motion: string;
-            /**
-             * Seconds
-             * @default 120
-             */
-            seconds: number;
-            /**
-             * Why Ordinary
-             * @default null
-             */
-            why_ordinary: string | null;
-            /**
-             * Why Unheard
-             * @default null
-             */
-            why_unheard: string | null;
+            /** Seconds */
+            seconds?: number;
+            /** Why Ordinary */
+            why_ordinary?: string | null;
+            /** Why Unheard */
+            why_unheard?: string | null;
         };
         /**
          * OwnWords
@@ -8086,21 +7941,12 @@ export interface components {
             purpose: components["schemas"]["Purpose"];
             /** Names */
             names?: string[];
-            /**
-             * Seats
-             * @default 0
-             */
-            seats: number;
-            /**
-             * From Above
-             * @default false
-             */
-            from_above: boolean;
-            /**
-             * Of
-             * @default null
-             */
-            of: string | null;
+            /** Seats */
+            seats?: number;
+            /** From Above */
+            from_above?: boolean;
+            /** Of */
+            of?: string | null;
         };
         /** ProposeMotion */
         ProposeMotion: {
@@ -8110,16 +7956,10 @@ export interface components {
             item: string;
             /** Text */
             text: string;
-            /**
-             * Decision
-             * @default ordinary
-             */
-            decision: string;
-            /**
-             * Why Ordinary
-             * @default null
-             */
-            why_ordinary: string | null;
+            /** Decision */
+            decision?: string;
+            /** Why Ordinary */
+            why_ordinary?: string | null;
         };
         /**
          * ProposedKey
@@ -8440,21 +8280,12 @@ export interface components {
             kind: "finding" | "conclusion" | "petition_answer";
             /** Text */
             text: string;
-            /**
-             * Moment
-             * @default null
-             */
-            moment: string | null;
-            /**
-             * Petition
-             * @default
-             */
-            petition: string;
-            /**
-             * Seen
-             * @default []
-             */
-            seen: string[];
+            /** Moment */
+            moment?: string | null;
+            /** Petition */
+            petition?: string;
+            /** Seen */
+            seen?: string[];
         };
         /** ReminderBody */
         ReminderBody: {
@@ -8479,11 +8310,8 @@ export interface components {
         ReplyBody: {
             /** Coming */
             coming: boolean;
-            /**
-             * Reason
-             * @default
-             */
-            reason: string;
+            /** Reason */
+            reason?: string;
         };
         /** ReportReceipt */
         ReportReceipt: {
@@ -8599,11 +8427,8 @@ export interface components {
             command_id: string;
             /** Text */
             text: string;
-            /**
-             * Item
-             * @default null
-             */
-            item: string | null;
+            /** Item */
+            item?: string | null;
         };
         /** Reset */
         Reset: {
@@ -8678,11 +8503,8 @@ export interface components {
             sha256: string;
             /** Accept */
             accept: boolean;
-            /**
-             * Note
-             * @default
-             */
-            note: string;
+            /** Note */
+            note?: string;
         };
         /**
          * ReviewFacts
@@ -8717,16 +8539,10 @@ export interface components {
              * @enum {string}
              */
             outcome: "done" | "ongoing" | "dropped";
-            /**
-             * Result
-             * @default
-             */
-            result: string;
-            /**
-             * Due
-             * @default null
-             */
-            due: string | null;
+            /** Result */
+            result?: string;
+            /** Due */
+            due?: string | null;
         };
         /** RevokeDevice */
         RevokeDevice: {
@@ -8970,11 +8786,8 @@ export interface components {
              * @enum {string}
              */
             stage: "convened" | "waiting" | "open" | "roll_call" | "agenda" | "items" | "concluding" | "minutes" | "recess" | "adjourned" | "closed" | "abandoned";
-            /**
-             * Seq
-             * @default 1
-             */
-            seq: number;
+            /** Seq */
+            seq?: number;
         };
         /** ScoreFacts */
         ScoreFacts: {
@@ -9056,21 +8869,12 @@ export interface components {
          * @description What has failed several times in a row, if anything.
          */
         ScribeTroubles: {
-            /**
-             * Text
-             * @default
-             */
-            text: string;
-            /**
-             * Captions
-             * @default
-             */
-            captions: string;
-            /**
-             * Starved
-             * @default false
-             */
-            starved: boolean;
+            /** Text */
+            text?: string;
+            /** Captions */
+            captions?: string;
+            /** Starved */
+            starved?: boolean;
         };
         /**
          * SearchBody
@@ -9079,16 +8883,10 @@ export interface components {
         SearchBody: {
             /** Text */
             text: string;
-            /**
-             * Kind
-             * @default null
-             */
-            kind: ("minutes" | "resolution" | "motion" | "opinion" | "task" | "conclusion" | "petition" | "document") | null;
-            /**
-             * Skip
-             * @default 0
-             */
-            skip: number;
+            /** Kind */
+            kind?: ("minutes" | "resolution" | "motion" | "opinion" | "task" | "conclusion" | "petition" | "document") | null;
+            /** Skip */
+            skip?: number;
         };
         /** SearchHit */
         SearchHit: {
@@ -9165,26 +8963,14 @@ export interface components {
             cells: components["schemas"]["Addressee"][];
             /** Title */
             title: string;
-            /**
-             * Text
-             * @default
-             */
-            text: string;
-            /**
-             * Number
-             * @default
-             */
-            number: string;
-            /**
-             * Until
-             * @default null
-             */
-            until: string | null;
-            /**
-             * File
-             * @default
-             */
-            file: string;
+            /** Text */
+            text?: string;
+            /** Number */
+            number?: string;
+            /** Until */
+            until?: string | null;
+            /** File */
+            file?: string;
         };
         /**
          * SessionAccess
@@ -9220,10 +9006,9 @@ export interface components {
             items: components["schemas"]["AgendaItemBody"][];
             /**
              * Kind
-             * @default monthly
              * @enum {string}
              */
-            kind: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group";
+            kind?: "monthly" | "thematic" | "monthly_thematic" | "extraordinary" | "congress" | "committee" | "group";
             /** Participants */
             participants?: string[];
         };
@@ -9679,11 +9464,8 @@ export interface components {
         SpeechSearch: {
             /** Text */
             text: string;
-            /**
-             * Skip
-             * @default 0
-             */
-            skip: number;
+            /** Skip */
+            skip?: number;
         };
         /** SpokenLine */
         SpokenLine: {
@@ -9966,11 +9748,8 @@ export interface components {
             ];
             /** Utterances */
             utterances: components["schemas"]["Recognised"][];
-            /**
-             * Unread
-             * @default 0
-             */
-            unread: number;
+            /** Unread */
+            unread?: number;
         };
         /**
          * UnusualReading
@@ -10044,16 +9823,10 @@ export interface components {
             name: string;
             /** Item */
             item: string | null;
-            /**
-             * Mended
-             * @default null
-             */
-            mended: string | null;
-            /**
-             * Mended By
-             * @default
-             */
-            mended_by: string;
+            /** Mended */
+            mended?: string | null;
+            /** Mended By */
+            mended_by?: string;
         };
         /**
          * Verdict

@@ -1,6 +1,6 @@
 /** One attempt at the media room, and what became of it. */
 import { ConnectionState, DisconnectReason, RoomEvent, type Room } from 'livekit-client';
-import { Refused } from '$lib/api/client';
+import { ApiError } from '$lib/api/client';
 import type { MediaToken } from '$lib/api/types';
 import type { Failure } from './missing';
 
@@ -56,6 +56,6 @@ export async function enter(
 
 /** Who was at fault, as far as it can be known here. */
 export function failureOf({ reason, error }: Ending): Failure {
-  if (error instanceof Refused) return 'application';
+  if (error instanceof ApiError) return 'application';
   return reason === DisconnectReason.USER_REJECTED ? 'refused' : 'unreachable';
 }

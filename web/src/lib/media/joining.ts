@@ -26,5 +26,5 @@ export function recallJoining(session: string): Joining | null {
 
 /** Where the room's token comes from: a fresh one for joining and for coming back. */
 export function tokens(session: string): () => Promise<MediaToken> {
-  return () => post<MediaToken>(`/api/sessions/${session}/media-token`);
+  return () => post(`/api/sessions/${session}/media-token`);
 }

@@ -10,7 +10,7 @@ import {
   type Participant,
   type RemoteTrack,
 } from 'livekit-client';
-import { Refused, sentence } from '$lib/api/client';
+import { ApiError, errorMessage } from '$lib/api/client';
 import type { MediaToken } from '$lib/api/types';
 import type { Line } from '$lib/ui/LineBars.svelte';
 import { options, smallCapture } from './capture';
@@ -268,8 +268,8 @@ export class MediaRoom {
     if (this.#room !== room) return;
     await this.#drop();
     if (this.#left) return;
-    if (error instanceof Refused && !error.again && error.status !== 429) {
-      this.trouble = sentence(error);
+    if (error instanceof ApiError && !error.retryable && error.status !== 429) {
+      this.trouble = errorMessage(error);
       this.state = 'removed';
     } else if (reason === DisconnectReason.PARTICIPANT_REMOVED) this.state = 'removed';
     else if (reason === DisconnectReason.DUPLICATE_IDENTITY) {

@@ -1,10 +1,10 @@
 <!-- The upper committee signs by a key that only the installation vouches for: ask, do not alarm.
      While a session is held its secretary compares; members do so after it, with somebody's help. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
   import { keyChange } from '$texts/vi/key-change';
@@ -15,7 +15,7 @@
   let { live, change }: { live: Live; change: Awaiting } = $props();
 
   const t = texts(keyChange);
-  const acting = new Acting();
+  const confirming = new Action();
   const read = $derived(fingerprint(change.spki));
 
   const view = $derived(live.view);
@@ -25,7 +25,7 @@
       view.me !== (view.secretary ?? view.chair),
   );
 
-  const take = () => acting.run(async () => live.trustAnew(await confirm(change)));
+  const take = () => confirming.run(async () => live.trustAnew(await confirm(change)));
 </script>
 
 {#if later}
@@ -36,8 +36,8 @@
       <span class="print">{fingerprint}</span>
       {t('otherwise')}
       {#snippet action()}
-        <Trouble text={acting.trouble} />
-        <Button small busy={acting.busy} onclick={take}>{t('confirm')}</Button>
+        <ErrorText text={confirming.error} />
+        <Button small busy={confirming.busy} onclick={take}>{t('confirm')}</Button>
       {/snippet}
     </Banner>
   {/await}{/if}

@@ -52,7 +52,7 @@ export async function awaiting(pins: Pins, told: Installation): Promise<Awaiting
 
 /** The owner has compared the fingerprint: from now on this device holds the server to that key. */
 export async function confirm(shown: Awaiting): Promise<Installation> {
-  const told = await get<Installation>('/api/installation');
+  const told = await get('/api/installation');
   // A private window without storage trusts what this visit is told.
   const pins = await pin(told).catch(() => null);
   const found = pins && (await awaiting(pins, told));

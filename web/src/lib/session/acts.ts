@@ -1,5 +1,5 @@
 /** The two acts a member signs: being present, and voting. */
-import { Refused } from '$lib/api/client';
+import { ApiError } from '$lib/api/client';
 import type { Ack, Choice, Motion } from '$lib/api/types';
 import { texts } from '$lib/i18n';
 import { errors } from '$texts/vi/errors';
@@ -15,7 +15,7 @@ const t = texts(errors);
 
 /** Nothing is signed over a history that has changed. */
 export function unbroken(live: Live) {
-  if (live.broken) throw new Refused('history_changed', t('historyChanged'), 400);
+  if (live.broken) throw new ApiError('history_changed', t('historyChanged'), 400);
 }
 
 /** The counter is kept before the signature leaves, so that it can never be used twice. */

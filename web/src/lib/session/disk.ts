@@ -3,7 +3,7 @@
  * keys it trusts.
  */
 
-import { Refused } from '$lib/api/client';
+import { ApiError } from '$lib/api/client';
 import { texts } from '$lib/i18n';
 import { errors } from '$texts/vi/errors';
 
@@ -82,7 +82,7 @@ async function run<T>(stores: Store[], mode: IDBTransactionMode, act: Act<T>): P
     return await once(again, stores, mode, act);
   } catch {
     forget(again);
-    throw new Refused('storage', t('storage'), 400);
+    throw new ApiError('storage', t('storage'), 400);
   }
 }
 

@@ -1,6 +1,6 @@
 /** The device's key for one session: made here, never leaves, certified by the second factor. */
 import { post } from '$lib/api/client';
-import type { DeviceCertificate, SessionView } from '$lib/api/types';
+import type { SessionView } from '$lib/api/types';
 import { base64url, canonicalBytes, sha256, type Json } from './canonical';
 import * as disk from './disk';
 
@@ -57,7 +57,7 @@ export async function certifiedKey(
   const key = kept && !ended ? kept : await makeKey(session, account);
   if (key.certified) return key;
   await keepKey(key);
-  const certificate = await post<DeviceCertificate>(`/api/sessions/${session}/device-keys`, {
+  const certificate = await post(`/api/sessions/${session}/device-keys`, {
     spki: key.spki,
     label: deviceLabel(navigator.userAgent),
   });

@@ -1,6 +1,6 @@
 /** The room's state as the server tells it: one socket, one view, checked against the log. */
-import { get, Refused } from '$lib/api/client';
-import type { Ack, ChainView, EventHeader, Installation, SessionView } from '$lib/api/types';
+import { get, ApiError } from '$lib/api/client';
+import type { Ack, EventHeader, Installation, SessionView } from '$lib/api/types';
 import { texts } from '$lib/i18n';
 import { self } from '$lib/me.svelte';
 import { part } from '$lib/part';
@@ -67,7 +67,7 @@ export class Live {
   constructor(
     readonly session: string,
     readonly account: string,
-    ended?: (item: Item, ack: Ack | null, why?: Refused) => Promise<void>,
+    ended?: (item: Item, ack: Ack | null, why?: ApiError) => Promise<void>,
   ) {
     this.outbox = new Outbox(session, account, { send: (item) => this.#sent(item) }, ended);
   }
@@ -172,10 +172,10 @@ export class Live {
 
   async #ask() {
     try {
-      const view = await get<SessionView>(`/api/sessions/${this.session}/view`);
+      const view = await get(`/api/sessions/${this.session}/view`);
       if (this.#told === null || !this.#socket) this.#show(view);
     } catch (error) {
-      if (error instanceof Refused && !error.again && error.status !== 401) {
+      if (error instanceof ApiError && !error.retryable && error.status !== 401) {
         this.refused = error.message;
       }
     }
@@ -249,7 +249,7 @@ export class Live {
     await this.#trusting;
     const watch = this.#watch;
     if (!watch || this.broken) return;
-    const all = async () => (await get<ChainView>(`/api/sessions/${this.session}/chain`)).headers;
+    const all = async () => (await get(`/api/sessions/${this.session}/chain`)).headers;
     await watch.headers(headers, all);
     await watch.head(view.head);
     await watch.countersigned(view.witnessed);
@@ -268,7 +268,7 @@ export class Live {
     const subject = ballot ? await statementHash(ballot as Json) : item.command_id;
     if (this.#watch && !(await this.#watch.answered(ack, subject))) {
       this.broken = this.#watch.broken;
-      throw new Refused('answer_unsigned', t('answerUnsigned'), 400);
+      throw new ApiError('answer_unsigned', t('answerUnsigned'), 400);
     }
     return ack;
   }

@@ -2,7 +2,7 @@
  * Commands on their way: each is on this device's disk before it is sent, sent again after a drop
  * with the same id, and forgotten only when the server has confirmed or refused it.
  */
-import { post, Refused } from '$lib/api/client';
+import { ApiError, postCommand } from '$lib/api/client';
 import type { Ack } from '$lib/api/types';
 import * as disk from './disk';
 
@@ -25,10 +25,7 @@ const WAITS_MS = [500, 1000, 2000, 4000, 8000];
 
 export const overHttp: Transport = {
   send: (item) =>
-    post<Ack>(`/api/sessions/${item.session}/commands/${item.name}`, {
-      command_id: item.command_id,
-      ...item.body,
-    }),
+    postCommand(item.session, item.name, { command_id: item.command_id, ...item.body }),
 };
 
 interface Waiting {
@@ -54,7 +51,7 @@ export class Outbox {
     readonly account: string,
     readonly transport: Transport = overHttp,
     /** Told of every end, also for commands kept from before a reload. */
-    readonly ended: (item: Item, ack: Ack | null, why?: Refused) => Promise<void> = async () => {},
+    readonly ended: (item: Item, ack: Ack | null, why?: ApiError) => Promise<void> = async () => {},
   ) {}
 
   /** Sends what an earlier page or a dead battery left behind. */
@@ -70,7 +67,7 @@ export class Outbox {
     void this.#run();
   }
 
-  /** Resolves when the server has confirmed it durable; rejects with a `Refused`. */
+  /** Resolves when the server has confirmed it durable; rejects with a `ApiError`. */
   async give(name: string, body: Record<string, unknown> = {}): Promise<Ack> {
     const item = this.item(name, body);
     // Without a disk it is sent all the same; only a reload would forget it.
@@ -139,7 +136,7 @@ export class Outbox {
   async #end(item: Item, ack: Ack | null, error?: unknown) {
     const waiting = this.#waiting.get(item.command_id);
     this.#waiting.delete(item.command_id);
-    await this.ended(item, ack, error instanceof Refused ? error : undefined).catch(() => {});
+    await this.ended(item, ack, error instanceof ApiError ? error : undefined).catch(() => {});
     // What stays is sent again after a reload, and answered as it was now.
     await disk.remove('outbox', item.command_id).catch(() => {});
     this.pending = this.pending.filter((other) => other.command_id !== item.command_id);
@@ -164,6 +161,6 @@ export class Outbox {
  * this page, but it must not hold up for good what comes after.
  */
 const lasting = (why: unknown, failures: number) =>
-  why instanceof Refused
-    ? !why.again && why.status !== 429 && why.status < 500
+  why instanceof ApiError
+    ? !why.retryable && why.status !== 429 && why.status < 500
     : failures >= WAITS_MS.length;

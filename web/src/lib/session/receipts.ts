@@ -1,5 +1,5 @@
 /** What a member keeps of each ballot: shown after sending, and later under "Phiên họp của tôi". */
-import type { Refused } from '$lib/api/client';
+import type { ApiError } from '$lib/api/client';
 import type { Ack, Choice, Motion } from '$lib/api/types';
 import * as disk from './disk';
 import { keepKey, storedKey } from './keys';
@@ -71,7 +71,7 @@ export function sentElsewhere(motion: Motion, known: Receipt | null | undefined)
 }
 
 /** A ballot's command has ended, perhaps one that an earlier page had sent. */
-export async function settle(item: Item, ack: Ack | null, why?: Refused): Promise<void> {
+export async function settle(item: Item, ack: Ack | null, why?: ApiError): Promise<void> {
   if (item.name !== 'cast-ballot') return;
   const all = await receiptsOf(item.account, item.session);
   const receipt = all.find((one) => one.command_id === item.command_id);

@@ -149,7 +149,7 @@ export async function watching(
   const pins = await pinned(told);
   let last = told;
   const renewed = async () => {
-    last = await get<Installation>('/api/installation');
+    last = await get('/api/installation');
     return witnesses(await pinned(last), last);
   };
   // Keys change seldom so: who meets no such change does not fetch the code that shows it.

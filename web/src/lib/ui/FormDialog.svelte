@@ -1,10 +1,10 @@
 <!-- A dialog that asks for something and does one act with it. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import Button from './Button.svelte';
   import Dialog from './Dialog.svelte';
-  import Trouble from './Trouble.svelte';
+  import ErrorText from './ErrorText.svelte';
 
   interface Props {
     title: string;
@@ -14,7 +14,7 @@
     /** Rejects with why it was not done. */
     onact: () => Promise<unknown>;
     onclose: () => void;
-    acting?: Acting;
+    action?: Action;
     wide?: boolean;
     children: Snippet;
   }
@@ -24,7 +24,7 @@
     cancel,
     onact,
     onclose,
-    acting = new Acting(),
+    action = new Action(),
     wide = false,
     children,
   }: Props = $props();
@@ -34,13 +34,13 @@
 <Dialog
   {title}
   {wide}
-  onclose={() => acting.busy || onclose()}
-  onsubmit={() => void acting.run(onact)}
+  onclose={() => action.busy || onclose()}
+  onsubmit={() => void action.run(onact)}
 >
   {@render children()}
-  <Trouble text={acting.trouble} />
+  <ErrorText text={action.error} />
   {#snippet foot()}
     <Button onclick={onclose}>{cancel}</Button>
-    <Button kind="primary" type="submit" busy={acting.busy}>{act}</Button>
+    <Button kind="primary" type="submit" busy={action.busy}>{act}</Button>
   {/snippet}
 </Dialog>

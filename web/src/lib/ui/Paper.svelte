@@ -1,7 +1,8 @@
 <!-- A document as real paper: fetched as HTML, stripped to plain elements, set in Tinos. -->
 <script lang="ts">
-  import { sentence, Refused } from '$lib/api/client';
+  import { getText } from '$lib/api/files';
   import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
   import { desk } from '$texts/vi/desk';
   import { paper } from './paper';
 
@@ -12,28 +13,10 @@
   }
   let { url, label, large = false }: Props = $props();
   const t = texts(desk);
-  let sheet = $state.raw<DocumentFragment | null>(null);
-  let trouble = $state('');
-
-  $effect(() => {
-    const stop = new AbortController();
-    sheet = null;
-    trouble = '';
-    fetch(url, { signal: stop.signal, credentials: 'same-origin' }).then(
-      async (response) => {
-        if (!response.ok) {
-          const problem = (await response.json().catch(() => null)) as { message?: string } | null;
-          trouble = problem?.message ?? t('paper.failed');
-        } else sheet = paper(await response.text());
-      },
-      (error: unknown) => {
-        if (!stop.signal.aborted) {
-          trouble = error instanceof Refused ? sentence(error) : t('paper.failed');
-        }
-      },
-    );
-    return () => stop.abort();
-  });
+  const loaded = resource(() => getText(url).then(paper), { clear: true });
+  const sheet = $derived(loaded.value);
+  /** Only the server's own refusal says more than that the document could not be opened. */
+  const trouble = $derived(loaded.outage ? t('paper.failed') : loaded.error);
 </script>
 
 <!-- Long paper scrolls with the keyboard. -->

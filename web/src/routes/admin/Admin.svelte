@@ -1,13 +1,15 @@
 <!-- The administrator's page, one part at a time. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Alarms } from '$lib/api/types';
+  import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import { go, place } from '$lib/router.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import Tabs from '$lib/ui/Tabs.svelte';
   import { admin } from '$texts/vi/admin';
   import KeepingPart from '../keeping/KeepingPart.svelte';
@@ -16,7 +18,6 @@
   import CellsPart from './CellsPart.svelte';
   import FollowersPart from './FollowersPart.svelte';
   import HealthPart from './HealthPart.svelte';
-  import { Loading } from './loading.svelte';
   import Notices from './Notices.svelte';
   import PeersPart from './PeersPart.svelte';
   import ReadingsPart from './ReadingsPart.svelte';
@@ -53,13 +54,8 @@
   });
   const Shown = $derived(PARTS[part]);
 
-  const alarms = new Loading<Alarms>('/api/admin/alarms');
+  const alarms = resource(() => get('/api/admin/alarms')).poll(30_000);
   const found = $derived(alarms.value?.alarms ?? []);
-  $effect(() => {
-    alarms.load();
-    const timer = setInterval(alarms.load, 30_000);
-    return () => clearInterval(timer);
-  });
 </script>
 
 <svelte:head><title>{t('title')}</title></svelte:head>
@@ -83,6 +79,7 @@
   />
   <div class="panel" role="tabpanel" id="part-{part}" aria-labelledby="part-tab-{part}">
     <h2 class="sr">{t(`tab.${part}`)}</h2>
+    <ErrorText text={alarms.error} />
     {#if part === 'health'}
       <AlarmList alarms={found} />
     {:else if found.length}

@@ -1,18 +1,18 @@
 <!-- Who did what on this server, newest first. -->
 <script lang="ts">
-  import type { Audit } from '$lib/api/types';
+  import { get } from '$lib/api/client';
   import { lookUp, texts } from '$lib/i18n';
   import { clockSeconds, day } from '$lib/i18n/format';
+  import { resource } from '$lib/resource.svelte';
   import Card from '$lib/ui/Card.svelte';
   import { admin } from '$texts/vi/admin';
-  import { Loading } from './loading.svelte';
-  import Part from './Part.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
 
   const t = texts(admin);
-  const audit = new Loading<Audit>('/api/admin/audit');
+  const audit = resource(() => get('/api/admin/audit'));
 </script>
 
-<Part of={audit}>
+<Loaded of={audit}>
   {#snippet children(value)}
     {#if value.lines.length}
       <Card rows>
@@ -45,7 +45,7 @@
       <p class="second">{t('audit.none')}</p>
     {/if}
   {/snippet}
-</Part>
+</Loaded>
 
 <style>
   .scroll {

@@ -4,21 +4,21 @@
   import Plus from '@lucide/svelte/icons/plus';
   import UserCog from '@lucide/svelte/icons/user-cog';
   import Users from '@lucide/svelte/icons/users';
-  import { post, put } from '$lib/api/client';
-  import type { Cell, CellBody, Cells } from '$lib/api/types';
+  import { get, post, put } from '$lib/api/client';
+  import type { Cell, CellBody } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import { admin } from '$texts/vi/admin';
-  import { Loading } from './loading.svelte';
   import FirstSteps from './FirstSteps.svelte';
-  import Part from './Part.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
   import Roles from './Roles.svelte';
 
   const t = texts(admin);
-  const cells = new Loading<Cells>('/api/cells');
+  const cells = resource(() => get('/api/cells'));
   let editing = $state.raw<Cell | 'new' | null>(null);
   let roles = $state.raw<Cell | null>(null);
   let name = $state('');
@@ -38,7 +38,7 @@
     if (editing === 'new') await post('/api/cells', body);
     else if (editing) await put(`/api/cells/${editing.id}`, body);
     editing = null;
-    cells.load();
+    void cells.reload();
   }
 </script>
 
@@ -55,7 +55,7 @@
     {t('cells.add')}
   </Button>
 </div>
-<Part of={cells}>
+<Loaded of={cells}>
   {#snippet children(value)}
     {#if value.cells.length}
       <Rows>
@@ -89,7 +89,7 @@
       <p class="second">{t('cells.none')}</p>
     {/if}
   {/snippet}
-</Part>
+</Loaded>
 {#if editing}
   <FormDialog
     title={editing === 'new' ? t('cell.title.new') : t('cell.title.edit')}
@@ -108,7 +108,7 @@
     cell={roles}
     onclose={() => {
       roles = null;
-      cells.load();
+      void cells.reload();
     }}
   />
 {/if}

@@ -1,14 +1,15 @@
 <!-- Leads a first administrator on, until the cell's secretary can enter and reports have an address. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { get, post } from '$lib/api/client';
-  import type { Cell, Invitation, Member, Members, Peer, Peers } from '$lib/api/types';
+  import type { Cell, Invitation, Member } from '$lib/api/types';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import NextSteps from '$lib/ui/NextSteps.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import InvitationLink from '../convene/InvitationLink.svelte';
   import { administratorsSteps } from '../first-steps';
-  import Proving from '../member/Proving.svelte';
+  import StepUp from '../member/StepUp.svelte';
 
   interface Props {
     cells: readonly Cell[];
@@ -17,23 +18,23 @@
   }
   let { cells, onadd, ongive }: Props = $props();
   const cell = $derived(cells[0]);
-  let found = $state.raw<{ members: Member[]; peers: Peer[] } | null>(null);
+
   let inviting = $state.raw<Member | null>(null);
   let invitation = $state.raw<Invitation | null>(null);
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
 
-  // Without them the page works as ever, so a failure needs no words here.
-  $effect(() => {
-    const members = cell ? get<Members>(`/api/cells/${cell.id}/members`) : { members: [] };
-    Promise.all([members, get<Peers>('/api/admin/peers')]).then(
-      ([{ members }, { peers }]) => (found = { members, peers }),
-      () => {},
-    );
+  const known = resource(async () => {
+    const [{ members }, { peers }] = await Promise.all([
+      cell ? get(`/api/cells/${cell.id}/members`) : { members: [] },
+      get('/api/admin/peers'),
+    ]);
+    return { members, peers };
   });
+  const found = $derived(known.value);
 
   const invite = (member: Member) =>
-    acting.run(async () => {
-      invitation = await post<Invitation>(`/api/members/${member.id}/invitation`);
+    action.run(async () => {
+      invitation = await post(`/api/members/${member.id}/invitation`);
       inviting = member;
     });
   const steps = $derived(
@@ -46,8 +47,8 @@
 </script>
 
 {#if steps}<NextSteps {steps} />{/if}
-<Trouble text={acting.trouble} />
-<Proving {acting} />
+<ErrorText text={action.error || known.error} />
+<StepUp {action} />
 {#if invitation}
   <InvitationLink {invitation} phone={inviting?.phone ?? ''} onclose={() => (invitation = null)} />
 {/if}

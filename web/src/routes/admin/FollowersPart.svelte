@@ -1,25 +1,25 @@
 <!-- Which officers follow which cell, and what others ask to see beside that. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
-  import { put } from '$lib/api/client';
-  import type { CellFollowed, Followers, Grants } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { get, put } from '$lib/api/client';
+  import type { CellFollowed } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import Ticks from '$lib/ui/Ticks.svelte';
   import { access } from '$texts/vi/access';
   import { admin } from '$texts/vi/admin';
-  import Proving from '../member/Proving.svelte';
+  import StepUp from '../member/StepUp.svelte';
   import GrantList from '../officer/GrantList.svelte';
-  import { Loading } from './loading.svelte';
-  import Part from './Part.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
 
   const t = texts(access);
   const common = texts(admin);
-  const followers = new Loading<Followers>('/api/admin/followers');
-  const grants = new Loading<Grants>('/api/admin/grants');
-  const acting = new Acting();
+  const followers = resource(() => get('/api/admin/followers'));
+  const grants = resource(() => get('/api/admin/grants'));
+  const action = new Action({ stepUp: true });
   let changing = $state.raw<CellFollowed | null>(null);
   let chosen = $state<string[]>([]);
 
@@ -29,7 +29,7 @@
       .join(', ') || t('follow.everybody');
 
   function change(cell: CellFollowed) {
-    acting.trouble = '';
+    action.error = '';
     chosen = cell.officers.filter((one) => one.officer).map((one) => one.account_id);
     changing = cell;
   }
@@ -37,12 +37,12 @@
   async function save() {
     const { peer_id, cell_id } = changing!;
     const body = { peer_id, cell_id, officers: chosen };
-    followers.value = await put<Followers>('/api/admin/followers', body);
+    followers.value = await put('/api/admin/followers', body);
     changing = null;
   }
 </script>
 
-<Part of={followers}>
+<Loaded of={followers}>
   {#snippet children(value)}
     <p class="second">{t('follow.help')}</p>
     {#if !value.cells.length}
@@ -62,12 +62,12 @@
         {/each}
       </Rows>
     {/if}
-    {#if changing && !acting.unproven}
+    {#if changing && !action.awaitingStepUp}
       <FormDialog
         title={t('follow.title', { name: changing.name })}
         act={common('save')}
         cancel={common('cancel')}
-        {acting}
+        {action}
         onact={save}
         onclose={() => (changing = null)}
       >
@@ -83,15 +83,15 @@
       </FormDialog>
     {/if}
   {/snippet}
-</Part>
+</Loaded>
 <h3>{t('grant.title')}</h3>
-<Part of={grants}>
+<Loaded of={grants}>
   {#snippet children(value)}
     {#if value.grants.length}
-      <GrantList grants={value} ondecided={grants.load} />
+      <GrantList grants={value} ondecided={grants.reload} />
     {:else}
       <p class="second">{t('grant.none')}</p>
     {/if}
   {/snippet}
-</Part>
-<Proving {acting} />
+</Loaded>
+<StepUp {action} />

@@ -2,39 +2,20 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
+  import { getReadiness } from '$lib/api/health';
   import { lookUp, texts } from '$lib/i18n';
   import { clockSeconds } from '$lib/i18n/format';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import { admin } from '$texts/vi/admin';
   import Checks from '../archive/Checks.svelte';
 
-  interface Health {
-    status: string;
-    checks: Record<string, string>;
-    sign_in?: string;
-  }
   const t = texts(admin);
-  let health = $state.raw<Health | null>(null);
-  let at = $state(new Date());
-  let failed = $state(false);
-
-  async function look() {
-    try {
-      // It answers 503 with the same words when something is missing.
-      const response = await fetch('/readyz');
-      health = (await response.json()) as Health;
-      failed = false;
-    } catch {
-      failed = true;
-    }
-    at = new Date();
-  }
-  $effect(() => {
-    void look();
-    const timer = setInterval(() => void look(), 10_000);
-    return () => clearInterval(timer);
-  });
+  const readiness = resource(async () => ({ ...(await getReadiness()), at: new Date() }));
+  readiness.poll(10_000);
+  const health = $derived(readiness.value);
+  const failed = $derived(!!readiness.error);
 </script>
 
 {#if health}
@@ -43,7 +24,7 @@
       {#if health.status === 'ok' && !failed}<Check size={24} />{t('health.ready')}
       {:else}<TriangleAlert size={24} />{t('health.not_ready')}{/if}
     </p>
-    <p class="meta">{t('health.checked', { time: clockSeconds(at) })}</p>
+    <p class="meta">{t('health.checked', { time: clockSeconds(health.at) })}</p>
     <ul>
       {#each Object.entries(health.checks) as [name, word] (name)}
         <li>
@@ -68,7 +49,7 @@
 {:else}
   <p class="second">{t('loading')}</p>
 {/if}
-<div><Button small kind="quiet" onclick={look}>{t('health.again')}</Button></div>
+<div><Button small kind="quiet" onclick={readiness.reload}>{t('health.again')}</Button></div>
 <Checks />
 
 <style>

@@ -1,23 +1,23 @@
 <!-- Officers and administrators are led past the first page, so their own tells them what it would. -->
 <script lang="ts">
-  import { post } from '$lib/api/client';
-  import type { Notices } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { get, post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { member } from '$texts/vi/member';
-  import { Loading } from './loading.svelte';
 
   const t = texts(member);
-  const told = new Loading<Notices>('/api/me/notices');
-  $effect(() => {
-    if (!self.me?.member_id) return told.follow();
-  });
-  const seen = (id: string) => post(`${told.path}/seen`, { ids: [id] }).then(told.load, () => {});
+  const notices = resource(() => (self.me?.member_id ? null : get('/api/me/notices'))).poll(10_000);
+  const dismissal = new Action();
+  const seen = (id: string) =>
+    dismissal.run(() => post('/api/me/notices/seen', { ids: [id] }).then(notices.reload));
 </script>
 
-{#each told.value?.notices.slice(0, 1) ?? [] as { id, text, link } (id)}
+{#if dismissal.error || notices.outage}<Banner title={dismissal.error || notices.outage} />{/if}
+{#each notices.value?.notices.slice(0, 1) ?? [] as { id, text, link } (id)}
   <Banner title={t('notices')}>
     {text}
     {#snippet action()}

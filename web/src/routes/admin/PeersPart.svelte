@@ -2,30 +2,30 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
-  import { Acting } from '$lib/acting.svelte';
-  import { post } from '$lib/api/client';
-  import type { EnrolmentCode, Peer, Peers } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { get, post } from '$lib/api/client';
+  import type { EnrolmentCode, Peer } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Rows from '$lib/ui/Rows.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { admin } from '$texts/vi/admin';
   import { firstSteps } from '$texts/vi/first-steps';
   import { handover } from '$texts/vi/handover';
-  import Proving from '../member/Proving.svelte';
-  import { Loading } from './loading.svelte';
-  import Part from './Part.svelte';
+  import StepUp from '../member/StepUp.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
 
   const t = texts(admin);
   const first = texts(firstSteps);
   const copies = texts(handover);
-  const peers = new Loading<Peers>('/api/admin/peers');
+  const peers = resource(() => get('/api/admin/peers'));
   let code = $state.raw<EnrolmentCode | null>(null);
   let confirming = $state.raw<Peer | null>(null);
   let judging = $state.raw<Peer | null>(null);
@@ -38,82 +38,82 @@
   let heard = $state('');
   let url = $state('');
   let theirs = $state('');
-  const acting = new Acting();
-  const act = (what: () => Promise<void>) => acting.run(what);
+  const action = new Action({ stepUp: true });
 
   const makeCode = () =>
-    act(async () => {
-      code = await post<EnrolmentCode>('/api/admin/peers/code');
+    action.run(async () => {
+      code = await post('/api/admin/peers/code');
     });
   const enrol = () =>
-    act(async () => {
-      const peer = await post<Peer>('/api/admin/peers', { url: url.trim(), code: theirs.trim() });
+    action.run(async () => {
+      const peer = await post('/api/admin/peers', { url: url.trim(), code: theirs.trim() });
       if (peer.proposed) judge(peer);
       else if (!peer.confirmed) confirming = peer;
       url = theirs = '';
-      peers.load();
+      void peers.reload();
     });
   async function confirm() {
     const { id, fingerprint } = confirming!;
-    await post<Peer>(`/api/admin/peers/${id}/confirm`, { fingerprint });
+    await post(`/api/admin/peers/${id}/confirm`, { fingerprint });
     confirming = null;
-    peers.load();
+    void peers.reload();
   }
 
   function ask(peer: Peer) {
-    acting.trouble = '';
+    action.error = '';
     confirming = peer;
   }
 
   function relocate(peer: Peer) {
-    acting.trouble = '';
+    action.error = '';
     moved = peer.url;
     moving = peer;
   }
 
   async function move() {
-    await post<Peer>(`/api/admin/peers/${moving?.id}/address`, { url: moved.trim() });
+    await post(`/api/admin/peers/${moving?.id}/address`, { url: moved.trim() });
     moving = null;
-    peers.load();
+    void peers.reload();
   }
 
   function askWhy(peer: Peer) {
-    reason = acting.trouble = '';
+    reason = action.error = '';
     removing = peer;
   }
 
   async function remove() {
-    await post<Peer>(`/api/admin/peers/${removing?.id}/removal`, { reason });
+    await post(`/api/admin/peers/${removing?.id}/removal`, { reason });
     removing = null;
-    peers.load();
+    void peers.reload();
   }
 
   function askWhom(peer: Peer) {
-    acting.trouble = '';
+    action.error = '';
     contact = { name: peer.contact, phone: peer.phone };
     naming = peer;
   }
 
   async function name() {
-    await post<Peer>(`/api/admin/peers/${naming?.id}/contact`, contact);
+    await post(`/api/admin/peers/${naming?.id}/contact`, contact);
     naming = null;
-    peers.load();
+    void peers.reload();
   }
 
   function judge(peer: Peer) {
-    heard = acting.trouble = '';
+    heard = action.error = '';
     judging = peer;
   }
 
-  const decide = (how: '' | '/refuse', body?: { fingerprint: string }) =>
-    act(async () => {
-      await post<Peer>(`/api/admin/peers/${judging?.id}/key${how}`, body);
+  const decide = (fingerprint: string | null) =>
+    action.run(async () => {
+      const url = `/api/admin/peers/${judging?.id}/key` as const;
+      await (fingerprint === null ? post(`${url}/refuse`) : post(url, { fingerprint }));
       judging = null;
-      peers.load();
+      void peers.reload();
     });
 </script>
 
-<Part of={peers}>
+<Loaded of={peers}>
   {#snippet children(value)}
     <Card label={t('peers.ours')}>
       <h3>{t('peers.ours')}</h3>
@@ -174,7 +174,7 @@
       </p>
     {/if}
   {/snippet}
-</Part>
+</Loaded>
 <div class="two">
   <Card label={t('peers.code')}>
     <h3>{t('peers.code')}</h3>
@@ -183,7 +183,7 @@
       <p class="code">{code.code}</p>
       <p class="meta">{t('peers.code.until', { time: clock(code.expires_at) })}</p>
     {/if}
-    <Button small busy={acting.busy} onclick={makeCode}>{t('peers.code')}</Button>
+    <Button small busy={action.busy} onclick={makeCode}>{t('peers.code')}</Button>
   </Card>
   <Card label={t('peers.enrol')}>
     <form
@@ -201,19 +201,19 @@
         bind:value={url}
       />
       <Field label={t('peers.enrol.code')} bind:value={theirs} autocomplete="off" />
-      <Button small type="submit" busy={acting.busy}>{t('peers.enrol.send')}</Button>
+      <Button small type="submit" busy={action.busy}>{t('peers.enrol.send')}</Button>
     </form>
   </Card>
 </div>
-{#if !confirming && !judging && !moving && !naming && !removing}<Trouble
-    text={acting.trouble}
+{#if !confirming && !judging && !moving && !naming && !removing}<ErrorText
+    text={action.error}
   />{/if}
-{#if confirming && !acting.unproven}
+{#if confirming && !action.awaitingStepUp}
   <FormDialog
     title={t('peers.confirm.title', { name: confirming.name })}
     act={t('peers.confirm.yes')}
     cancel={t('cancel')}
-    {acting}
+    {action}
     onact={confirm}
     onclose={() => (confirming = null)}
   >
@@ -221,12 +221,12 @@
     <p>{t('peers.confirm.help')}</p>
   </FormDialog>
 {/if}
-{#if moving && !acting.unproven}
+{#if moving && !action.awaitingStepUp}
   <FormDialog
     title={t('peers.move.title', { name: moving.name })}
     act={t('peers.move.yes')}
     cancel={t('cancel')}
-    {acting}
+    {action}
     onact={move}
     onclose={() => (moving = null)}
   >
@@ -239,12 +239,12 @@
     <p>{t('peers.move.help')}</p>
   </FormDialog>
 {/if}
-{#if removing && !acting.unproven}
+{#if removing && !action.awaitingStepUp}
   <FormDialog
     title={t('peers.remove.title', { name: removing.name })}
     act={t('peers.remove')}
     cancel={t('cancel')}
-    {acting}
+    {action}
     onact={remove}
     onclose={() => (removing = null)}
   >
@@ -257,7 +257,7 @@
     title={t('peers.contact.title', { name: naming.name })}
     act={t('peers.contact.yes')}
     cancel={t('cancel')}
-    {acting}
+    {action}
     onact={name}
     onclose={() => (naming = null)}
   >
@@ -271,11 +271,11 @@
     <p>{t('peers.contact.help')}</p>
   </FormDialog>
 {/if}
-{#if judging?.proposed && !acting.unproven}
+{#if judging?.proposed && !action.awaitingStepUp}
   <Dialog
     title={t('peers.new.title', { name: judging.name })}
     onclose={() => (judging = null)}
-    onsubmit={() => decide('', { fingerprint: heard })}
+    onsubmit={() => decide(heard)}
   >
     <p class="meta">{t('peers.new.old')}</p>
     <p class="print">{judging.fingerprint}</p>
@@ -283,14 +283,14 @@
     <p class="print">{judging.proposed.fingerprint}</p>
     <p>{t('peers.new.help')}</p>
     <Field label={t('peers.new.typed')} bind:value={heard} autocomplete="off" />
-    <Trouble text={acting.trouble} />
+    <ErrorText text={action.error} />
     {#snippet foot()}
-      <Button busy={acting.busy} onclick={() => decide('/refuse')}>{t('peers.new.refuse')}</Button>
-      <Button kind="primary" type="submit" busy={acting.busy}>{t('peers.new.accept')}</Button>
+      <Button busy={action.busy} onclick={() => decide(null)}>{t('peers.new.refuse')}</Button>
+      <Button kind="primary" type="submit" busy={action.busy}>{t('peers.new.accept')}</Button>
     {/snippet}
   </Dialog>
 {/if}
-<Proving {acting} />
+<StepUp {action} />
 
 <style>
   .print {

@@ -1,17 +1,18 @@
 <!-- Who read many dossiers in a short time or at night, with the arithmetic. -->
 <script lang="ts">
-  import type { ReadingRecord, UnusualReading, UnusualReadings } from '$lib/api/types';
+  import { get } from '$lib/api/client';
+  import type { UnusualReading, UnusualReadings } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
+  import { resource } from '$lib/resource.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import { access } from '$texts/vi/access';
   import Access from '../dossier/Access.svelte';
-  import { Loading } from './loading.svelte';
-  import Part from './Part.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
 
   const t = texts(access);
-  const readings = new Loading<UnusualReadings>('/api/admin/readings');
-  const searches = new Loading<ReadingRecord>('/api/admin/searches');
+  const readings = resource(() => get('/api/admin/readings'));
+  const searches = resource(() => get('/api/admin/searches'));
 
   const sum = (one: UnusualReading, by: UnusualReadings) =>
     one.kind === 'many'
@@ -43,15 +44,15 @@
 {/snippet}
 
 <p class="second">{t('unusual.help')}</p>
-<Part of={readings}>
+<Loaded of={readings}>
   {#snippet children(value)}
     {@render list(t('unusual.here'), value)}
     {#if value.has_committee}{@render list(t('unusual.committee'), value.committee)}{/if}
   {/snippet}
-</Part>
-<Part of={searches}>
+</Loaded>
+<Loaded of={searches}>
   {#snippet children(record)}{#if record.lines.length}<Access
         title={t('searches')}
         {record}
       />{/if}{/snippet}
-</Part>
+</Loaded>

@@ -1,30 +1,30 @@
 <!-- A forgotten password or lost phone: the secretary asked, the administrator agrees, a link once. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
-  import { post } from '$lib/api/client';
-  import type { Reset, Resets } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { get, post } from '$lib/api/client';
+  import type { Reset } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import Rows from '$lib/ui/Rows.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { admin } from '$texts/vi/admin';
-  import Proving from '../member/Proving.svelte';
-  import { Loading } from './loading.svelte';
-  import Part from './Part.svelte';
+  import StepUp from '../member/StepUp.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
 
   const t = texts(admin);
-  const resets = new Loading<Resets>('/api/admin/resets');
+  const resets = resource(() => get('/api/admin/resets'));
   let done = $state.raw<Reset | null>(null);
   let copied = $state(false);
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
 
   const approve = (reset: Reset) =>
-    acting.run(async () => {
+    action.run(async () => {
       copied = false;
-      done = await post<Reset>(`/api/admin/resets/${reset.id}/approve`);
-      resets.load();
+      done = await post(`/api/admin/resets/${reset.id}/approve`);
+      void resets.reload();
     }, reset.id);
 
   async function copy(link: string) {
@@ -44,8 +44,8 @@
     <span role="status">{copied ? t('resets.copied') : ''}</span>
   </Card>
 {/if}
-<Trouble text={acting.trouble} />
-<Part of={resets}>
+<ErrorText text={action.error} />
+<Loaded of={resets}>
   {#snippet children(value)}
     {#if value.resets.length}
       <Rows>
@@ -70,7 +70,7 @@
               {/if}
             </div>
             {#if !reset.approved_by_administrator}
-              <Button small busy={acting.doing === reset.id} onclick={() => approve(reset)}>
+              <Button small busy={action.running === reset.id} onclick={() => approve(reset)}>
                 {t('resets.approve')}<span class="sr"> {reset.name}</span>
               </Button>
             {/if}
@@ -81,8 +81,8 @@
       <p class="second">{t('resets.none')}</p>
     {/if}
   {/snippet}
-</Part>
-<Proving {acting} />
+</Loaded>
+<StepUp {action} />
 
 <style>
   .link {

@@ -1,31 +1,30 @@
 <!-- Who holds which role in a cell. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import { Acting } from '$lib/acting.svelte';
-  import { put } from '$lib/api/client';
-  import type { Cell, Member, Members } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { get, put } from '$lib/api/client';
+  import type { Cell, Member } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Ticks from '$lib/ui/Ticks.svelte';
   import { admin } from '$texts/vi/admin';
-  import Proving from '../member/Proving.svelte';
-  import { Loading } from './loading.svelte';
-  import Part from './Part.svelte';
+  import StepUp from '../member/StepUp.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
 
   let { cell, onclose }: { cell: Cell; onclose: () => void } = $props();
   const t = texts(admin);
-  const members = new Loading<Members>(untrack(() => `/api/cells/${cell.id}/members`));
+  const members = resource(() => get(`/api/cells/${cell.id}/members`));
   const ROLES = ['secretary', 'deputy', 'officer', 'administrator'] as const;
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
   let changing = $state.raw<Member | null>(null);
   let chosen = $state<(typeof ROLES)[number][]>([]);
 
   async function save() {
     await put(`/api/members/${changing?.id}/roles`, { roles: chosen });
     changing = null;
-    members.load();
+    void members.reload();
   }
   const words = (member: Member) =>
     member.roles.length
@@ -33,15 +32,15 @@
       : t('roles.none');
 </script>
 
-{#if acting.unproven}
-  <Proving {acting} />
+{#if action.awaitingStepUp}
+  <StepUp {action} />
 {:else if changing}
   <FormDialog
     wide
     title={t('roles.of', { name: changing.name })}
     act={t('save')}
     cancel={t('cancel')}
-    {acting}
+    {action}
     onact={save}
     onclose={() => (changing = null)}
   >
@@ -54,7 +53,7 @@
   </FormDialog>
 {:else}
   <Dialog wide title={t('roles.title', { cell: cell.name })} {onclose}>
-    <Part of={members}>
+    <Loaded of={members}>
       {#snippet children(value)}
         <ul>
           {#each value.members.filter((member) => !member.left_at) as member (member.id)}
@@ -67,7 +66,7 @@
                 small
                 kind="quiet"
                 onclick={() => {
-                  acting.trouble = '';
+                  action.error = '';
                   chosen = [...member.roles];
                   changing = member;
                 }}
@@ -78,7 +77,7 @@
           {/each}
         </ul>
       {/snippet}
-    </Part>
+    </Loaded>
     {#snippet foot()}<Button onclick={onclose}>{t('close')}</Button>{/snippet}
   </Dialog>
 {/if}

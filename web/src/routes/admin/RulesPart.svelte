@@ -3,9 +3,11 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
-  import type { RuleListed, RulesInForce } from '$lib/api/types';
+  import { get } from '$lib/api/client';
+  import type { RuleListed } from '$lib/api/types';
   import { lookUp, texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -13,14 +15,13 @@
   import { admin } from '$texts/vi/admin';
   import { finds } from '$lib/i18n/plain';
   import { sure } from '../chair/thresholds.svelte';
-  import { Loading } from './loading.svelte';
-  import Part from './Part.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
   import RulingDialog, { type Paper } from './RulingDialog.svelte';
 
   let { readonly = false }: { readonly?: boolean } = $props();
 
   const t = texts(admin);
-  const rules = new Loading<RulesInForce>('/api/rules');
+  const rules = resource(() => get('/api/rules'));
   let wanted = $state('');
   let deciding = $state.raw<RuleListed | null>(null);
   let paper = $state<Paper>({ issuer: '', number: '', date: '', since: '' });
@@ -33,7 +34,7 @@
       .toSorted((a, b) => Number(sure(a)) - Number(sure(b)));
 </script>
 
-<Part of={rules}>
+<Loaded of={rules}>
   {#snippet children(value)}
     <p>
       <b>{t('rules.version', { version: value.version })}</b>.
@@ -81,7 +82,7 @@
       {/each}
     </Rows>
   {/snippet}
-</Part>
+</Loaded>
 {#if deciding}
   <RulingDialog
     rule={deciding}

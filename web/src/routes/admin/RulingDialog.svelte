@@ -11,7 +11,7 @@
 
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';
   import type { RuleListed, RulesInForce, RulingBody, RulingListed } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -24,7 +24,7 @@
   import When from '$lib/ui/When.svelte';
   import { admin } from '$texts/vi/admin';
   import { dayInWords } from '../convene/agenda';
-  import Proving from '../member/Proving.svelte';
+  import StepUp from '../member/StepUp.svelte';
 
   interface Props {
     rule: RuleListed;
@@ -38,7 +38,7 @@
   }
   let { rule, unsure, aspect, paper = $bindable(), onruled, onclose }: Props = $props();
   const t = texts(admin);
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
   let value = $state(untrack(() => rule.value));
   let ticked = $state(untrack(() => rule.value.split(',').filter(Boolean)));
   let also = $state<string[]>([]);
@@ -69,11 +69,11 @@
       number: paper.number,
       date: paper.date,
     };
-    onruled(await post<RulesInForce>('/api/admin/rulings', body));
+    onruled(await post('/api/admin/rulings', body));
   }
 
   const withdraw = async () =>
-    onruled(await post<RulesInForce>(`/api/admin/rulings/${mistaken?.id}/withdraw`, { reason }));
+    onruled(await post(`/api/admin/rulings/${mistaken?.id}/withdraw`, { reason }));
   const line = (ruling: RulingListed) =>
     t('ruling.line', {
       value: ruling.words,
@@ -82,14 +82,14 @@
     });
 </script>
 
-{#if acting.unproven}
-  <Proving {acting} />
+{#if action.awaitingStepUp}
+  <StepUp {action} />
 {:else if mistaken}
   <FormDialog
     title={t('ruling.withdraw.title')}
     act={t('ruling.withdraw.yes')}
     cancel={t('cancel')}
-    {acting}
+    {action}
     onact={withdraw}
     onclose={() => (mistaken = null)}
   >
@@ -104,7 +104,7 @@
     title={t('ruling.title')}
     act={t('ruling.save')}
     cancel={t('cancel')}
-    {acting}
+    {action}
     onact={decide}
     {onclose}
   >

@@ -1,6 +1,6 @@
 <!-- A report that came back: why, and the addendum that the chair or the secretary writes to it. -->
 <script lang="ts">
-  import { sentence } from '$lib/api/client';
+  import { Action } from '$lib/action.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
@@ -25,22 +25,14 @@
   );
   const whole = $derived(joined(text, answered));
   const open = $derived(answered.find((one) => !one.text.trim()));
-  let trouble = $state('');
-  let busy = $state(false);
+  const action = new Action();
 
-  async function send() {
-    busy = true;
-    trouble = '';
-    try {
+  const send = () =>
+    action.run(async () => {
       await live.give('correct-report', { text: whole, by_section: true });
       answers = [];
       text = '';
-    } catch (error) {
-      trouble = sentence(error);
-    } finally {
-      busy = false;
-    }
-  }
+    });
 </script>
 
 {#if review?.asks}
@@ -48,7 +40,7 @@
     <Banner urgent title={t('returned')}>{t('reason', { note: review.note })}</Banner>
     {#if live.may('correct-report')}
       <p class="second">{t('explain', { version })}</p>
-      <Unsaved when={() => !!whole && !busy} />
+      <Unsaved when={() => !!whole && !action.busy} />
       {#each asked.sections as { name, text: reason }, i (i)}
         <Field
           label={issuing('section.answer', { section: name })}
@@ -57,11 +49,11 @@
           rows={3}
         />
       {/each}
-      <Field label={t('label')} bind:value={text} rows={5} error={trouble} />
+      <Field label={t('label')} bind:value={text} rows={5} error={action.error} />
       <Button
         kind="primary"
         wide
-        {busy}
+        busy={action.busy}
         blocked={open
           ? issuing('section.unanswered', { section: open.name })
           : whole

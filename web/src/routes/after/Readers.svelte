@@ -1,19 +1,19 @@
 <!-- The members of a session read who looked at its dossier and opened its recording. -->
 <script lang="ts">
-  import type { SessionAccess } from '$lib/api/types';
+  import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import DeskHeader from '$lib/ui/DeskHeader.svelte';
   import { access } from '$texts/vi/access';
   import { desk } from '$texts/vi/desk';
-  import { Loading } from '../admin/loading.svelte';
-  import Part from '../admin/Part.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
   import Access from '../dossier/Access.svelte';
 
   let { id }: { id: string } = $props();
   const t = texts(access);
   const titles = texts(desk);
-  const record = $derived(new Loading<SessionAccess>(`/api/sessions/${id}/access`));
+  const record = resource(() => get(`/api/sessions/${id}/access`));
 </script>
 
 <svelte:head><title>{t('members')}</title></svelte:head>
@@ -27,12 +27,12 @@
 />
 <main>
   <p class="second">{t('members.help')}</p>
-  <Part of={record}>
+  <Loaded of={record}>
     {#snippet children(value)}
       <Access title={titles('access.title')} record={value.cell} />
       <Access title={titles('access.committee')} record={value.committee} />
     {/snippet}
-  </Part>
+  </Loaded>
 </main>
 
 <style>

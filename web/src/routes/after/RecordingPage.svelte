@@ -1,11 +1,12 @@
 <!-- The cell's leaders look at their own session's recording: the same player and verdict. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
-  import type { SessionAccess } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { desk } from '$texts/vi/desk';
   import Access from '../dossier/Access.svelte';
   import type { Player } from '../dossier/player.svelte';
@@ -17,15 +18,11 @@
   const t = texts(desk);
   let player = $state.raw<Player | null>(null);
   const recording = $derived(player?.recording);
-  let access = $state.raw<SessionAccess | null>(null);
-  $effect(() => {
-    // Again once it is open, so that this opening is shown too.
-    void player;
-    get<SessionAccess>(`/api/sessions/${id}/access`).then(
-      (told) => (access = told),
-      () => {},
-    );
+  const accessLog = resource(() => {
+    void player; // again once it is open, so that this opening is shown too
+    return get(`/api/sessions/${id}/access`);
   });
+  const access = $derived(accessLog.value);
   const when = $derived(
     recording
       ? t('dossier.when', {
@@ -49,6 +46,7 @@
 <main>
   <Viewer base="/api/sessions/{id}" bind:player />
   <Keeping base="/api/sessions/{id}" />
+  <ErrorText text={accessLog.error} />
   {#if access}
     {#if access.handover}<Handover handover={access.handover} />{/if}
     <Access title={t('access.title')} record={access.cell} />

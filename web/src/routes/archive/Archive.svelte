@@ -1,8 +1,9 @@
 <!-- The way to a session's dossier for the archive, its terms, and where it was carried. -->
 <script lang="ts">
   import ArchiveIcon from '@lucide/svelte/icons/archive';
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { get, post } from '$lib/api/client';
+  import type { DossierUrl, SessionUrl } from '$lib/api/routes';
   import type { Archived } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
@@ -10,14 +11,14 @@
   import Dialog from '$lib/ui/Dialog.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { archive } from '$texts/vi/archive';
   import Standing from '../keeping/Standing.svelte';
-  import FactorPrompt from '../member/FactorPrompt.svelte';
+  import StepUp from '../member/StepUp.svelte';
   import { save } from './save';
 
   interface Props {
-    base: string;
+    base: SessionUrl | DossierUrl;
     /** The cell has the documents in Word too, and carries them elsewhere. */
     cell?: boolean;
     /** An officer has opened the recording, and so said what for. */
@@ -27,20 +28,21 @@
   const t = texts(archive);
   const PLACES = ['handbook', 'office', 'archive', 'other'] as const;
   const options = PLACES.map((value) => ({ value, label: t(`place.${value}`) }));
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
   let kept = $state.raw<Archived | null>(null);
   let place = $state<(typeof PLACES)[number] | ''>('handbook');
   let reference = $state('');
 
-  const open = () => acting.run(async () => (kept = await get<Archived>(`${base}/archive`)));
+  const open = () => action.run(async () => (kept = await get(`${base}/archive`)));
   const whole = () =>
-    acting.run(async () => {
+    action.run(async () => {
       await get(`${base}/archive?recording=1`);
       save(`${base}/dossier?recording=1`);
     });
   const note = () =>
-    acting.run(async () => {
-      kept = await post<Archived>(`${base}/filings`, { place, reference });
+    action.run(async () => {
+      if (!place) return;
+      kept = await post(`${base}/filings`, { place, reference });
       reference = '';
     });
   const over = (until: string | null) => until && Date.parse(`${until}T23:59+07:00`) < Date.now();
@@ -96,17 +98,15 @@
       {/each}
       <Select label={t('filing.place')} {options} bind:value={place} />
       <Field label={t('filing.reference')} maxlength={300} bind:value={reference} />
-      <Trouble text={acting.trouble} />
+      <ErrorText text={action.error} />
       <div class="buttons"><Button small onclick={note}>{t('filing.note')}</Button></div>
     </section>
     {#snippet foot()}<Button onclick={() => (kept = null)}>{t('close')}</Button>{/snippet}
   </Dialog>
 {:else}
-  <Trouble text={acting.trouble} />
+  <ErrorText text={action.error} />
 {/if}
-{#if acting.unproven}
-  <FactorPrompt onproven={() => acting.proven()} onclose={() => (acting.unproven = null)} />
-{/if}
+<StepUp {action} />
 
 <style>
   section {

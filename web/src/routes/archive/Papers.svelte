@@ -1,19 +1,19 @@
 <!-- In the officer's dossier: the papers that the session had before it. -->
 <script lang="ts">
-  import type { ReportedPapers } from '$lib/api/types';
+  import { get } from '$lib/api/client';
+  import type { DossierUrl } from '$lib/api/routes';
   import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { archive } from '$texts/vi/archive';
-  import { Loading } from '../admin/loading.svelte';
 
-  let { base }: { base: string } = $props();
+  let { base }: { base: DossierUrl } = $props();
   const t = texts(archive);
-  const all = $derived(new Loading<ReportedPapers>(`${base}/papers`));
-  $effect(() => all.load());
+  const all = resource(() => get(`${base}/papers`));
 </script>
 
-<Trouble text={all.trouble} />
+<ErrorText text={all.error} />
 {#if all.value?.papers.length}
   <section aria-labelledby="papers-title">
     <h2 id="papers-title">{t('papers')}</h2>

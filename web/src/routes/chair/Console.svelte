@@ -6,7 +6,7 @@
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import { untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { needsFactor, Refused, sentence } from '$lib/api/client';
+  import { needsStepUp, ApiError, errorMessage } from '$lib/api/client';
   import type { SessionView } from '$lib/api/types';
   import { clock, day, weekday } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
@@ -25,7 +25,7 @@
   import RecordingChip from '$lib/ui/RecordingChip.svelte';
   import { minutesLeft } from '../keeping/space';
   import Guests from '../guest/Guests.svelte';
-  import FactorPrompt from '../member/FactorPrompt.svelte';
+  import StepUp from '../member/StepUp.svelte';
   import VoteSheet from '../member/vote/VoteSheet.svelte';
   import CaptionsButton from '../words/CaptionsButton.svelte';
   import ReadAlong from '../words/ReadAlong.svelte';
@@ -62,11 +62,10 @@
   const { live, leave } = enter(session, self.me?.account_id ?? '');
   let media = $state.raw<MediaRoom | null>(null);
   let casting = $state(false);
-  /** What waits for the second factor. */
-  let proving = $state.raw<(() => void) | null>(null);
+
   // Two acts are signed on this device, so they are not merely sent.
   const desk = new Desk(live, (act) => {
-    if (act.command === 'check-in') void present();
+    if (act.command === 'check-in') present();
     else if (act.command === 'cast-ballot') casting = true;
     else return false;
     return true;
@@ -144,27 +143,21 @@
     prepared = true;
     untrack(() => {
       certifiedKey(session, live.account, live.view?.my_keys).catch((error: unknown) => {
-        if (!(error instanceof Refused)) desk.refused = sentence(error);
+        if (!(error instanceof ApiError)) desk.refused = errorMessage(error);
       });
     });
   });
   $effect(() => leave);
 
-  async function present() {
+  function present() {
     if (oneRoom) return desk.do('mark-in-room', { person: desk.view.me });
-    if (!self.fresh(live.now())) {
-      proving = () => void present();
-      return;
-    }
-    desk.sending = 'check-in';
-    try {
-      await checkIn(live, self.installation?.id ?? '');
-    } catch (error) {
-      if (needsFactor(error)) proving = () => void present();
-      else desk.refused = error instanceof NotYetSeen ? t('console.not_yet') : sentence(error);
-    } finally {
-      desk.sending = '';
-    }
+    const sign = () =>
+      checkIn(live, self.installation?.id ?? '').catch((error: unknown) => {
+        if (needsStepUp(error)) throw error;
+        desk.refused = error instanceof NotYetSeen ? t('console.not_yet') : errorMessage(error);
+      });
+    if (self.fresh(live.now())) void desk.action.run(sign, 'check-in');
+    else desk.action.awaitingStepUp = present;
   }
 </script>
 
@@ -355,21 +348,12 @@
         motion={live.view.motion}
         {above}
         onclose={() => (casting = false)}
-        onfactor={(then) => (proving = then)}
+        onfactor={(then) => (desk.action.awaitingStepUp = then)}
         onread={(document) => window.open(`/phien/${session}/tai-lieu/${document.id}`, '_blank')}
       />
     {/key}
   {/if}
-  {#if proving}
-    <FactorPrompt
-      onproven={() => {
-        const then = proving;
-        proving = null;
-        then?.();
-      }}
-      onclose={() => (proving = null)}
-    />
-  {/if}
+  <StepUp action={desk.action} />
 {/if}
 
 <style>

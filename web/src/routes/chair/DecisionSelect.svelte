@@ -1,8 +1,9 @@
 <!-- Which kind of decision: the rules in force say what each needs, and the words propose one. -->
 <script lang="ts">
   import { post } from '$lib/api/client';
-  import type { KindProposed } from '$lib/api/types';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { decisions, t } from '$texts/vi/chair';
   import { thresholds } from './thresholds.svelte';
@@ -36,17 +37,16 @@
   const chosen = $derived(thresholds.of(value));
 
   const PAUSE_MS = 500;
-  let proposed = $state.raw<KindProposed | null>(null);
+  /** The text once typing has paused. */
+  let settled = $state<string | null>(null);
+  const proposal = resource(() =>
+    settled === null ? null : post('/api/decision-kind', { text: settled }),
+  );
+  // Without a response nothing is proposed here; the server checks the text all the same.
+  const proposed = $derived(proposal.error ? null : proposal.value);
   $effect(() => {
-    const asked = text;
-    // Without an answer nothing is proposed here; the law looks at the words all the same.
-    const ask = async () => {
-      const found = await post<KindProposed>('/api/decision-kind', { text: asked }).catch(
-        () => null,
-      );
-      if (asked === text) proposed = found;
-    };
-    const pause = setTimeout(ask, PAUSE_MS);
+    const typed = text;
+    const pause = setTimeout(() => (settled = typed), PAUSE_MS);
     return () => clearTimeout(pause);
   });
 </script>
@@ -57,6 +57,7 @@
   {options}
   hint={chosen ? chosen.note + (chosen.uncertain ? ` ${t('decision.uncertain')}` : '') : ''}
 />
+<ErrorText text={thresholds.error || proposal.outage} />
 {#if proposed?.decision && proposed.decision !== value}
   {@const { decision, words } = proposed}
   {@const name = decisions[decision] ?? ''}

@@ -1,17 +1,17 @@
 <!-- Lawful acts that are not the next step: recess, chat, a new motion, handover, adjourn, abandon. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import { t } from '$texts/vi/chair';
-  import Proving from '../member/Proving.svelte';
+  import StepUp from '../member/StepUp.svelte';
   import type { Desk } from './desk.svelte';
   import RoomDevices from './RoomDevices.svelte';
   import { wordsOf } from './words';
 
   let { desk, onclose }: { desk: Desk; onclose: () => void } = $props();
 
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
 
   interface Choice {
     command: string;
@@ -86,13 +86,13 @@
   {/if}
   {#if desk.chairs && desk.view.mode === 'hybrid'}<RoomDevices
       session={desk.view.id}
-      {acting}
+      {action}
     />{/if}
   {#snippet foot()}
     <Button onclick={onclose}>{t('ask.cancel')}</Button>
   {/snippet}
 </Dialog>
-<Proving {acting} />
+<StepUp {action} />
 
 <style>
   li {

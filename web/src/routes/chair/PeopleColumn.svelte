@@ -8,9 +8,10 @@
   import UserSearch from '@lucide/svelte/icons/user-search';
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import { get } from '$lib/api/client';
-  import type { Members } from '$lib/api/types';
   import { isMadeNumber } from '$lib/i18n/phone';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/chair';
   import type { Desk } from './desk.svelte';
   import { groupPeople, motionAtWork, UNKNOWN, type GroupKey } from './groups';
@@ -31,16 +32,10 @@
 
   /** Whoever keeps the list of members can call those whose line broke. */
   const cell = self.me?.roles.find((held) => /^(secretary|deputy)$/.test(held.role))?.cell_id;
-  let members = $state.raw<Members['members']>([]);
+
   const broken = $derived(list.some((group) => group.key === 'dropped'));
-  $effect(() => {
-    if (broken && cell) {
-      get<Members>(`/api/cells/${cell}/members`).then(
-        (answer) => (members = answer.members),
-        () => {},
-      );
-    }
-  });
+  const roster = resource(() => (broken && cell ? get(`/api/cells/${cell}/members`) : null));
+  const members = $derived(roster.value?.members ?? []);
   /** By name, as the log knows no telephones; none where two have the same. */
   function phoneOf(name: string): string {
     const found = members.filter((member) => member.name === name && !member.left_at);
@@ -62,6 +57,7 @@
 
 <div class="column">
   <QuorumPanel {desk} />
+  <ErrorText text={roster.outage} />
   {#each list as group (group.key)}
     {@const Icon = icons[group.key]}
     <h3 class={{ warn: alarming.includes(group.key) }}>

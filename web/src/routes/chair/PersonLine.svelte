@@ -6,7 +6,7 @@
   import Minus from '@lucide/svelte/icons/minus';
   import Phone from '@lucide/svelte/icons/phone';
   import X from '@lucide/svelte/icons/x';
-  import { post, sentence } from '$lib/api/client';
+  import { post, errorMessage } from '$lib/api/client';
   import type { Motion, Person } from '$lib/api/types';
   import { clock } from '$lib/i18n/format';
   import { phone as grouped } from '$lib/i18n/phone';
@@ -187,7 +187,7 @@
       await post(`/api/sessions/${desk.view.id}/reminders`, { person: person.id });
     } catch (error) {
       remindedAt = 0;
-      desk.refused = sentence(error);
+      desk.refused = errorMessage(error);
     }
   }
   const first = $derived(roll && acts[0]?.plain !== false ? acts[0] : undefined);

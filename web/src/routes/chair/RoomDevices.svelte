@@ -1,40 +1,38 @@
 <!-- The meeting room's own devices: a code to pair one, who let each in, and a way to end it. -->
 <script lang="ts">
-  import type { Acting } from '$lib/acting.svelte';
+  import type { Action } from '$lib/action.svelte';
   import { del, get, post } from '$lib/api/client';
-  import type { PairedRooms, RoomPairing } from '$lib/api/types';
+  import type { RoomPairing } from '$lib/api/types';
   import { clock } from '$lib/i18n/format';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/chair';
 
-  /** `acting` is the caller's, whose `Proving` must stand outside of any form. */
-  let { session, acting }: { session: string; acting: Acting } = $props();
+  /** `action` is the caller's, whose `StepUp` must stand outside of any form. */
+  let { session, action }: { session: string; action: Action } = $props();
   const AGAIN_MS = 5000;
   let pairing = $state.raw<RoomPairing | null>(null);
-  let devices = $state.raw<PairedRooms['devices']>([]);
+  // The console passes `session` anew with every view; only a change of the URL is to load again.
+  const url = $derived(`/api/sessions/${session}/room-devices` as const);
+  const paired = resource(() => get(url)).poll(AGAIN_MS);
+  const devices = $derived(paired.value?.devices ?? []);
 
-  async function load() {
-    const found = await get<PairedRooms>(`/api/sessions/${session}/room-devices`);
-    if (found.devices.length > devices.length) pairing = null; // the code has been used
-    devices = found.devices;
-  }
+  let before = 0;
   $effect(() => {
-    const look = () => void load().catch(() => {}); // the next look is soon
-    look();
-    const timer = setInterval(look, AGAIN_MS);
-    return () => clearInterval(timer);
+    if (devices.length > before) pairing = null; // the code has been used
+    before = devices.length;
   });
 
   const pair = () =>
-    acting.run(async () => {
-      pairing = await post<RoomPairing>(`/api/sessions/${session}/room-pairing`);
+    action.run(async () => {
+      pairing = await post(`/api/sessions/${session}/room-pairing`);
     }, 'pair');
 
   const end = (id: string) =>
-    acting.run(async () => {
-      await del(`/api/sessions/${session}/room-devices/${id}`);
-      await load();
+    action.run(async () => {
+      await del(`${url}/${id}`);
+      await paired.reload();
     }, id);
 </script>
 
@@ -47,7 +45,7 @@
           ? t('waiting.room.paired', { time: clock(device.at), name: device.by })
           : t('waiting.room.paired_at', { time: clock(device.at) })}
       </span>
-      <Button small kind="quiet" busy={acting.doing === device.id} onclick={() => end(device.id)}>
+      <Button small kind="quiet" busy={action.running === device.id} onclick={() => end(device.id)}>
         {t('waiting.room.end')}
       </Button>
     </p>
@@ -61,8 +59,8 @@
     {t('waiting.room.address')}
     <a href="/phong-hop" target="_blank">{location.host}/phong-hop</a>
   </p>
-  <Trouble text={acting.trouble} />
-  <Button small kind="quiet" busy={acting.doing === 'pair'} onclick={pair}>
+  <ErrorText text={action.error || paired.error} />
+  <Button small kind="quiet" busy={action.running === 'pair'} onclick={pair}>
     {t('waiting.room.make')}
   </Button>
 </div>

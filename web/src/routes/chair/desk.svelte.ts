@@ -1,5 +1,6 @@
 /** What the parts of a console share: the view, the clock, and giving acts with what they ask for. */
-import { Refused, sentence } from '$lib/api/client';
+import { Action } from '$lib/action.svelte';
+import { errorCode, errorMessage } from '$lib/api/client';
 import type { Component } from 'svelte';
 import type { Act, AgendaItem, ItemState, Person, SessionView } from '$lib/api/types';
 import { ticking } from '$lib/session/ticking.svelte';
@@ -24,8 +25,8 @@ export class Desk {
   asking = $state.raw<Asking | null>(null);
   /** A dialog of a panel: the console keeps it open when a tablet is turned and panels are redrawn. */
   form = $state.raw<{ Form: Component<any>; given?: object } | null>(null);
-  /** The command on its way. */
-  sending = $state('');
+  /** Runs the command on its way. Refusals are kept in `refused`, which outlives it. */
+  readonly action = new Action({ stepUp: true, concurrent: true });
   /** The code with which the last act was refused. */
   refusedAs = $state('');
   #refusal = $state.raw({ said: '', of: {} as Record<string, unknown>, then: '' });
@@ -43,6 +44,11 @@ export class Desk {
   constructor(source: Source, own: (act: Pressed) => boolean = () => false) {
     this.#source = source;
     this.#own = own;
+  }
+
+  /** The name of the command on its way. */
+  get sending(): string {
+    return this.action.running;
   }
 
   /** The last refusal, until the next act, or until what it was about has changed. */
@@ -130,20 +136,20 @@ export class Desk {
     }
   }
 
-  async #give(command: string, body: Record<string, unknown>): Promise<boolean> {
-    this.sending = command;
+  #give(command: string, body: Record<string, unknown>): Promise<boolean> {
     this.refused = '';
-    try {
-      await this.#source.give(command, body);
-      // Something else may be being asked by now.
-      if (this.asking?.act.command === command) this.asking = null;
-      return true;
-    } catch (error) {
-      this.refusedAs = error instanceof Refused ? error.code : '';
-      this.#refusal = { said: sentence(error), of: body, then: this.#standing(body) };
-      return false;
-    } finally {
-      this.sending = '';
-    }
+    let given = false;
+    const give = async () => {
+      try {
+        await this.#source.give(command, body);
+        // Something else may be being asked by now.
+        if (this.asking?.act.command === command) this.asking = null;
+        given = true;
+      } catch (error) {
+        this.refusedAs = errorCode(error);
+        this.#refusal = { said: errorMessage(error), of: body, then: this.#standing(body) };
+      }
+    };
+    return this.action.run(give, command).then(() => given);
   }
 }

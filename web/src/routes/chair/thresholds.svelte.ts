@@ -1,6 +1,7 @@
 /** Which decisions there are and what each needs, from the rules in force. */
 import { get } from '$lib/api/client';
 import type { RuleListed, RulesInForce } from '$lib/api/types';
+import { Resource } from '$lib/resource.svelte';
 
 export interface Decision {
   kind: string;
@@ -39,26 +40,24 @@ export function decisionsOf(rules: RulesInForce): Decision[] {
 }
 
 class Thresholds {
-  decisions = $state.raw<Decision[]>([]);
-  #rules = $state.raw<RulesInForce['rules']>([]);
-  #asked = false;
+  readonly #rules = new Resource(() => get('/api/rules'));
+  readonly decisions = $derived(this.#rules.value ? decisionsOf(this.#rules.value) : []);
+  #requested = false;
 
-  /** Once for all pages; without an answer the screens show less, not something wrong. */
+  get error(): string {
+    return this.#rules.error;
+  }
+
+  /** Once for all pages, and again after a failure. Until then screens show less, nothing wrong. */
   load() {
-    if (this.#asked) return;
-    this.#asked = true;
-    get<RulesInForce>('/api/rules').then(
-      (rules) => {
-        this.#rules = rules.rules;
-        this.decisions = decisionsOf(rules);
-      },
-      () => (this.#asked = false),
-    );
+    if (this.#requested) return;
+    this.#requested = true;
+    void this.#rules.reload().then(() => (this.#requested = !this.error));
   }
 
   /** As the rule set writes it; empty while unknown or not set. */
   valueOf(key: string): string {
-    return this.#rules.find((rule) => rule.key === key)?.value ?? '';
+    return this.#rules.value?.rules.find((rule) => rule.key === key)?.value ?? '';
   }
 
   of(kind: string): Decision | undefined {

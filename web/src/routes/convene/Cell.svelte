@@ -1,11 +1,12 @@
 <!-- A leader's page of the own cell: sessions, members, whether and by whose leave it may meet online. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
-  import { get, sentence } from '$lib/api/client';
-  import type { Cell, Cells, SessionListed, Sessions } from '$lib/api/types';
+  import { get } from '$lib/api/client';
+  import type { SessionListed } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day, weekday } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import { go, place } from '$lib/router.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -23,21 +24,11 @@
 
   let { cell }: { cell: string } = $props();
   const t = texts(convene);
-  let about = $state.raw<Cell | null>(null);
-  let sessions = $state.raw<SessionListed[] | null>(null);
-  let trouble = $state('');
+  const loaded = resource(() => Promise.all([get('/api/cells'), get('/api/sessions')]));
+  const about = $derived(loaded.value?.[0].cells.find((one) => one.id === cell));
+  const sessions = $derived(loaded.value?.[1].sessions.filter((one) => one.cell_id === cell));
   /** Permits entered since the page was opened: what they decide is asked for anew. */
   let permits = $state(0);
-
-  $effect(() => {
-    Promise.all([get<Cells>('/api/cells'), get<Sessions>('/api/sessions')]).then(
-      ([cells, listed]) => {
-        about = cells.cells.find((one) => one.id === cell) ?? null;
-        sessions = listed.sessions.filter((one) => one.cell_id === cell);
-      },
-      (error: unknown) => (trouble = sentence(error)),
-    );
-  });
 
   const role = $derived(
     self.has('secretary', cell)
@@ -102,7 +93,7 @@
   back={role ? '/' : '/quan-tri'}
   backLabel={role ? '' : t('role.administrator')}
 />
-{#if trouble}<Banner urgent title={trouble} />{/if}
+{#if loaded.error}<Banner urgent title={loaded.error} />{/if}
 <main>
   <Tabs
     label={t('cell.sections')}

@@ -32,12 +32,12 @@
 
   async function reschedule(reason: string) {
     const body = { starts_at: meant(starts), place: place.trim(), reason };
-    onchange(await post<SessionDetail>(`/api/sessions/${session.id}/reschedule`, body));
+    onchange(await post(`/api/sessions/${session.id}/reschedule`, body));
     asking = null;
   }
 
   async function cancel(reason: string) {
-    onchange(await post<SessionDetail>(`/api/sessions/${session.id}/cancel`, { reason }));
+    onchange(await post(`/api/sessions/${session.id}/cancel`, { reason }));
     asking = null;
   }
 </script>

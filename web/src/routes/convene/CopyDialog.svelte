@@ -1,7 +1,7 @@
 <!-- A session that was called off, as a new draft: its agenda and papers, on another day. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { post, Refused } from '$lib/api/client';
+  import { post, ApiError } from '$lib/api/client';
   import type { SessionDetail } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { go } from '$lib/router.svelte';
@@ -24,10 +24,10 @@
   async function copy() {
     const body = { starts_at: meant(starts), late_reason: late.trim() || null };
     try {
-      const made = await post<SessionDetail>(`/api/sessions/${session.id}/copy`, body);
+      const made = await post(`/api/sessions/${session.id}/copy`, body);
       go(`/phien/${made.id}/chuan-bi`);
     } catch (error) {
-      lateAsked ||= error instanceof Refused && error.code === 'late_reason_needed';
+      lateAsked ||= error instanceof ApiError && error.code === 'late_reason_needed';
       throw error;
     }
   }

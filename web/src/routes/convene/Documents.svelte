@@ -4,11 +4,14 @@
   import FileUp from '@lucide/svelte/icons/file-up';
   import Replace from '@lucide/svelte/icons/replace';
   import Trash from '@lucide/svelte/icons/trash-2';
-  import { del, post, Refused, sentence, upload } from '$lib/api/client';
+  import { Action } from '$lib/action.svelte';
+  import { del, post } from '$lib/api/client';
+  import { upload } from '$lib/api/files';
   import type { Document, SessionDetail } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { bytes } from '$lib/i18n/written';
   import Button from '$lib/ui/Button.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import Select from '$lib/ui/Select.svelte';
@@ -27,8 +30,10 @@
   let content = $state<Line['content']>('');
   let late = $state('');
   let needsReason = $state(false);
-  let part = $state<number | null>(null);
-  let trouble = $state('');
+  /** How much of the upload has been sent, from 0 to 1. */
+  let part = $state(0);
+  const uploading = new Action();
+  const removing = new Action();
   let picker = $state<HTMLInputElement | null>(null);
   let withdrawing = $state.raw<Document | null>(null);
   let replacing = $state.raw<Document | null>(null);
@@ -48,21 +53,20 @@
   function choose(list: FileList | null) {
     files = [...(list ?? [])];
     const unfit = files.length ? unfitFiles(files) : null;
-    trouble = unfit ? t(unfit) : '';
+    uploading.error = unfit ? t(unfit) : '';
   }
 
   async function send() {
     const declared = session.items.find((one) => one.id === item)?.contents ?? [];
     if ([content, ...declared].includes('state_secret')) {
-      trouble = k('secret.paper'); // before a byte of it is on the line
+      uploading.error = k('secret.paper'); // before a byte of it is on the line
       return;
     }
     const unfit = unfitFiles(files);
     if (unfit) {
-      trouble = t(unfit);
+      uploading.error = t(unfit);
       return;
     }
-    trouble = '';
     part = 0;
     const form = new FormData();
     for (const file of files) form.append('file', file);
@@ -73,8 +77,8 @@
       form.set('replaces', replacing.id);
       form.set('reason', why.trim());
     }
-    try {
-      await upload<Document>(`/api/sessions/${session.id}/documents`, form, (now) => (part = now));
+    await uploading.run(async () => {
+      await upload(`/api/sessions/${session.id}/documents`, form, (now) => (part = now));
       files = [];
       late = '';
       content = '';
@@ -83,12 +87,8 @@
       needsReason = false;
       if (picker) picker.value = '';
       onchange();
-    } catch (error) {
-      trouble = sentence(error);
-      if (error instanceof Refused && error.code.includes('late_reason')) needsReason = true;
-    } finally {
-      part = null;
-    }
+    });
+    if (uploading.code.includes('late_reason')) needsReason = true;
   }
 
   function replace(document: Document) {
@@ -104,14 +104,11 @@
     onchange();
   }
 
-  async function remove(document: Document) {
-    try {
+  const remove = (document: Document) =>
+    removing.run(async () => {
       await del(`/api/sessions/${session.id}/documents/${document.id}`);
       onchange();
-    } catch (error) {
-      trouble = sentence(error);
-    }
-  }
+    });
 </script>
 
 <section aria-labelledby="documents-title">
@@ -159,6 +156,7 @@
   {:else}
     <p class="second">{t('draft.documents.none')}</p>
   {/if}
+  <ErrorText text={removing.error} />
   <Withdrawn documents={session.withdrawn} />
   {#if editable}
     <form
@@ -203,7 +201,7 @@
           maxlength={500}
         />
       {/if}
-      {#if part !== null}
+      {#if uploading.busy}
         <div role="status">
           <progress max="1" value={part < 1 ? part : undefined}></progress>
           {part < 1
@@ -211,8 +209,8 @@
             : t('draft.upload.working')}
         </div>
       {/if}
-      {#if trouble}<p class="warn" role="alert">{trouble}</p>{/if}
-      <Button small type="submit" busy={part !== null}>{t('draft.upload.send')}</Button>
+      <ErrorText text={uploading.error} />
+      <Button small type="submit" busy={uploading.busy}>{t('draft.upload.send')}</Button>
       {#if replacing}
         <Button small kind="quiet" onclick={() => (replacing = null)}>{t('cancel')}</Button>
       {/if}

@@ -2,17 +2,20 @@
 <script lang="ts">
   import Send from '@lucide/svelte/icons/send';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
-  import { get, post, put, sentence } from '$lib/api/client';
-  import type { SessionBody, SessionDetail } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { get, post, put } from '$lib/api/client';
+  import type { SessionBody } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day, weekday } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import DeskHeader from '$lib/ui/DeskHeader.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { convene } from '$texts/vi/convene';
   import { linesOf, localTime, type Draft } from './agenda';
@@ -22,38 +25,19 @@
   import DraftForm from './DraftForm.svelte';
   import SummonsList from './SummonsList.svelte';
   import Earlier from '../course/Earlier.svelte';
-  import { watch } from '../issuing/issued';
   import { door } from '../member/sessions';
 
   let { id }: { id: string } = $props();
   const t = texts(convene);
-  let session = $state.raw<SessionDetail | null>(null);
-  let trouble = $state('');
+  const detail = resource(() => get(`/api/sessions/${id}`));
+  const session = $derived(detail.value);
+  const convening = new Action();
   let asking = $state(false);
-  let busy = $state(false);
   let dirty = $state(false);
-  let refused = $state('');
-
-  function load() {
-    get<SessionDetail>(`/api/sessions/${id}`).then(
-      (answer) => {
-        session = answer;
-        trouble = '';
-      },
-      (error: unknown) => (trouble = sentence(error)),
-    );
-  }
-  $effect(load);
 
   // Messages go out and answers come in while the secretary looks at whom to phone.
   const summoned = $derived(session?.stage === 'convened' || session?.stage === 'waiting');
-  $effect(() => (summoned ? watch(() => void follow(), 10_000) : undefined));
-
-  async function follow() {
-    const asked = session;
-    const answer = await get<SessionDetail>(`/api/sessions/${id}`).catch(() => null);
-    if (answer && session === asked) session = answer; // else it was changed here meanwhile
-  }
+  detail.poll(() => summoned && 10_000);
 
   const draft = $derived<Draft | null>(
     session && {
@@ -72,21 +56,15 @@
   );
 
   async function save(body: SessionBody) {
-    session = await put<SessionDetail>(`/api/sessions/${id}`, body);
+    detail.value = await put(`/api/sessions/${id}`, body);
   }
 
   async function conveneNow() {
-    busy = true;
-    refused = '';
-    try {
-      session = await post<SessionDetail>(`/api/sessions/${id}/convene`);
+    await convening.run(async () => {
+      detail.value = await post(`/api/sessions/${id}/convene`);
       asking = false;
-    } catch (error) {
-      refused = sentence(error);
-      load();
-    } finally {
-      busy = false;
-    }
+    });
+    if (convening.error) void detail.reload();
   }
 
   const blocked = $derived(
@@ -104,8 +82,8 @@
 
 <svelte:head><title>{session?.title ?? t('loading')}</title></svelte:head>
 
-{#if trouble}
-  <main><Banner urgent title={trouble} /></main>
+{#if detail.error && !session}
+  <main><Banner urgent title={detail.error} /></main>
 {:else if !session || !draft}
   <main aria-busy="true"><p>{t('loading')}</p></main>
 {:else}
@@ -125,6 +103,7 @@
       {/if}
     {/snippet}
   </DeskHeader>
+  {#if detail.error}<Banner urgent title={detail.error} />{/if}
   <main>
     <div class="columns">
       <div class="form">
@@ -160,10 +139,10 @@
           </section>
         {/if}
         {#if session.stage !== 'draft'}
-          <Changes {session} onchange={(answer) => (session = answer)} />
+          <Changes {session} onchange={(answer) => (detail.value = answer)} />
         {/if}
         <Earlier tasks={session.tasks} answers={session.answers} />
-        <Documents {session} onchange={load} />
+        <Documents {session} onchange={detail.reload} />
       </div>
     </div>
   </main>
@@ -197,10 +176,10 @@
       onsubmit={conveneNow}
     >
       <p>{t('draft.convene.line')}</p>
-      {#if refused}<p class="warn" role="alert">{refused}</p>{/if}
+      <ErrorText text={convening.error} />
       {#snippet foot()}
         <Button onclick={() => (asking = false)}>{t('cancel')}</Button>
-        <Button kind="primary" type="submit" {busy}>{t('draft.convene')}</Button>
+        <Button kind="primary" type="submit" busy={convening.busy}>{t('draft.convene')}</Button>
       {/snippet}
     </Dialog>
   {/if}
@@ -257,10 +236,6 @@
   }
   ol li:last-child {
     border-bottom: 0;
-  }
-  .warn {
-    font-weight: 600;
-    color: var(--warn);
   }
   @media (max-width: 899px) {
     main {

@@ -5,10 +5,12 @@
   import Plus from '@lucide/svelte/icons/plus';
   import Trash from '@lucide/svelte/icons/trash-2';
   import { tick, untrack } from 'svelte';
-  import { post, put, Refused, sentence } from '$lib/api/client';
+  import { Action } from '$lib/action.svelte';
+  import { post, put, ApiError } from '$lib/api/client';
   import type { SessionBody, SessionDetail } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
@@ -48,8 +50,7 @@
 
   let draft = $state(untrack(() => structuredClone(given)));
   let wrong = $state<Missing | null>(null);
-  let trouble = $state('');
-  let busy = $state(false);
+  const action = new Action();
   let told = $state('');
   /** The line that may not be held this way, and the draft in one room that takes such lines. */
   let barred = $state('');
@@ -126,30 +127,27 @@
       lines: [...(apart ? linesOf(apart) : []), { ...draft.lines[barredAt]!, id: null }],
     });
     apart = await (apart
-      ? put<SessionDetail>(`/api/sessions/${apart.id}`, body)
-      : post<SessionDetail>(`/api/cells/${cell}/sessions`, body));
+      ? put(`/api/sessions/${apart.id}`, body)
+      : post(`/api/cells/${cell}/sessions`, body));
     remove(barredAt);
   }
 
   async function submit(act = () => save(bodyOf(draft))) {
     wrong = missing(draft);
-    trouble = '';
+    action.error = '';
     if (wrong) return;
-    busy = true;
-    try {
-      await act();
-    } catch (error) {
-      trouble = sentence(error);
-      const number =
-        error instanceof Refused && error.code === 'item_barred' && error.params?.number;
-      barred = (number && draft.lines[Number(number) - 1]?.key) || '';
-    } finally {
-      busy = false;
-    }
+    await action.run(() =>
+      act().catch((error: unknown) => {
+        const number =
+          error instanceof ApiError && error.code === 'item_barred' && error.params?.number;
+        barred = (number && draft.lines[Number(number) - 1]?.key) || '';
+        throw error;
+      }),
+    );
   }
 </script>
 
-<Unsaved when={() => dirty && !busy} />
+<Unsaved when={() => dirty && !action.busy} />
 <form
   novalidate
   onsubmit={(event) => {
@@ -266,10 +264,10 @@
   {#if wrong === 'items' || wrong === 'motion'}
     <p class="warn" role="alert">{t(`draft.missing.${wrong}`)}</p>
   {/if}
-  {#if trouble}<p class="warn" role="alert">{trouble}</p>{/if}
-  {#if trouble && barredAt >= 0}
+  <ErrorText text={action.error} />
+  {#if action.error && barredAt >= 0}
     <div>
-      <Button {busy} onclick={() => submit(setApart)}
+      <Button busy={action.busy} onclick={() => submit(setApart)}
         >{k('apart.act', { number: barredAt + 1 })}</Button
       >
     </div>
@@ -278,7 +276,9 @@
   {/if}
   <div class="foot">
     {#if dirty}<span class="meta">{t('draft.unsaved')}</span>{/if}
-    <Button kind={dirty ? 'primary' : 'second'} type="submit" {busy}>{t('draft.save')}</Button>
+    <Button kind={dirty ? 'primary' : 'second'} type="submit" busy={action.busy}
+      >{t('draft.save')}</Button
+    >
   </div>
 </form>
 

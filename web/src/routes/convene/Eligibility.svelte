@@ -2,9 +2,9 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
-  import { get, sentence } from '$lib/api/client';
-  import type { EligibilityView } from '$lib/api/types';
+  import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
@@ -13,19 +13,12 @@
 
   let { cell }: { cell: string } = $props();
   const t = texts(convene);
-  let view = $state.raw<EligibilityView | null>(null);
-  let trouble = $state('');
-
-  $effect(() => {
-    get<EligibilityView>(`/api/cells/${cell}/eligibility`).then(
-      (answer) => (view = answer),
-      (error: unknown) => (trouble = sentence(error)),
-    );
-  });
+  const eligibility = resource(() => get(`/api/cells/${cell}/eligibility`));
+  const view = $derived(eligibility.value);
 </script>
 
 <h2>{t('eligible.title')}</h2>
-{#if trouble}<Banner urgent title={trouble} />{/if}
+{#if eligibility.error}<Banner urgent title={eligibility.error} />{/if}
 {#if view}
   <Card ok={view.eligible}>
     <div class="verdict">

@@ -4,7 +4,8 @@
   import Info from '@lucide/svelte/icons/info';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { untrack } from 'svelte';
-  import { post, Refused, sentence } from '$lib/api/client';
+  import { Action } from '$lib/action.svelte';
+  import { post } from '$lib/api/client';
   import type { CsvLine, CsvPreview } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { bytes } from '$lib/i18n/written';
@@ -17,7 +18,7 @@
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { convene } from '$texts/vi/convene';
-  import FactorPrompt from '../member/FactorPrompt.svelte';
+  import StepUp from '../member/StepUp.svelte';
 
   let { cell }: { cell: string } = $props();
   const t = texts(convene);
@@ -29,20 +30,18 @@
   let kind = $state<'official' | 'probationary' | ''>('');
   let preview = $state.raw<CsvPreview | null>(null);
   let written = $state(false);
-  let busy = $state(false);
-  let trouble = $state('');
-  /** What is sent again once the second factor is proven: somebody on the list comes back. */
-  let unproven = $state.raw<(() => void) | null>(null);
+  /** The server asks for the second factor when somebody on the list is a returning member. */
+  const action = new Action({ stepUp: true });
 
   /** Read on the server, which knows what spreadsheets and old programs write. */
   async function choose(event: Event & { currentTarget: HTMLInputElement }) {
     const input = event.currentTarget;
     const chosen = input.files?.[0];
     if (!chosen) return;
-    text = trouble = '';
+    text = action.error = '';
     file = preview = null;
     if (chosen.size > MOST) {
-      trouble = t('csv.too_large', { most: bytes(MOST) });
+      action.error = t('csv.too_large', { most: bytes(MOST) });
     } else {
       file = { name: chosen.name, bytes: await base64(chosen) };
       await look();
@@ -60,32 +59,23 @@
 
   async function look() {
     if (!text.trim() && !file) {
-      trouble = t('csv.empty');
+      action.error = t('csv.empty');
       return;
     }
     await send('/csv/preview');
   }
 
-  async function send(where: '/csv/preview' | '/csv', without_wrong = false) {
-    busy = true;
-    trouble = '';
-    judged = kind;
-    try {
-      preview = await post<CsvPreview>(`/api/cells/${cell}/members${where}`, {
+  const send = (where: '/csv/preview' | '/csv', without_wrong = false) =>
+    action.run(async () => {
+      judged = kind;
+      preview = await post(`/api/cells/${cell}/members${where}`, {
         ...(text.trim() ? { text } : { file: file?.bytes }),
         kind: kind || null,
         notes_shown: true,
         without_wrong,
       });
       written = where === '/csv' && (!preview.errors || without_wrong);
-    } catch (error) {
-      if (error instanceof Refused && error.code === 'step_up_needed') {
-        unproven = () => void send(where, without_wrong);
-      } else trouble = sentence(error);
-    } finally {
-      busy = false;
-    }
-  }
+    });
 
   const right = $derived(preview ? preview.lines.length - preview.errors : 0);
   const ready = $derived(!!preview && !preview.errors && right > 0 && !written);
@@ -101,7 +91,7 @@
 
   let judged = ''; // the kind that the preview was made with
   $effect(() => {
-    if (kind !== judged && untrack(() => preview)) void look();
+    if (!action.busy && kind !== judged && untrack(() => preview)) void look();
   });
 
   const kinds = (['official', 'probationary'] as const).map((value) => ({
@@ -122,12 +112,12 @@
 <main>
   <p>{t('csv.help')}</p>
   <label class="file">
-    <input type="file" accept={FILES} onchange={choose} />
+    <input type="file" accept={FILES} disabled={action.busy} onchange={choose} />
     <span>{t('csv.choose')}</span>
     {#if file}<span class="meta">{t('csv.chosen', { name: file.name })}</span>{/if}
   </label>
   <Field label={t('csv.or_paste')} bind:value={text} rows={preview ? 2 : 6} />
-  {#if trouble}<Banner urgent title={trouble} />{/if}
+  {#if action.error}<Banner urgent title={action.error} />{/if}
   {#each preview?.guesses ?? [] as guess (guess)}<Banner title={guess} />{/each}
   {#if preview?.notes.length}
     <section aria-label={t('csv.understood')}>
@@ -203,7 +193,7 @@
   >
     {#snippet others()}
       {#if preview?.errors && right}
-        <Button {busy} onclick={() => send('/csv', true)}
+        <Button busy={action.busy} onclick={() => send('/csv', true)}
           >{t('csv.only_right', { n: right })}</Button
         >
       {/if}
@@ -211,7 +201,7 @@
     {#snippet step()}
       <Button
         kind="primary"
-        {busy}
+        busy={action.busy}
         quietReason
         blocked={ready ? '' : t('csv.errors', { n: preview?.errors ?? 0 })}
         onclick={() => send('/csv')}
@@ -223,20 +213,11 @@
 {:else}
   <NextStepBar title={t('csv.preview')}>
     {#snippet step()}
-      <Button kind="primary" {busy} onclick={look}>{t('csv.preview')}</Button>
+      <Button kind="primary" busy={action.busy} onclick={look}>{t('csv.preview')}</Button>
     {/snippet}
   </NextStepBar>
 {/if}
-{#if unproven}
-  <FactorPrompt
-    onclose={() => (unproven = null)}
-    onproven={() => {
-      const again = unproven;
-      unproven = null;
-      again?.();
-    }}
-  />
-{/if}
+<StepUp {action} />
 
 <style>
   main {

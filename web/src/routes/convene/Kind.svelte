@@ -1,24 +1,18 @@
 <!-- The kind of a session; for the cell's committee or a party group, who is of it. -->
 <script lang="ts">
-  import { get, sentence } from '$lib/api/client';
-  import type { Members } from '$lib/api/types';
+  import { get } from '$lib/api/client';
+  import { resource } from '$lib/resource.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Ticks from '$lib/ui/Ticks.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/kinds';
   import { isUsual, KINDS, usualAgenda, type Draft } from './agenda';
 
   let { cell, draft = $bindable() }: { cell: string; draft: Draft } = $props();
-  let members = $state.raw<Members['members']>([]);
-  let trouble = $state('');
+
   const partial = $derived(draft.kind === 'committee' || draft.kind === 'group');
-  $effect(() => {
-    if (!partial) return;
-    get<Members>(`/api/cells/${cell}/members`).then(
-      (answer) => (members = answer.members.filter((one) => !one.left_at)),
-      (error: unknown) => (trouble = sentence(error)),
-    );
-  });
+  const roster = resource(() => (partial ? get(`/api/cells/${cell}/members`) : null));
+  const members = $derived(roster.value?.members.filter((one) => !one.left_at) ?? []);
   const named = (some: typeof members) => some.map((one) => ({ value: one.id, label: one.name }));
   const official = $derived(members.filter((one) => one.kind === 'official'));
   const chair = $derived(draft.participants[0] ?? '');
@@ -65,4 +59,4 @@
     />
   {/if}
 {/if}
-<Trouble text={trouble} />
+<ErrorText text={roster.error} />

@@ -4,7 +4,7 @@
   import KeyRound from '@lucide/svelte/icons/key-round';
   import MailOpen from '@lucide/svelte/icons/mail-open';
   import { untrack } from 'svelte';
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { post, put } from '$lib/api/client';
   import type { Card, Invitation, Member, MemberBody } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -15,11 +15,11 @@
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Ticks from '$lib/ui/Ticks.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import When from '$lib/ui/When.svelte';
   import { convene } from '$texts/vi/convene';
-  import Proving from '../member/Proving.svelte';
+  import StepUp from '../member/StepUp.svelte';
   import { dayInWords } from './agenda';
   import CardDialog from './CardDialog.svelte';
   import { CIRCUMSTANCES } from './circumstances';
@@ -42,13 +42,13 @@
   let email = $state(first?.email ?? '');
   let kind = $state<MemberBody['kind']>(first?.kind ?? 'official');
   let standing = $state(STANDINGS.filter((one) => first?.[one]));
-  let temporary = $state<MemberBody['temporary']>(first?.temporary ?? 'none');
-  let circumstance = $state<MemberBody['circumstance']>(first?.circumstance ?? 'none');
+  let temporary = $state<Member['temporary']>(first?.temporary ?? 'none');
+  let circumstance = $state<Member['circumstance']>(first?.circumstance ?? 'none');
   let honour = $state(first?.honour ?? '');
   let left = $state(first?.left_at ?? '');
   const powers = first && powersOver(first, self.me);
-  const acting = new Acting();
-  const act = (what: () => Promise<void>) => acting.run(what);
+  const action = new Action({ stepUp: true });
+
   let card = $state.raw<Card | null>(null);
   let invitation = $state.raw<Invitation | null>(null);
   let resetting = $state(false);
@@ -75,33 +75,33 @@
 
   async function keep() {
     const body = written;
-    if (member) number = (await put<Member>(`/api/members/${member.id}`, body)).phone;
+    if (member) number = (await put(`/api/members/${member.id}`, body)).phone;
     else await post(`/api/cells/${cell}/members`, body);
     saved = JSON.stringify(body);
   }
   const save = () =>
-    act(async () => {
+    action.run(async () => {
       await keep();
       onsaved();
     });
 
   /** Card, invitation and reset are for the member as written here. */
   const issue = () =>
-    act(async () => {
+    action.run(async () => {
       if (dirty) await keep();
-      card = await post<Card>(`/api/members/${member?.id}/card`);
+      card = await post(`/api/members/${member?.id}/card`);
     });
 
   const invite = () =>
-    act(async () => {
+    action.run(async () => {
       if (dirty) await keep();
-      invitation = await post<Invitation>(`/api/members/${member?.id}/invitation`);
+      invitation = await post(`/api/members/${member?.id}/invitation`);
     });
 
   const reset = () =>
-    act(async () => {
+    action.run(async () => {
       if (reason.trim().length < 3) {
-        acting.trouble = t('member.reset.missing');
+        action.error = t('member.reset.missing');
         return;
       }
       if (dirty) await keep();
@@ -174,13 +174,13 @@
     {#if member && !member.left_at}
       <div class="services">
         {#if !member.has_factor && powers?.invite}
-          <Button small kind="quiet" busy={acting.busy} onclick={invite}>
+          <Button small kind="quiet" busy={action.busy} onclick={invite}>
             {#snippet icon()}<MailOpen size={20} />{/snippet}
             {t('member.invite')}
           </Button>
         {/if}
         {#if powers?.card}
-          <Button small kind="quiet" busy={acting.busy} onclick={issue}>
+          <Button small kind="quiet" busy={action.busy} onclick={issue}>
             {#snippet icon()}<CreditCard size={20} />{/snippet}
             {t('member.card')}
           </Button>
@@ -202,20 +202,20 @@
             hint={t('member.reset.help')}
             bind:value={reason}
           />
-          <Button small busy={acting.busy} onclick={reset}>{t('member.reset')}</Button>
+          <Button small busy={action.busy} onclick={reset}>{t('member.reset')}</Button>
         </div>
       {/if}
     {/if}
     {#if told}<p role="status"><b>{told}</b></p>{/if}
-    <Trouble text={acting.trouble} />
+    <ErrorText text={action.error} />
     {#snippet foot()}
       <Button onclick={onclose}>{t('cancel')}</Button>
-      <Button kind="primary" type="submit" busy={acting.busy}>{t('save')}</Button>
+      <Button kind="primary" type="submit" busy={action.busy}>{t('save')}</Button>
     {/snippet}
   </Dialog>
 {/if}
-<Unsaved bind:this={unsaved} when={() => dirty && !acting.busy} />
-<Proving {acting} />
+<Unsaved bind:this={unsaved} when={() => dirty && !action.busy} />
+<StepUp {action} />
 
 <style>
   .grid {

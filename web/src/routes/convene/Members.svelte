@@ -4,12 +4,13 @@
   import Pencil from '@lucide/svelte/icons/pencil';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import UserPlus from '@lucide/svelte/icons/user-plus';
-  import { get, sentence } from '$lib/api/client';
-  import type { Member, Members } from '$lib/api/types';
+  import { get } from '$lib/api/client';
+  import type { Member } from '$lib/api/types';
   import { lookUp, texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { dials, isMadeNumber, phone } from '$lib/i18n/phone';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -20,25 +21,13 @@
 
   let { cell }: { cell: string } = $props();
   const t = texts(convene);
-  let members = $state.raw<Member[] | null>(null);
+  const roster = resource(() => get(`/api/cells/${cell}/members`));
+  const members = $derived(roster.value?.members);
   /** Summoned sessions that can no longer be opened, because the roster is another. */
-  let touched = $state.raw<NonNullable<Members['sessions_touched']>>([]);
-  let trouble = $state('');
+  const touched = $derived(roster.value?.sessions_touched ?? []);
   let wanted = $state('');
   let withLeft = $state(false);
   let editing = $state.raw<Member | 'new' | null>(null);
-
-  function load() {
-    get<Members>(`/api/cells/${cell}/members`).then(
-      (answer) => {
-        members = answer.members;
-        touched = answer.sessions_touched ?? [];
-        trouble = '';
-      },
-      (error: unknown) => (trouble = sentence(error)),
-    );
-  }
-  $effect(load);
 
   const leads = $derived(self.has('secretary', cell) || self.has('deputy', cell));
   const gone = $derived(members?.some((member) => member.left_at) ?? false);
@@ -78,9 +67,9 @@
     </Button>
   </div>
 </div>
-{#if trouble}
-  <Banner urgent title={trouble}>
-    {#snippet action()}<Button small onclick={load}>{t('retry')}</Button>{/snippet}
+{#if roster.error}
+  <Banner urgent title={roster.error}>
+    {#snippet action()}<Button small onclick={roster.reload}>{t('retry')}</Button>{/snippet}
   </Banner>
 {/if}
 {#each touched as session (session.id)}
@@ -137,7 +126,7 @@
       </li>
     {/each}
   </Rows>
-{:else if !trouble}
+{:else if !roster.error}
   <p class="second" role="status">{t('loading')}</p>
 {/if}
 {#if editing}
@@ -147,7 +136,7 @@
     onclose={() => (editing = null)}
     onsaved={() => {
       editing = null;
-      load();
+      void roster.reload();
     }}
   />
 {/if}

@@ -1,7 +1,7 @@
 <!-- A session that does not exist yet: the form, and after saving its own page. -->
 <script lang="ts">
   import { post } from '$lib/api/client';
-  import type { SessionBody, SessionDetail } from '$lib/api/types';
+  import type { SessionBody } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { go } from '$lib/router.svelte';
   import DeskHeader from '$lib/ui/DeskHeader.svelte';
@@ -30,7 +30,7 @@
   };
 
   async function save(body: SessionBody) {
-    const made = await post<SessionDetail>(`/api/cells/${cell}/sessions`, body);
+    const made = await post(`/api/cells/${cell}/sessions`, body);
     go(`/phien/${made.id}/chuan-bi`, { replace: true });
   }
 </script>

@@ -3,12 +3,14 @@
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { untrack } from 'svelte';
-  import { get, post, sentence } from '$lib/api/client';
-  import type { Authorisation, Authorisations } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { get, post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import When from '$lib/ui/When.svelte';
@@ -22,27 +24,17 @@
   }
   let { cell, issuer: usual, added }: Props = $props();
   const t = texts(convene);
-  let permits = $state.raw<Authorisation[] | null>(null);
+  const listed = resource(() => get(`/api/cells/${cell}/authorisations`));
+  const permits = $derived(listed.value?.authorisations);
   let adding = $state(false);
   let issuer = $state(untrack(() => usual));
   let number = $state('');
   let date = $state('');
   let valid = $state('');
-  let trouble = $state('');
-  let busy = $state(false);
+  const action = new Action();
 
-  function load() {
-    get<Authorisations>(`/api/cells/${cell}/authorisations`).then(
-      (answer) => (permits = answer.authorisations),
-      (error: unknown) => (trouble = sentence(error)),
-    );
-  }
-  $effect(load);
-
-  async function add() {
-    busy = true;
-    trouble = '';
-    try {
+  const add = () =>
+    action.run(async () => {
       await post(`/api/cells/${cell}/authorisations`, {
         issuer: issuer.trim(),
         number: number.trim(),
@@ -51,14 +43,9 @@
       });
       adding = false;
       number = date = valid = '';
-      load();
+      void listed.reload();
       added();
-    } catch (error) {
-      trouble = sentence(error);
-    } finally {
-      busy = false;
-    }
-  }
+    });
 </script>
 
 <div class="head">
@@ -104,16 +91,15 @@
       <Field label={t('permit.number')} bind:value={number} />
       <When label={t('permit.date')} hint={dayInWords(date)} bind:value={date} />
       <When label={t('permit.valid')} hint={dayInWords(valid)} bind:value={valid} />
-      {#if trouble}<p class="warn" role="alert">{trouble}</p>{/if}
+      <ErrorText text={action.error} />
       <div class="foot">
         <Button small kind="quiet" onclick={() => (adding = false)}>{t('cancel')}</Button>
-        <Button small type="submit" {busy}>{t('save')}</Button>
+        <Button small type="submit" busy={action.busy}>{t('save')}</Button>
       </div>
     </form>
   </Card>
-{:else if trouble}
-  <p class="warn" role="alert">{trouble}</p>
 {/if}
+<ErrorText text={listed.error} />
 
 <style>
   .head,

@@ -1,7 +1,7 @@
 <!-- A console's dialog that gives one command. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import { t } from '$texts/vi/course';
   import type { Desk } from '../chair/desk.svelte';
@@ -16,16 +16,16 @@
     children: Snippet;
   }
   let { desk, title, command, body, onclose, children }: Props = $props();
-  const acting = new Acting();
+  const action = new Action();
 
   async function give() {
     const filled = body();
-    if (typeof filled === 'string') acting.trouble = filled;
+    if (typeof filled === 'string') action.error = filled;
     else if (await desk.send(command, filled)) onclose();
-    else [acting.trouble, desk.refused] = [desk.refused, ''];
+    else [action.error, desk.refused] = [desk.refused, ''];
   }
 </script>
 
-<FormDialog {title} act={t('save')} cancel={t('cancel')} {acting} onact={give} {onclose}>
+<FormDialog {title} act={t('save')} cancel={t('cancel')} {action} onact={give} {onclose}>
   {@render children()}
 </FormDialog>

@@ -1,27 +1,27 @@
 <!-- For an officer: the calendar of each cell that they follow, the one that has missed most first. -->
 <script lang="ts">
-  import { get, sentence } from '$lib/api/client';
+  import { get } from '$lib/api/client';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import DeskHeader from '$lib/ui/DeskHeader.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
   import { t } from '$texts/vi/calendar';
   import Duties from './Duties.svelte';
-  import type { Calendars } from './types';
+
+  const calendars = resource(() => get('/api/officer/calendars'));
 </script>
 
 <svelte:head><title>{t('title')}</title></svelte:head>
 <DeskHeader title={t('title')} who={self.me?.name ?? ''} back="/cap-tren" />
 <main>
-  {#await get<Calendars>('/api/officer/calendars')}
-    <p class="second" role="status">{t('loading')}</p>
-  {:then { cells }}
-    <p class="second">{t(cells.length ? 'only' : 'cells.none')}</p>
-    {#each cells as cell (`${cell.peer_id}/${cell.cell_id}`)}
-      <Duties title={cell.name} duties={cell.duties} />
-    {/each}
-  {:catch error}
-    <Trouble text={sentence(error)} />
-  {/await}
+  <Loaded of={calendars}>
+    {#snippet children({ cells })}
+      <p class="second">{t(cells.length ? 'only' : 'cells.none')}</p>
+      {#each cells as cell (`${cell.peer_id}/${cell.cell_id}`)}
+        <Duties title={cell.name} duties={cell.duties} />
+      {/each}
+    {/snippet}
+  </Loaded>
 </main>
 
 <style>

@@ -1,27 +1,29 @@
 <!-- Sends a notice, a paper or the permit to meet online: `to` one cell, or to those chosen. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
-  import { post, Refused, upload } from '$lib/api/client';
-  import type { Addressee, Addressees } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { ApiError, get, post } from '$lib/api/client';
+  import { upload } from '$lib/api/files';
+  import type { Addressee } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Ticks from '$lib/ui/Ticks.svelte';
   import { dispatches } from '$texts/vi/dispatches';
-  import { Loading } from '../admin/loading.svelte';
-  import Part from '../admin/Part.svelte';
-  import Proving from '../member/Proving.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
+  import StepUp from '../member/StepUp.svelte';
   import { cellPath } from '../officer/measures';
 
   let { to, onsent }: { to?: Addressee; onsent?: () => void } = $props();
   const t = texts(dispatches);
   const KINDS = ['notice', 'paper', 'permit', 'reminder'] as const;
   const BLANK = { title: '', text: '', number: '', until: '' };
-  const acting = new Acting();
-  const known = new Loading<Addressees>('/api/officer/cells');
+  const action = new Action({ stepUp: true });
+
   let step = $state<'closed' | 'open' | 'sent'>('closed');
+  const known = resource(() => (step === 'open' && !to ? get('/api/officer/cells') : null));
   let kind = $state<(typeof KINDS)[number]>('notice');
   let whom = $state<'all' | 'some'>('some');
   let chosen = $state<string[]>([]);
@@ -32,14 +34,14 @@
     if (!files?.length) return '';
     const form = new FormData();
     for (const file of Array.from(files)) form.append('file', file);
-    return (await upload<{ sha256: string }>('/api/officer/enclosures', form, () => {})).sha256;
+    return (await upload('/api/officer/enclosures', form)).sha256;
   }
 
   async function send() {
     const cells = to
       ? [to]
       : known.value?.cells.filter((one) => whom === 'all' || chosen.includes(cellPath(one)));
-    if (!cells?.length) throw new Refused('nobody', t('send.nobody'));
+    if (!cells?.length) throw new ApiError('nobody', t('send.nobody'));
     const own = kind === 'permit' ? { title: t('kind.permit') } : { until: null };
     await post('/api/officer/dispatches', { ...said, ...own, kind, cells, file: await enclose() });
     said = { ...BLANK };
@@ -49,19 +51,19 @@
 
   function open() {
     files = null;
-    acting.trouble = '';
+    action.error = '';
     step = 'open';
   }
 </script>
 
 <Button small onclick={open}>{t('send')}</Button>
 {#if step === 'sent'}<span role="status">{t('send.done')}</span>{/if}
-{#if step === 'open' && !acting.unproven}
+{#if step === 'open' && !action.awaitingStepUp}
   <FormDialog
     title={t('send')}
     act={t('send.go')}
     cancel={t('cancel')}
-    {acting}
+    {action}
     onact={send}
     onclose={() => (step = 'closed')}
   >
@@ -87,7 +89,7 @@
       <input type="file" accept="application/pdf,.pdf,image/*,.heic,.heif" multiple bind:files />
     </label>
     {#if !to}
-      <Part of={known}>
+      <Loaded of={known}>
         {#snippet children({ cells })}
           <Select
             label={t('send.to')}
@@ -105,11 +107,11 @@
             />
           {/if}
         {/snippet}
-      </Part>
+      </Loaded>
     {/if}
   </FormDialog>
 {/if}
-<Proving {acting} />
+<StepUp {action} />
 
 <style>
   input {

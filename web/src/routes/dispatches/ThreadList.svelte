@@ -6,7 +6,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import Rows from '$lib/ui/Rows.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { dispatches } from '$texts/vi/dispatches';
   import type { Player } from '../dossier/player.svelte';
   import Moment from './Moment.svelte';
@@ -36,7 +36,7 @@
     {#if one.intact}{t('signed', { issuer: one.issuer })}{/if}
     <a href="{folder}/{one.id}.json" download>{t('envelope')}</a>
   </p>
-  {#if !one.intact}<Trouble text={t('broken')} />{/if}
+  {#if !one.intact}<ErrorText text={t('broken')} />{/if}
 {/snippet}
 
 <Rows>

@@ -1,12 +1,12 @@
 <!-- Asks for the words of a dispatch. Those not sent are still there when it opens again. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { texts } from '$lib/i18n';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { dispatches } from '$texts/vi/dispatches';
-  import Proving from '../member/Proving.svelte';
+  import StepUp from '../member/StepUp.svelte';
 
   interface Asked {
     /** Tells one draft from another. */
@@ -16,13 +16,13 @@
     send: (text: string) => Promise<unknown>;
   }
   const t = texts(dispatches);
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
   const drafts = $state<Record<string, string>>({});
   let asked = $state.raw<Asked | null>(null);
   let draft = $state('');
 
   export function open(what: Asked) {
-    acting.trouble = '';
+    action.error = '';
     draft = what.draft;
     drafts[draft] ??= '';
     asked = what;
@@ -36,12 +36,12 @@
 </script>
 
 <Unsaved when={() => Object.values(drafts).some(Boolean)} />
-{#if asked && !acting.unproven}
+{#if asked && !action.awaitingStepUp}
   <FormDialog
     title={asked.title}
     act={t('send.go')}
     cancel={t('cancel')}
-    {acting}
+    {action}
     onact={send}
     onclose={() => (asked = null)}
   >
@@ -55,4 +55,4 @@
     />
   </FormDialog>
 {/if}
-<Proving {acting} />
+<StepUp {action} />

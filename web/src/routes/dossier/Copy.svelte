@@ -1,48 +1,38 @@
 <!-- How much of the recording lies at the upper committee, and whose picture cannot be had now. -->
 <script lang="ts">
   import Download from '@lucide/svelte/icons/download';
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { get, post } from '$lib/api/client';
-  import type { HandedRecording, Recording, RecordingCopy } from '$lib/api/types';
+  import type { DossierUrl } from '$lib/api/routes';
+  import type { HandedRecording, Recording } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { bytes } from '$lib/i18n/written';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { handover } from '$texts/vi/handover';
 
   interface Props {
-    base: string;
+    base: DossierUrl;
     /** As the player has it, once it is open. */
     recording: (Recording & Partial<HandedRecording>) | null;
   }
   let { base, recording }: Props = $props();
   const t = texts(handover);
   const AGAIN_MS = 15_000;
-  let copy = $state.raw<RecordingCopy | null>(null);
-  const acting = new Acting();
+  const status = resource(() => {
+    void recording; // what was played is kept
+    return get(`${base}/copy`);
+  });
+  const copy = $derived(status.value);
+  status.poll(() => !!copy?.coming && AGAIN_MS);
+  const action = new Action();
   const elsewhere = $derived(recording?.elsewhere ?? []);
 
-  function look() {
-    get<RecordingCopy>(`${base}/copy`).then(
-      (told) => (copy = told),
-      () => {},
-    );
-  }
-  $effect(() => {
-    void recording; // what was played is kept
-    look();
-  });
-  const coming = $derived(!!copy?.coming);
-  $effect(() => {
-    if (!coming) return;
-    const timer = setInterval(look, AGAIN_MS);
-    return () => clearInterval(timer);
-  });
-
   const ask = () =>
-    acting.run(async () => {
-      copy = await post<RecordingCopy>(`${base}/copy`);
+    action.run(async () => {
+      status.value = await post(`${base}/copy`);
     });
 </script>
 
@@ -69,15 +59,17 @@
         {/if}
       </p>
       {#if !copy.coming}
-        <Button small busy={acting.busy} onclick={ask}>{t('ask')}</Button>
+        <Button small busy={action.busy} onclick={ask}>{t('ask')}</Button>
       {/if}
     {/if}
     <Button small kind="quiet" href="{base}/export" download="">
       {#snippet icon()}<Download size={20} />{/snippet}
       {t('export')}
     </Button>
-    <Trouble text={acting.trouble} />
+    <ErrorText text={action.error || status.error} />
   </section>
+{:else}
+  <ErrorText text={status.error} />
 {/if}
 
 <style>

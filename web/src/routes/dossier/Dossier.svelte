@@ -5,12 +5,12 @@
   import Inbox from '@lucide/svelte/icons/inbox';
   import Play from '@lucide/svelte/icons/play';
   import Undo from '@lucide/svelte/icons/undo-2';
-  import { untrack } from 'svelte';
-  import { get, post, Refused, sentence } from '$lib/api/client';
-  import type { Dossier, Verdict } from '$lib/api/types';
+  import { get, post } from '$lib/api/client';
+  import type { Verdict } from '$lib/api/types';
   import { lookUp, texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
@@ -46,12 +46,10 @@
   let { id }: { id: string } = $props();
   const t = texts(desk);
   const asks = texts(access);
-  const base = $derived(`/api/officer/sessions/${id}`);
-  let dossier = $state.raw<Dossier | null>(null);
-  let trouble = $state('');
-  /** Others follow this cell: the officer may ask to see the dossier. */
-  let others = $state(false);
+  const base = $derived(`/api/officer/sessions/${id}` as const);
   let asking = $state(false);
+  /** The officer has asked to see the dossier. */
+  let asked = $state(false);
   let player = $state.raw<Player | null>(null);
   let verdict = $state.raw<Verdict | null>(null);
   let reading = $state.raw<{ url: string; name: string } | null>(null);
@@ -63,21 +61,17 @@
   let lacking = $state('');
   let missing = $state('');
 
-  function load() {
-    trouble = '';
-    get<Dossier>(base).then(
-      (answer) => (dossier = answer),
-      (error: unknown) => {
-        trouble = sentence(error);
-        others = error instanceof Refused && error.code === 'dossier_of_others';
-      },
-    );
-  }
-  $effect(load);
-  // Opening the recording is written down, by name, on this very page.
-  $effect(() => {
-    if (player) untrack(load);
+  const loaded = resource(() => {
+    void player; // opening the recording is logged, by name, on this very page
+    return get(base);
   });
+  const dossier = $derived(loaded.value);
+  /** Others follow this cell: the officer may ask to see the dossier. */
+  const others = $derived(loaded.code === 'dossier_of_others' && !asked);
+  function retry() {
+    asked = false;
+    void loaded.reload();
+  }
 
   const unrecorded = $derived(dossier?.report.mode === 'in_room');
   /** Then reading why, or returning the report, comes before accepting it. */
@@ -131,9 +125,9 @@
     const accept = reviewing === 'accept';
     const written = joined(note, accept ? [] : sections);
     missing = !accept && written.length < 3 ? t('dossier.note.missing') : '';
-    if (missing) return;
-    const sha256 = dossier?.sha256;
-    dossier = await post<Dossier>(`${base}/review`, { sha256, accept, note: written });
+    if (missing || !dossier) return;
+    const { sha256 } = dossier;
+    loaded.value = await post(`${base}/review`, { sha256, accept, note: written });
     sections = [];
     reviewing = null;
     note = '';
@@ -159,13 +153,13 @@
   <title>{dossier ? t('dossier.title', { cell: dossier.cell_name }) : t('board.loading')}</title>
 </svelte:head>
 
-{#if trouble}
+{#if loaded.error}
   <main class="page">
-    <Banner urgent title={trouble} />
+    <Banner urgent title={asked ? asks('grant.sent') : loaded.error} />
     {#if others}
       <Button kind="primary" onclick={() => (asking = true)}>{asks('grant.ask.session')}</Button>
     {:else}
-      <Button kind="primary" onclick={load}>{t('dossier.retry')}</Button>
+      <Button kind="primary" onclick={retry}>{t('dossier.retry')}</Button>
     {/if}
     <Button href="/cap-tren">{t('dossier.back')}</Button>
   </main>
@@ -174,8 +168,8 @@
       title={asks('grant.ask.session')}
       of={{ session_id: id }}
       onasked={() => {
-        asking = others = false;
-        trouble = asks('grant.sent');
+        asking = false;
+        asked = true;
       }}
       onclose={() => (asking = false)}
     />

@@ -1,38 +1,33 @@
 <!-- The recording as one file: asked for, followed while it is made, played and taken away. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
-  import { del, get, post, reach } from '$lib/api/client';
-  import type { Films } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { del, get, post } from '$lib/api/client';
+  import { checkFile } from '$lib/api/files';
+  import type { DossierUrl, SessionUrl } from '$lib/api/routes';
   import { texts } from '$lib/i18n';
   import { bytes } from '$lib/i18n/written';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { film as words } from '$texts/vi/film';
   import { save } from '../archive/save';
-  import FactorPrompt from '../member/FactorPrompt.svelte';
+  import StepUp from '../member/StepUp.svelte';
 
-  let { base, onplay }: { base: string; onplay: () => void } = $props();
+  let { base, onplay }: { base: SessionUrl | DossierUrl; onplay: () => void } = $props();
   const t = texts(words);
   const AGAIN_MS = 2000;
-  const acting = new Acting();
-  let films = $state.raw<Films['films']>([]);
+  const action = new Action({ stepUp: true });
+  const listed = resource(() => get(`${base}/films`));
+  const films = $derived(listed.value?.films ?? []);
+  listed.poll(() => films.some((film) => film.state === 'making') && AGAIN_MS);
   let playing = $state('');
 
-  const show = (told: Films) => (films = told.films);
-  const look = () => void get<Films>(`${base}/films`).then(show, () => {});
-  $effect(look);
-  const making = $derived(films.some((film) => film.state === 'making'));
-  $effect(() => {
-    if (!making) return;
-    const timer = setInterval(look, AGAIN_MS);
-    return () => clearInterval(timer);
-  });
-
-  const ask = (url: string) => acting.run(() => post<Films>(url).then(show));
-  const stop = (url: string) => acting.run(() => del<Films>(url).then(show));
+  type FilmUrl = `${typeof base}/films/${string}`;
+  const ask = (url: FilmUrl) => action.run(async () => (listed.value = await post(url)));
+  const stop = (url: FilmUrl) => action.run(async () => (listed.value = await del(url)));
   /** A player or a download would not say why it is refused. */
   const use = (url: string, then: () => void) =>
-    acting.run(() => reach(url).then(then).finally(look));
+    action.run(() => checkFile(url).then(then).finally(listed.reload));
 </script>
 
 <section id="films" aria-label={t('title')} tabindex="-1">
@@ -40,7 +35,7 @@
   <p>{t('help')}</p>
   {#each films as film (film.kind)}
     {@const kind = film.kind === 'audio' ? 'audio' : 'video'}
-    {@const url = `${base}/films/${kind}`}
+    {@const url = `${base}/films/${kind}` as const}
     {@const percent = film.percent}
     <div role="group" aria-label={t(`name.${kind}`)}>
       <h3>{t(`name.${kind}`)}</h3>
@@ -77,11 +72,9 @@
       {/if}
     </div>
   {/each}
-  <Trouble text={acting.trouble} />
+  <ErrorText text={action.error || listed.error} />
 </section>
-{#if acting.unproven}
-  <FactorPrompt onproven={() => acting.proven()} onclose={() => (acting.unproven = null)} />
-{/if}
+<StepUp {action} />
 
 <style>
   section {

@@ -1,28 +1,29 @@
 <!-- Before a recording is opened its officer says what for: that stands in the record. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';
+  import type { DossierUrl } from '$lib/api/routes';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { access } from '$texts/vi/access';
 
   interface Props {
-    base: string;
+    base: DossierUrl;
     onstated: () => void;
     onclose: () => void;
   }
   let { base, onstated, onclose }: Props = $props();
   const t = texts(access);
   const USUAL = ['review', 'compare', 'complaint', 'inspect'] as const;
-  const acting = new Acting();
+  const action = new Action();
   let other = $state('');
   let missing = $state('');
 
   const declare = (purpose: string) =>
-    acting.run(async () => {
+    action.run(async () => {
       await post(`${base}/purpose`, { purpose });
       onstated();
     });
@@ -36,12 +37,12 @@
 <Dialog title={t('ask.why')} {onclose} onsubmit={stateOther}>
   <p class="second">{t('ask.why.help')}</p>
   {#each USUAL as one (one)}
-    <Button busy={acting.busy} onclick={() => declare(t(`ask.${one}`))}>{t(`ask.${one}`)}</Button>
+    <Button busy={action.busy} onclick={() => declare(t(`ask.${one}`))}>{t(`ask.${one}`)}</Button>
   {/each}
   <Field label={t('ask.other')} bind:value={other} maxlength={500} error={missing} />
-  <Trouble text={acting.trouble} />
+  <ErrorText text={action.error} />
   {#snippet foot()}
     <Button onclick={onclose}>{t('cancel')}</Button>
-    <Button kind="primary" type="submit" busy={acting.busy}>{t('ask.open')}</Button>
+    <Button kind="primary" type="submit" busy={action.busy}>{t('ask.open')}</Button>
   {/snippet}
 </Dialog>

@@ -5,10 +5,12 @@
   import ShieldCheck from '@lucide/svelte/icons/shield-check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import X from '@lucide/svelte/icons/x';
+  import { Action } from '$lib/action.svelte';
   import type { Verdict } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { desk } from '$texts/vi/desk';
   import { linesOf, wordOf, worstFirst } from './verdict';
 
@@ -16,21 +18,15 @@
     verdict: Verdict | null;
     trouble?: string;
     /** Goes on checking what has not come yet; none where all lies on this very server. */
-    ongo?: () => Promise<void>;
+    ongo?: () => Promise<unknown>;
   }
   let { verdict, trouble = '', ongo }: Props = $props();
-  let going = $state(false);
+  const action = new Action();
   const t = texts(desk);
 
   const lines = $derived(worstFirst(linesOf(verdict)));
   const word = $derived(verdict && wordOf(verdict));
   const broken = $derived(word === 'broken');
-
-  async function go() {
-    going = true;
-    await ongo?.();
-    going = false;
-  }
 </script>
 
 <section class="verdict" aria-live="polite">
@@ -55,7 +51,10 @@
       {/each}
     </ul>
     {#if ongo && verdict.unchecked && !broken}
-      <Button small kind="quiet" busy={going} onclick={go}>{t('verdict.go_on')}</Button>
+      <Button small kind="quiet" busy={action.busy} onclick={() => action.run(ongo)}
+        >{t('verdict.go_on')}</Button
+      >
+      <ErrorText text={action.error} />
     {/if}
   {:else}
     <p>{trouble ? t('verdict.none', { why: trouble }) : t('verdict.waiting')}</p>

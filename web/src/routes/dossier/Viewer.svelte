@@ -3,9 +3,14 @@
   import { untrack, type Snippet } from 'svelte';
   import CirclePlay from '@lucide/svelte/icons/circle-play';
   import LockKeyhole from '@lucide/svelte/icons/lock-keyhole';
-  import { get, post, reach, Refused, sentence } from '$lib/api/client';
-  import type { Recording, Verdict } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { ApiError, get, needsStepUp, post } from '$lib/api/client';
+  import { checkFile } from '$lib/api/files';
+  import { isOfficerUrl } from '$lib/api/routes';
+  import type { DossierUrl, SessionUrl } from '$lib/api/routes';
+  import type { Verdict } from '$lib/api/types';
   import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
   import { place } from '$lib/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { desk } from '$texts/vi/desk';
@@ -24,7 +29,7 @@
 
   interface Props {
     /** `/api/sessions/x` or `/api/officer/sessions/x` */
-    base: string;
+    base: SessionUrl | DossierUrl;
     /** Opening is itself an act that is written down: wait for a press. */
     ask?: boolean;
     /** The session was held in one room. */
@@ -49,11 +54,12 @@
     children,
   }: Props = $props();
   const t = texts(desk);
-  let unverified = $state('');
-  let trouble = $state('');
-  let destroyed = $state(false);
-  let opening = $state(false);
-  let prompt = $state(false);
+  const verified = resource(() => get(`${base}/verdict`));
+  $effect(() => {
+    verdict = verified.value;
+  });
+  const opening = new Action({ stepUp: true });
+
   /** The player's tries when a proof was asked for and not given: it is not asked for again. */
   let declined = $state(-1);
 
@@ -61,65 +67,49 @@
 
   const moment = $derived(momentOf(place.search));
 
-  const unproven = (error: unknown) => error instanceof Refused && error.code === 'step_up_needed';
-
   function begin() {
     if (ask && purpose !== 'stated') purpose = 'asked';
     else void open();
   }
 
-  async function open() {
-    opening = true;
-    trouble = '';
-    try {
-      const recording = await get<Recording>(`${base}/recording`);
+  const open = () =>
+    opening.run(async () => {
+      const recording = await get(`${base}/recording`);
       const from = player ? null : moment;
       player = new Player(recording, player);
       if (from) player.seek(from.at - Date.parse(recording.started_at));
       if (from && (ask || from.hear)) player.listen(player.at);
-    } catch (error) {
-      destroyed = error instanceof Refused && error.code === 'recording_destroyed';
-      if (unproven(error)) prompt = true;
-      else trouble = sentence(error);
-    } finally {
-      opening = false;
-    }
-  }
+    });
 
   /** A file failed. Only its own address can say why: it was altered, or the proof has ended. */
   async function inquire(playing: Player) {
     const at = playing.at;
     playing.why = '';
     try {
-      await reach(playing.failed);
+      await checkFile(playing.failed);
       playing.why = t('player.undecodable');
     } catch (error) {
-      if (error instanceof Refused && error.code.startsWith('recording_'))
+      if (error instanceof ApiError && error.code.startsWith('recording_'))
         playing.why = error.message;
-      if (!unproven(error) || player !== playing || prompt) return;
+      if (!needsStepUp(error) || player !== playing || opening.awaitingStepUp) return;
       playing.interrupt();
       playing.seek(at); // what passed meanwhile was not seen
-      prompt = true;
+      opening.awaitingStepUp = open;
     }
   }
 
   function close() {
-    prompt = false;
+    opening.awaitingStepUp = null;
     declined = player?.tries ?? -1;
   }
 
   /** As long as something more comes with each asking. */
   async function check() {
-    for (let before = ''; verdict && !verdict.intact;) {
-      try {
-        verdict = await post<Verdict>(`${base}/verdict`);
-      } catch (error) {
-        trouble = sentence(error);
-        return;
-      }
-      const said = JSON.stringify(verdict.checks);
-      if (said === before) return;
-      before = said;
+    for (let before = ''; isOfficerUrl(base) && verified.value && !verified.value.intact;) {
+      verified.value = await post(`${base}/verdict`);
+      const checks = JSON.stringify(verified.value.checks);
+      if (checks === before) return;
+      before = checks;
     }
   }
 
@@ -133,10 +123,7 @@
   });
 
   $effect(() => {
-    get<Verdict>(`${base}/verdict`).then(
-      (answer) => (verdict = answer),
-      (error: unknown) => (unverified = sentence(error)),
-    );
+    void base;
     if (!ask) untrack(() => void open()); // which reads and replaces the player
   });
 </script>
@@ -150,12 +137,12 @@
     {:else}
       <div class="closed on-stage">
         <LockKeyhole size={36} />
-        <p>{trouble || (ask ? t('player.locked') : t('player.loading'))}</p>
+        <p>{opening.error || (ask ? t('player.locked') : t('player.loading'))}</p>
         {#if ask}<p class="why">{t('player.locked.why')}</p>{/if}
-        {#if (ask || trouble) && !destroyed}
+        {#if (ask || opening.error) && opening.code !== 'recording_destroyed'}
           <Button
             kind={ask && !doubtOf(verdict) ? 'primary' : undefined}
-            busy={opening}
+            busy={opening.busy}
             onclick={begin}
           >
             {#snippet icon()}<CirclePlay size={22} />{/snippet}
@@ -169,7 +156,7 @@
   <!-- Long lists scroll by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="verdict" tabindex="0" role="region" aria-label={t('verdict.region')}>
-    <VerdictPanel {verdict} trouble={unverified} ongo={ask ? check : undefined} />
+    <VerdictPanel {verdict} trouble={verified.error} ongo={ask ? check : undefined} />
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="points" tabindex="0" role="region" aria-label={t('dossier.points.region')}>
@@ -180,7 +167,7 @@
 {@render children?.()}
 {#if player}<Films {base} onplay={() => player?.interrupt()} />{/if}
 {#if player}<Transcript {base} {player} />{/if}
-{#if purpose === 'asked'}
+{#if purpose === 'asked' && isOfficerUrl(base)}
   <Purpose
     {base}
     onstated={() => {
@@ -190,14 +177,8 @@
     onclose={() => (purpose = 'unasked')}
   />
 {/if}
-{#if prompt}
-  <FactorPrompt
-    onproven={() => {
-      prompt = false;
-      void open();
-    }}
-    onclose={close}
-  />
+{#if opening.awaitingStepUp}
+  <FactorPrompt onproven={() => opening.resume()} onclose={close} />
 {/if}
 
 <style>

@@ -1,43 +1,38 @@
 <!-- The officer's seat in a cell's session, on the cell's server: waits, then sees and hears. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
-  import { post, sentence } from '$lib/api/client';
-  import type { GuestScreen } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { post } from '$lib/api/client';
   import { lookUp, texts } from '$lib/i18n';
   import { MediaRoom } from '$lib/media/room.svelte';
+  import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Header from '$lib/ui/Header.svelte';
   import Tile from '$lib/ui/Tile.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { guest } from '$texts/vi/guest';
   import { untrack } from 'svelte';
   import { mediaNotice } from '../member/room/media-notice';
 
   const t = texts(guest);
-  const LOOK_MS = 2000;
+  const POLL_MS = 2000;
   const key = location.hash.slice(1);
-  const acting = new Acting();
-  let screen = $state.raw<GuestScreen | null>(null);
+  const action = new Action();
+  const visit = resource(() => post('/api/guest', { key, wish: 'look' }));
+  const screen = $derived(visit.value);
   let media = $state.raw<MediaRoom | null>(null);
-  let trouble = $state('');
+
   const stage = $derived(screen?.stage ?? 'unknown');
 
-  const tell = async (wish = 'look') =>
-    (screen = await post<GuestScreen>('/api/guest', { key, wish }));
-  const look = async () => (trouble = await tell().then(() => '', sentence));
-
-  $effect(() => {
-    if (stage === 'ended') return;
-    void look();
-    const timer = setInterval(look, LOOK_MS);
-    return () => clearInterval(timer);
-  });
+  // A guest who waits in another tab is to hear the session as soon as the chair admits them.
+  visit.poll(() => stage !== 'ended' && POLL_MS, { whileHidden: true });
+  const send = async (wish: 'look' | 'ask' | 'leave') =>
+    (visit.value = await post('/api/guest', { key, wish }));
 
   $effect(() => {
     if (stage !== 'in') return;
     const room = new MediaRoom(
-      async () => (await tell()).media ?? Promise.reject(new Error(stage)),
+      async () => (await send('look')).media ?? Promise.reject(new Error(stage)),
     );
     media = room;
     untrack(() => void room.join({ camera: false, microphone: false, pictures: true }));
@@ -62,8 +57,8 @@
   <Header />
   <h1>{screen?.cell_name || t('title')}</h1>
   {#if screen?.title}<h2>{screen.item || screen.title}</h2>{/if}
-  <Trouble text={trouble || acting.trouble} />
-  {#if !trouble}<p role="status">{lookUp(guest, `stage.${stage}`)}</p>{/if}
+  <ErrorText text={visit.error || action.error} />
+  {#if !visit.error}<p role="status">{lookUp(guest, `stage.${stage}`)}</p>{/if}
   {#if wrong}
     <Banner title={wrong.title}>
       {#snippet action()}{#if wrong.act}<Button small onclick={wrong.press}>{wrong.act}</Button
@@ -87,9 +82,9 @@
     </div>
   {/if}
   {#if stage === 'out'}
-    <Button kind="primary" onclick={() => acting.run(() => tell('ask'))}>{t('visit')}</Button>
+    <Button kind="primary" onclick={() => action.run(() => send('ask'))}>{t('visit')}</Button>
   {:else if stage === 'in' || stage === 'asking'}
-    <Button onclick={() => acting.run(() => tell('leave'))}>{t('leave')}</Button>
+    <Button onclick={() => action.run(() => send('leave'))}>{t('leave')}</Button>
   {/if}
 </main>
 

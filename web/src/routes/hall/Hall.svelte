@@ -97,7 +97,7 @@
     <Header />
     <h1>{t('title')}</h1>
     <p class="second">{t('lead')}</p>
-    {#if device.trouble}<Banner urgent title={device.trouble} />{/if}
+    {#if device.pairing.error}<Banner urgent title={device.pairing.error} />{/if}
     {#if device.lost}<Banner title={t('lost')} />{/if}
     <form novalidate onsubmit={pair}>
       <Field
@@ -108,7 +108,7 @@
         autocomplete="off"
         error={short}
       />
-      <Button kind="primary" type="submit" wide busy={device.busy}>{t('pair')}</Button>
+      <Button kind="primary" type="submit" wide busy={device.pairing.busy}>{t('pair')}</Button>
     </form>
   </main>
 {:else}

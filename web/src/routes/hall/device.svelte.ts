@@ -1,5 +1,6 @@
 /** The room's pairing, kept on this device, and its screen asked again before the code changes. */
-import { post, Refused, sentence } from '$lib/api/client';
+import { Action } from '$lib/action.svelte';
+import { post, ApiError, errorMessage } from '$lib/api/client';
 import type { MediaToken, RoomDevice } from '$lib/api/types';
 
 const PLACE = 'room-device';
@@ -28,10 +29,13 @@ export class HallDevice {
   screen = $state.raw<RoomDevice | null>(null);
   /** When the shown code ends, in milliseconds of this device's clock. */
   until = $state(0);
-  trouble = $state('');
+  /** Also holds why a pairing has ended. */
+  readonly pairing = new Action();
   /** The line is away; what is shown may be old. */
   lost = $state(false);
-  busy = $state(false);
+  /** Requests are numbered, so that a late response neither replaces a newer one nor follows `stop`. */
+  #requested = 0;
+  #shown = 0;
 
   #timer = 0;
   #key = kept();
@@ -45,19 +49,12 @@ export class HallDevice {
   }
 
   stop() {
+    this.#shown = this.#requested;
     clearTimeout(this.#timer);
   }
 
-  async pair(code: string) {
-    this.busy = true;
-    this.trouble = '';
-    try {
-      this.#show(await post<RoomDevice>('/api/room-device', { code }));
-    } catch (error) {
-      this.trouble = sentence(error);
-    } finally {
-      this.busy = false;
-    }
+  pair(code: string) {
+    return this.pairing.run(async () => this.#show(await post('/api/room-device', { code })));
   }
 
   forget() {
@@ -65,13 +62,17 @@ export class HallDevice {
     this.#key = '';
     keep('');
     this.screen = null;
-    this.trouble = '';
+    this.pairing.error = '';
   }
 
   /** A fresh token, for joining and for coming back. */
   token = async (): Promise<MediaToken> => {
-    const screen = await post<RoomDevice>('/api/room-device/screen', { key: this.#key });
-    this.#show(screen);
+    const number = ++this.#requested;
+    const screen = await post('/api/room-device/screen', { key: this.#key });
+    if (number > this.#shown) {
+      this.#shown = number;
+      this.#show(screen);
+    }
     return screen.media;
   };
 
@@ -88,12 +89,14 @@ export class HallDevice {
   }
 
   async #refresh() {
+    const shown = this.#shown;
     try {
       await this.token();
     } catch (error) {
-      if (error instanceof Refused && !error.again && error.status !== 429) {
+      if (shown !== this.#shown) return;
+      if (error instanceof ApiError && !error.retryable && error.status !== 429) {
         this.forget();
-        this.trouble = sentence(error);
+        this.pairing.error = errorMessage(error);
         return;
       }
       this.lost = true;

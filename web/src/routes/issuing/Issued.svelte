@@ -1,23 +1,24 @@
 <!-- A session's documents: the list of them, or with a name the one. -->
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
-  import type { IssuedDocument, IssuedDocuments } from '$lib/api/types';
+  import { get } from '$lib/api/client';
+  import type { IssuedDocument } from '$lib/api/types';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Card from '$lib/ui/Card.svelte';
   import DeskHeader from '$lib/ui/DeskHeader.svelte';
-  import { Loading } from '../admin/loading.svelte';
-  import Part from '../admin/Part.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
   import Due from './Due.svelte';
-  import { named, standing, t, watch } from './issued';
+  import { named, standing, t } from './issued';
   import One from './One.svelte';
 
   let { id, name = '' }: { id: string; name?: string } = $props();
-  const all = $derived(new Loading<IssuedDocuments>(`/api/sessions/${id}/issued`));
+  const base = $derived(`/api/sessions/${id}/issued` as const);
+  const all = resource(() => get(base)).poll(5000);
   const list = $derived(`/phien/${id}/van-ban`);
   const chosen = $derived(all.value?.documents.find((one) => one.name === name));
   const title = $derived(chosen ? named(chosen) : t('title'));
-  $effect(() => watch(all.load));
 </script>
 
 {#snippet group(label: string, documents: IssuedDocument[])}
@@ -48,17 +49,11 @@
   back={name ? list : `/phien/${id}`}
 />
 <main class={{ wide: chosen }}>
-  <Part of={all}>
+  <Loaded of={all}>
     {#snippet children(value)}
       {#if value.sealing}<Banner kind="quiet" title={t('sealing')} />{/if}
       {#if chosen}
-        <One
-          one={chosen}
-          all={value}
-          base={all.path}
-          {list}
-          onchange={(now) => (all.value = now)}
-        />
+        <One one={chosen} all={value} {base} {list} onchange={(now) => (all.value = now)} />
       {:else}
         {#if name && !value.sealing}<Banner title={t('unknown')} />{/if}
         <Due of={value} />
@@ -73,7 +68,7 @@
         {#if !value.documents.length}<p class="second">{t('none')}</p>{/if}
       {/if}
     {/snippet}
-  </Part>
+  </Loaded>
 </main>
 
 <style>

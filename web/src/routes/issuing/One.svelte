@@ -1,5 +1,6 @@
 <!-- One document on paper, and beside it what is to be done: write it, sign it, take it along. -->
 <script lang="ts">
+  import type { SessionUrl } from '$lib/api/routes';
   import type { IssuedDocument, IssuedDocuments, IssuedVersion } from '$lib/api/types';
   import { day } from '$lib/i18n/format';
   import Banner from '$lib/ui/Banner.svelte';
@@ -14,7 +15,7 @@
     one: IssuedDocument;
     all: IssuedDocuments;
     /** Of the documents in the API, and of their list on screen. */
-    base: string;
+    base: `${SessionUrl}/issued`;
     list: string;
     onchange: (now: IssuedDocuments) => void;
   }
@@ -74,6 +75,7 @@
   <Signing
     title={named(one)}
     version={signing}
+    url="{base}/{one.name}/{signing.version}"
     ways={all.ways ?? []}
     {onchange}
     onclose={() => (signing = null)}

@@ -1,31 +1,33 @@
 <!-- In the officer's dossier: the signed documents as this server found them, and what is owed. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
-  import { post } from '$lib/api/client';
-  import type { IssuedDocuments } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { get, post } from '$lib/api/client';
+  import type { DossierUrl } from '$lib/api/routes';
+  import type { IssuedDocument, IssuedVersion } from '$lib/api/types';
   import { clock, day } from '$lib/i18n/format';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
-  import { Loading } from '../admin/loading.svelte';
-  import Part from '../admin/Part.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
   import Due from './Due.svelte';
   import Findings from './Findings.svelte';
-  import { lacks, named, t, watch } from './issued';
+  import { lacks, named, t } from './issued';
 
   /** `lacking` is a sentence for who is about to accept; empty when all is here and sound. */
-  let { base, lacking = $bindable() }: { base: string; lacking: string } = $props();
-  const all = $derived(new Loading<IssuedDocuments>(`${base}/issued`));
-  const acting = new Acting();
-  const check = (url: string) =>
-    acting.run(async () => (all.value = await post(`${url}/check`)), url);
+  let { base, lacking = $bindable() }: { base: DossierUrl; lacking: string } = $props();
+  const all = resource(() => get(`${base}/issued`));
+  const action = new Action();
+  const check = ({ name }: IssuedDocument, { version, url }: IssuedVersion) =>
+    action.run(
+      async () => (all.value = await post(`${base}/issued/${name}/${version}/check`)),
+      url,
+    );
   const checking = $derived(
     all.value?.documents.some((one) => one.versions.some(({ findings }) => !findings.length)),
   );
-  $effect(() => {
-    if (checking) return watch(all.load);
-    if (lacking) return all.follow(); // it may come while the dossier is read
-  });
+  // What is lacking may come while the dossier is read.
+  all.poll(() => (checking ? 5000 : !!lacking && 10_000));
   $effect(() => {
     const titles = all.value?.documents
       .filter(lacks)
@@ -38,7 +40,7 @@
 <section aria-labelledby="signed-title">
   <h2 id="signed-title">{t('officer.title')}</h2>
   <p class="second">{t('officer.help')}</p>
-  <Part of={all}>
+  <Loaded of={all}>
     {#snippet children(value)}
       <Due of={value} />
       {#each value.documents as one (one.name)}
@@ -58,8 +60,8 @@
               <Button
                 small
                 kind="quiet"
-                busy={acting.doing === version.url}
-                onclick={() => check(version.url)}>{t('officer.again')}</Button
+                busy={action.running === version.url}
+                onclick={() => check(one, version)}>{t('officer.again')}</Button
               >
             </div>
           {:else}
@@ -68,8 +70,8 @@
         </Card>
       {/each}
     {/snippet}
-  </Part>
-  <Trouble text={acting.trouble} />
+  </Loaded>
+  <ErrorText text={action.error} />
 </section>
 
 <style>

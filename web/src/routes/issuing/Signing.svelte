@@ -1,46 +1,50 @@
 <!-- Signs one version: by password, by a token at the server, or with the signer's own program. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
-  import { post, upload } from '$lib/api/client';
+  import { Action } from '$lib/action.svelte';
+  import { post } from '$lib/api/client';
+  import { upload } from '$lib/api/files';
+  import type { SessionUrl } from '$lib/api/routes';
   import type { IssuedDocuments, IssuedVersion } from '$lib/api/types';
   import { self } from '$lib/me.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import Proving from '../member/Proving.svelte';
+  import StepUp from '../member/StepUp.svelte';
   import { t } from './issued';
 
   type Way = NonNullable<IssuedDocuments['ways']>[number];
   interface Props {
     title: string;
     version: IssuedVersion;
+    /** Of this version in the API. */
+    url: `${SessionUrl}/issued/${string}/${string}`;
     ways: Way[];
     onchange: (now: IssuedDocuments) => void;
     onclose: () => void;
   }
-  let { title, version, ways, onchange, onclose }: Props = $props();
+  let { title, version, url, ways, onchange, onclose }: Props = $props();
   // svelte-ignore state_referenced_locally
   let way = $state<Way>(ways[0] ?? 'outside');
   let secret = $state('');
   let file = $state.raw<File | undefined>();
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
 
   /** A password must never be tried as a PIN. */
   function choose(other: Way | '') {
     way = other || way;
-    secret = acting.trouble = '';
+    secret = action.error = '';
   }
 
   async function sign() {
     if (way === 'outside' && file) {
       const form = new FormData();
       form.set('file', file);
-      onchange(await upload(`${version.url}/signed`, form, () => {}));
+      onchange(await upload(`${url}/signed`, form));
     } else if (way !== 'outside' && secret) {
-      onchange(await post(`${version.url}/signature`, { sha256: version.sha256, way, secret }));
+      onchange(await post(`${url}/signature`, { sha256: version.sha256, way, secret }));
     } else {
-      acting.trouble = t(way === 'outside' ? 'outside.missing' : 'secret.missing');
+      action.error = t(way === 'outside' ? 'outside.missing' : 'secret.missing');
       return;
     }
     onclose();
@@ -52,12 +56,12 @@
   }
 </script>
 
-{#if !acting.unproven}
+{#if !action.awaitingStepUp}
   <FormDialog
     title={t('sign.title', { title })}
     act={t(way === 'outside' ? 'outside.yes' : 'sign.yes')}
     cancel={t('cancel')}
-    {acting}
+    {action}
     onact={sign}
     {onclose}
   >
@@ -94,7 +98,7 @@
     {/if}
   </FormDialog>
 {/if}
-<Proving {acting} />
+<StepUp {action} />
 
 <style>
   label {

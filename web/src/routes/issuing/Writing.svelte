@@ -1,19 +1,20 @@
 <!-- The secretary's own words of a document; fixed, they make its next version. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { post, put } from '$lib/api/client';
+  import type { SessionUrl } from '$lib/api/routes';
   import type { IssuedDocument, IssuedDocuments } from '$lib/api/types';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { t } from './issued';
 
   interface Props {
     one: IssuedDocument;
-    path: string;
+    path: `${SessionUrl}/issued/${string}`;
     onchange: (now: IssuedDocuments) => void;
     ondone: () => void;
   }
@@ -28,11 +29,11 @@
   let fixing = $state(false);
   let reason = $state('');
   let unsaved: Unsaved;
-  const acting = new Acting();
+  const action = new Action();
 
   async function save() {
     const sent = JSON.stringify(texts);
-    const now = await put<IssuedDocuments>(path, { revision, texts });
+    const now = await put(path, { revision, texts });
     revision = now.documents.find((other) => other.name === name)?.revision ?? revision;
     saved = sent;
     onchange(now);
@@ -45,7 +46,7 @@
 
   async function fix() {
     await save();
-    onchange(await post<IssuedDocuments>(path, { revision, version, reason }));
+    onchange(await post(path, { revision, version, reason }));
     ondone();
     scrollTo(0, 0);
   }
@@ -56,9 +57,9 @@
 {#each places as { key, label, most } (key)}
   <Field {label} bind:value={texts[key]} rows={most < 1000 ? 3 : 5} />
 {/each}
-<Trouble text={acting.trouble} />
+<ErrorText text={action.error} />
 <p class="meta" role="status">{revision && !changed ? t('write.saved') : ''}</p>
-<Button wide busy={acting.busy} onclick={() => acting.run(preview)}>{t('write.save')}</Button>
+<Button wide busy={action.busy} onclick={() => action.run(preview)}>{t('write.save')}</Button>
 <Button wide kind="primary" onclick={() => (fixing = true)}>{t('write.fix')}</Button>
 {#if one.versions.length}
   <Button kind="quiet" onclick={() => unsaved.before(ondone)}>{t('cancel')}</Button>

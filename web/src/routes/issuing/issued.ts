@@ -22,9 +22,3 @@ export function lacks({ owed, versions: [last] }: IssuedDocument): boolean {
   if (!last) return owed;
   return !last.findings.length || last.findings.some(({ level }) => !/^(ok|note)$/.test(level));
 }
-
-/** Asks again while the page is looked at; returns what ends that. */
-export function watch(load: () => void, ms = 5000): () => void {
-  const timer = setInterval(() => document.hidden || load(), ms);
-  return () => clearInterval(timer);
-}

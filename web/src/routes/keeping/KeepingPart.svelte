@@ -1,31 +1,26 @@
 <!-- For the administrator: recordings that are due, held, or wait for a second person. -->
 <script lang="ts">
-  import type { Keepings } from '$lib/api/types';
+  import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
+  import { resource } from '$lib/resource.svelte';
   import Card from '$lib/ui/Card.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { keeping } from '$texts/vi/keeping';
-  import { Loading } from '../admin/loading.svelte';
   import Standing from './Standing.svelte';
 
   const t = texts(keeping);
   const PATH = '/api/admin/recordings';
-  const listed = new Loading<Keepings>(PATH);
-  $effect(() => {
-    listed.load();
-    const timer = setInterval(listed.load, 15_000);
-    return () => clearInterval(timer);
-  });
+  const listed = resource(() => get(PATH)).poll(15_000);
 </script>
 
-<Trouble text={listed.trouble} />
+<ErrorText text={listed.error} />
 {#if listed.value}
   <p>{listed.value.rule} {t('who')}</p>
   {#each listed.value.recordings as kept (kept.session_id)}
     <Card>
       <h3>{kept.cell_name}, {kept.title}{kept.ended_at ? `, ${day(kept.ended_at)}` : ''}</h3>
-      <Standing {kept} url="{PATH}/{kept.session_id}" onchanged={listed.load} />
+      <Standing {kept} url="{PATH}/{kept.session_id}" onchanged={listed.reload} />
     </Card>
   {:else}
     <p>{t('none')}</p>

@@ -1,18 +1,17 @@
 <!-- For whoever convenes: the server's disk may not hold this session's recording. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
-  import type { RecordingSpace, SessionDetail } from '$lib/api/types';
+  import type { SessionDetail } from '$lib/api/types';
+  import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
 
   let { session }: { session: SessionDetail } = $props();
-  let warning = $state('');
-  $effect(() => {
-    if (!session.i_lead || !['draft', 'convened'].includes(session.stage)) return;
-    get<RecordingSpace>(`/api/sessions/${session.id}/space`).then(
-      (told) => (warning = told.warning),
-      () => {},
-    );
-  });
+  const space = resource(() =>
+    session.i_lead && ['draft', 'convened'].includes(session.stage)
+      ? get(`/api/sessions/${session.id}/space`)
+      : null,
+  );
+  const warning = $derived(space.value?.warning || space.error);
 </script>
 
 {#if warning}<Banner title={warning} />{/if}

@@ -1,31 +1,39 @@
 <!-- How a recording, or another kind, is kept, and the acts that are open to whoever looks. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';
+  import type { DossierUrl, SessionUrl } from '$lib/api/routes';
   import type { Disposal, Keeping } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import { disposal, keeping } from '$texts/vi/keeping';
-  import Proving from '../member/Proving.svelte';
+  import StepUp from '../member/StepUp.svelte';
 
   type Act = Keeping['acts'][number];
-  let { kept, url, onchanged }: { kept: Keeping | Disposal; url: string; onchanged: () => void } =
-    $props();
+  interface Props {
+    kept: Keeping | Disposal;
+    url:
+      | `${SessionUrl | DossierUrl}/${'keeping' | 'disposal'}`
+      | `/api/admin/${'recordings' | 'archive'}/${string}`;
+    onchanged: () => void;
+  }
+  let { kept, url, onchanged }: Props = $props();
   const of = $derived('kind' in kept ? kept : null);
   const t = $derived(texts({ ...keeping, ...(of && disposal) }));
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
   let act = $state<Act | null>(null);
   let reason = $state('');
 
   function begin(chosen: Act) {
     act = chosen;
-    reason = acting.trouble = '';
+    reason = action.error = '';
   }
 
   async function send() {
-    await post(url, { act, reason, kind: of?.kind });
+    if (!act) return;
+    await post(url, { act, reason, ...(of && { kind: of.kind }) });
     act = null;
     onchanged();
   }
@@ -40,9 +48,9 @@
     {/each}
   </div>
 {/if}
-{#if act && !acting.unproven}
+{#if act && !action.awaitingStepUp}
   <FormDialog
-    {acting}
+    {action}
     title={t(`act.${act}`)}
     act={t(`act.${act}`)}
     cancel={t('back')}
@@ -56,7 +64,7 @@
     {/if}
   </FormDialog>
 {/if}
-<Proving {acting} />
+<StepUp {action} />
 
 <style>
   p {

@@ -2,13 +2,15 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Smartphone from '@lucide/svelte/icons/smartphone';
+  import { resource } from '$lib/resource.svelte';
+  import { Action } from '$lib/action.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Header from '$lib/ui/Header.svelte';
-  import { del, get, post, sentence } from '$lib/api/client';
-  import type { SignInListed, SignIns } from '$lib/api/types';
+  import { del, get, post } from '$lib/api/client';
+  import type { SignInListed } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { phone } from '$lib/i18n/phone';
@@ -20,60 +22,42 @@
 
   const t = texts(member);
   const e = texts(entry);
-  let list = $state.raw<SignInListed[]>([]);
+  const signIns = resource(() => get('/api/me/sign-ins'));
+  const list = $derived(signIns.value?.sign_ins ?? []);
+  const signingOut = new Action({ concurrent: true });
+  const saving = new Action();
+  const trouble = $derived(signingOut.error || signIns.error);
   let done = $state('');
-  let trouble = $state('');
+
   let old = $state('');
   let fresh = $state('');
-  let wrong = $state('');
-  let busy = $state(false);
 
-  function load() {
-    get<SignIns>('/api/me/sign-ins').then(
-      (answer) => (list = answer.sign_ins),
-      (error: unknown) => (trouble = sentence(error)),
-    );
-  }
-  $effect(load);
-
-  async function revoke(one: SignInListed) {
-    try {
+  const revoke = (one: SignInListed) =>
+    signingOut.run(async () => {
       await del(`/api/me/sign-ins/${one.id}`);
       done = t('revoked');
-      load();
-    } catch (error) {
-      trouble = sentence(error);
-    }
-  }
+      void signIns.reload();
+    });
 
-  async function savePassword(event: SubmitEvent) {
+  function savePassword(event: SubmitEvent) {
     event.preventDefault();
     if (fresh.length < 10) {
-      wrong = e('passwordShort');
+      saving.error = e('passwordShort');
       return;
     }
-    busy = true;
-    wrong = '';
-    try {
+    void saving.run(async () => {
       await post('/api/me/password', { old_password: old, new_password: fresh });
       old = fresh = '';
       done = t('passwordSaved');
-      load();
-    } catch (error) {
-      wrong = sentence(error);
-    } finally {
-      busy = false;
-    }
+      void signIns.reload();
+    });
   }
 
-  async function leave() {
-    try {
+  const leave = () =>
+    signingOut.run(async () => {
       await self.signOut();
       go('/dang-nhap', { replace: true });
-    } catch (error) {
-      trouble = sentence(error);
-    }
-  }
+    });
 </script>
 
 {#if trouble}<Banner title={trouble} urgent />{/if}
@@ -128,9 +112,9 @@
         type="password"
         autocomplete="new-password"
         bind:value={fresh}
-        error={wrong}
+        error={saving.error}
       />
-      <Button type="submit" wide {busy}>{t('savePassword')}</Button>
+      <Button type="submit" wide busy={saving.busy}>{t('savePassword')}</Button>
     </form>
   </section>
 

@@ -3,26 +3,29 @@
   import Key from '@lucide/svelte/icons/key-round';
   import LockOpen from '@lucide/svelte/icons/lock-open';
   import Smartphone from '@lucide/svelte/icons/smartphone';
-  import { Acting } from '$lib/acting.svelte';
-  import { del, get, put, sentence } from '$lib/api/client';
-  import type { FactorHeld, Factors, Me } from '$lib/api/types';
+  import { Action } from '$lib/action.svelte';
+  import { del, get, put } from '$lib/api/client';
+  import type { FactorHeld, Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
   import { hasLock } from '$lib/lock';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { member } from '$texts/vi/member';
   import EnrolStep from '../sign-in/EnrolStep.svelte';
   import RecordStep from '../sign-in/RecordStep.svelte';
   import FactorPrompt from './FactorPrompt.svelte';
-  import Proving from './Proving.svelte';
+  import StepUp from './StepUp.svelte';
 
   let { ondone }: { ondone: (said: string) => void } = $props();
   const t = texts(member);
-  const acting = new Acting();
-  let held = $state.raw<FactorHeld[]>([]);
+  const action = new Action({ stepUp: true });
+  const factors = resource(() => get('/api/me/factors'));
+  const held = $derived(factors.value?.factors ?? []);
   type Way = 'lock' | 'totp';
   /** Another way in is for whoever has just proved one: asked before, not after all the work. */
   let wanted = $state<Way | null>(null);
@@ -30,31 +33,26 @@
   let naming = $state('');
   let name = $state('');
 
-  const load = async () => void (held = (await get<Factors>('/api/me/factors')).factors);
-  $effect(() => {
-    load().catch((error: unknown) => (acting.trouble = sentence(error)));
-  });
-
   function added(me: Me) {
     self.take(me);
     ondone(t(adding === 'lock' ? 'lockAdded' : 'newFactorDone'));
     adding = null;
-    void acting.run(load);
+    void factors.reload();
   }
 
   const remove = (one: FactorHeld) =>
-    acting.run(async () => {
+    action.run(async () => {
       await del(`/api/me/factors/${one.id}`);
       ondone(t('factorRemoved'));
-      await load();
-      self.take(await get<Me>('/api/me'));
+      await factors.reload();
+      self.take(await get('/api/me'));
     });
 
   const rename = (one: FactorHeld) =>
-    acting.run(async () => {
+    action.run(async () => {
       await put(`/api/me/factors/${one.id}`, { label: name });
       naming = '';
-      await load();
+      await factors.reload();
     });
 </script>
 
@@ -83,7 +81,7 @@
                 novalidate
               >
                 <Field label={t('lockName')} maxlength={60} bind:value={name} />
-                <Button small type="submit" busy={acting.busy}>{t('saveName')}</Button>
+                <Button small type="submit" busy={action.busy}>{t('saveName')}</Button>
               </form>
             {:else}
               <p>
@@ -97,7 +95,7 @@
                     }}>{t('rename')}</Button
                   >
                 {/if}
-                <Button kind="quiet" small busy={acting.busy} onclick={() => remove(one)}
+                <Button kind="quiet" small busy={action.busy} onclick={() => remove(one)}
                   >{t('removeFactor')}</Button
                 >
               </p>
@@ -107,13 +105,13 @@
       {/each}
     </ul>
   </Card>
-  {#if acting.trouble}<p class="trouble" role="alert">{acting.trouble}</p>{/if}
+  <ErrorText text={action.error || factors.error} />
   {#await hasLock() then lock}
     {#if lock}<Button wide onclick={() => (wanted = 'lock')}>{t('addLock')}</Button>{/if}
   {/await}
   <Button kind="quiet" wide onclick={() => (wanted = 'totp')}>{t('newFactor')}</Button>
 {/if}
-<Proving {acting} />
+<StepUp {action} />
 {#if wanted}
   <FactorPrompt
     onclose={() => (wanted = null)}
@@ -150,9 +148,5 @@
     flex-direction: column;
     gap: 12px;
     width: 100%;
-  }
-  .trouble {
-    color: var(--warn);
-    font-weight: 600;
   }
 </style>

@@ -8,13 +8,15 @@
   import Radio from '@lucide/svelte/icons/radio';
   import Undo from '@lucide/svelte/icons/undo-2';
   import User from '@lucide/svelte/icons/user-round';
+  import { resource } from '$lib/resource.svelte';
+  import { Action } from '$lib/action.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import Header from '$lib/ui/Header.svelte';
-  import { get, post, sentence } from '$lib/api/client';
-  import type { Notices, SessionListed, Sessions } from '$lib/api/types';
+  import { get, post } from '$lib/api/client';
+  import type { SessionListed } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
   import { givenName } from '$lib/i18n/written';
@@ -27,33 +29,22 @@
   import { door, isOver, isRunning, order } from './sessions';
   import { tasks } from '../tasks';
   import Later from '$lib/ui/Later.svelte';
-  import type { MyTasks } from '../course/types';
 
   const t = texts(member);
   const say = texts(stages);
-  let sessions = $state.raw<SessionListed[] | null>(null);
-  let notices = $state.raw<Notices['notices']>([]);
-  let given = $state.raw<MyTasks['tasks']>([]);
-  let trouble = $state('');
+  const listed = resource(() => get('/api/sessions'));
+  const myTasks = resource(() => get('/api/me/tasks'));
+  const news = resource(() => get('/api/me/notices'));
+  const dismissal = new Action();
+  const sessions = $derived(listed.value && order(listed.value.sessions));
+  const given = $derived(myTasks.value?.tasks ?? []);
+  const notices = $derived(news.value?.notices ?? []);
+  const trouble = $derived(listed.error || myTasks.outage || news.outage || dismissal.error);
 
   function load() {
-    get<Sessions>('/api/sessions').then(
-      (answer) => {
-        sessions = order(answer.sessions);
-        trouble = '';
-      },
-      (error: unknown) => (trouble = sentence(error)),
-    );
-    get<MyTasks>('/api/me/tasks').then(
-      (answer) => (given = answer.tasks),
-      () => {},
-    );
-    get<Notices>('/api/me/notices').then(
-      (answer) => (notices = answer.notices),
-      () => {},
-    );
+    dismissal.error = '';
+    for (const each of [listed, myTasks, news]) void each.reload();
   }
-  $effect(load);
 
   // The first page after signing in: the keys that this device holds the server to from now on.
   $effect(() => {
@@ -75,10 +66,11 @@
   const enterAt = (one: SessionListed) => (one.i_chair ? `/phien/${one.id}/chu-tri` : door(one));
 
   /** One at a time: what has not been on the screen has not been read. */
-  async function seen(id: string) {
-    await post('/api/me/notices/seen', { ids: [id] }).catch(() => {});
-    notices = notices.filter((one) => one.id !== id);
-  }
+  const seen = (id: string) =>
+    dismissal.run(async () => {
+      await post('/api/me/notices/seen', { ids: [id] });
+      news.value = { notices: notices.filter((one) => one.id !== id) };
+    });
 </script>
 
 {#snippet told()}

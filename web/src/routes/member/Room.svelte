@@ -1,11 +1,12 @@
 <!-- The member's room: what happens now, who speaks, and one main act. -->
 <script lang="ts">
+  import { Action } from '$lib/action.svelte';
   import Later from '$lib/ui/Later.svelte';
   import { untrack, type Component } from 'svelte';
   import { part } from '$lib/part';
   import Header from '$lib/ui/Header.svelte';
   import RecordingChip from '$lib/ui/RecordingChip.svelte';
-  import { needsFactor, Refused, sentence } from '$lib/api/client';
+  import { ApiError, errorMessage } from '$lib/api/client';
   import type { Document, Motion } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
@@ -45,10 +46,12 @@
     '' | 'people' | 'documents' | 'chat' | 'result' | 'minutes' | 'leave' | 'code'
   >(scanned ? 'code' : '');
   let reading = $state.raw<Document | null>(null);
-  let trouble = $state('');
-  let busy = $state(false);
-  /** What waits for the second factor. */
-  let proving = $state.raw<(() => void) | null>(null);
+  // A command can wait long in the outbox, and must not keep the member from giving another.
+  const action = new Action({
+    stepUp: true,
+    concurrent: true,
+    describe: (error) => (error instanceof NotYetSeen ? v('notYet') : errorMessage(error)),
+  });
   /** The vote shown, and the one put aside, each as motion and attempt. */
   let voting = $state('');
   let aside = $state('');
@@ -134,43 +137,23 @@
       await certifiedKey(id, live.account, live.view?.my_keys);
     } catch (error) {
       // Not yet: it is asked for again at the roll call.
-      if (!(error instanceof Refused)) trouble = sentence(error);
-    }
-  }
-
-  async function act(what: () => Promise<unknown>) {
-    busy = true;
-    trouble = '';
-    try {
-      await what();
-    } catch (error) {
-      if (needsFactor(error)) proving = () => void act(what);
-      else trouble = error instanceof NotYetSeen ? v('notYet') : sentence(error);
-    } finally {
-      busy = false;
+      if (!(error instanceof ApiError)) action.error = errorMessage(error);
     }
   }
 
   function present() {
-    const installation = self.installation?.id ?? '';
-    const what = () => checkIn(live, installation);
-    if (self.fresh(live.now())) void act(what);
-    else proving = () => void act(what);
+    const run = () => void action.run(() => checkIn(live, self.installation?.id ?? ''));
+    if (self.fresh(live.now())) run();
+    else action.awaitingStepUp = run;
   }
 
-  function goOn() {
-    const then = proving;
-    proving = null;
-    then?.();
-  }
+  const give = (name: string) => void action.run(() => live.give(name));
 
-  const give = (name: string) => void act(() => live.give(name));
-
-  async function walkOut() {
-    await act(() => live.give('leave'));
-    if (trouble) return;
-    go(`/phien/${id}`, { replace: true });
-  }
+  const walkOut = () =>
+    action.run(async () => {
+      await live.give('leave');
+      go(`/phien/${id}`, { replace: true });
+    });
 
   function openVote() {
     aside = '';
@@ -201,14 +184,14 @@
     view,
     above,
     onclose: close,
-    busy,
+    busy: action.busy,
     onleave: walkOut,
     ongive: give,
     motion: read ?? view?.motion,
     text: view?.minutes_draft ?? '',
     first: reading,
     code: scanned,
-    onfactor: (then: () => void) => (proving = then),
+    onfactor: (then: () => void) => (action.awaitingStepUp = then),
   });
 </script>
 
@@ -246,7 +229,7 @@
           view,
           above,
           media: media && wrong && wrong(media, view.media_down),
-          trouble,
+          trouble: action.error,
           onresult: () => (sheet = 'result'),
         }}
       />
@@ -290,7 +273,7 @@
         {live}
         {view}
         {now}
-        {busy}
+        busy={action.busy}
         microphone={media?.microphone ?? false}
         media={media?.state === 'on'}
         {here}
@@ -311,10 +294,14 @@
     </div>
   </main>
 
-  {#if proving}
+  {#if action.awaitingStepUp}
     <Later
       of={() => import('./FactorPrompt.svelte')}
-      given={{ above, onclose: () => (proving = null), onproven: goOn }}
+      given={{
+        above,
+        onclose: () => (action.awaitingStepUp = null),
+        onproven: () => action.resume(),
+      }}
     />
   {/if}
   {#if voting && voting === motionKey && view.motion}
@@ -324,7 +311,7 @@
         motion={view.motion}
         {above}
         onclose={closeVote}
-        onfactor={(then) => (proving = then)}
+        onfactor={(then) => (action.awaitingStepUp = then)}
         onread={(document) => {
           reading = document;
           sheet = 'documents';

@@ -5,13 +5,14 @@
   import FileText from '@lucide/svelte/icons/file-text';
   import MapPin from '@lucide/svelte/icons/map-pin';
   import Users from '@lucide/svelte/icons/users-round';
+  import { resource } from '$lib/resource.svelte';
+  import { Action } from '$lib/action.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Header from '$lib/ui/Header.svelte';
-  import { get, post, Refused, sentence } from '$lib/api/client';
-  import type { SessionDetail, SessionView } from '$lib/api/types';
+  import { get, post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
@@ -33,38 +34,28 @@
   let { id }: { id: string } = $props();
   const t = texts(member);
   const v = texts(vote);
-  let session = $state.raw<SessionDetail | null>(null);
-  let receipts = $state.raw<Receipt[]>([]);
-  let outcome = $state.raw<SessionView | null>(null);
+  const detail = resource(() => get(`/api/sessions/${id}`));
+  const session = $derived(detail.value);
+  const view = resource(() =>
+    session && !['draft', 'convened'].includes(session.stage) && !session.cancelled
+      ? get(`/api/sessions/${id}/view`)
+      : null,
+  );
+  const outcome = $derived(view.value);
   /** The reader was put out of it: there is no way in. */
-  let removed = $state(false);
-  let trouble = $state('');
-  let busy = $state(false);
+  const removed = $derived(view.code.endsWith('_from_session'));
+  /** Where the browser stores nothing, the server's view alone tells of the ballots. */
+  const stored = resource(() => receiptsOf(self.me?.account_id ?? '', id));
+  const receipts = $derived(stored.value ?? []);
+  const replying = new Action();
+  const trouble = $derived(replying.error || detail.error || view.outage);
   let absent = $state(false);
   let reason = $state('');
 
   function load() {
-    get<SessionDetail>(`/api/sessions/${id}`).then(
-      (answer) => {
-        session = answer;
-        trouble = '';
-        if (!['draft', 'convened'].includes(answer.stage) && !answer.cancelled) {
-          get<SessionView>(`/api/sessions/${id}/view`).then(
-            (view) => (outcome = view),
-            (error: unknown) => {
-              removed = error instanceof Refused && error.code.endsWith('_from_session');
-            },
-          );
-        }
-      },
-      (error: unknown) => (trouble = sentence(error)),
-    );
-    receiptsOf(self.me?.account_id ?? '', id).then(
-      (kept) => (receipts = kept),
-      () => {},
-    );
+    replying.error = '';
+    void detail.reload();
   }
-  $effect(load);
 
   /** One for each motion: the ballot that counts, whichever device sent it. */
   const ballots = $derived.by(() => {
@@ -93,18 +84,12 @@
     ['convened', 'waiting', 'open', 'roll_call'].includes(session?.stage ?? ''),
   );
 
-  async function reply(coming: boolean) {
-    busy = true;
-    try {
+  const reply = (coming: boolean) =>
+    replying.run(async () => {
       await post(`/api/sessions/${id}/reply`, { coming, reason: coming ? '' : reason.trim() });
       absent = false;
       load();
-    } catch (error) {
-      trouble = sentence(error);
-    } finally {
-      busy = false;
-    }
-  }
+    });
 </script>
 
 {#snippet summons()}
@@ -122,7 +107,7 @@
           <Field label={t('absentReason')} bind:value={reason} />
           <Button
             wide
-            {busy}
+            busy={replying.busy}
             onclick={() => reply(false)}
             blocked={reason.trim() ? '' : t('absentReason')}>{t('sendReply')}</Button
           >
@@ -130,8 +115,11 @@
         {:else}
           <div class="pair">
             {#if mine.reply !== 'coming'}
-              <Button small kind={asked ? 'primary' : 'second'} {busy} onclick={() => reply(true)}
-                >{t('willCome')}</Button
+              <Button
+                small
+                kind={asked ? 'primary' : 'second'}
+                busy={replying.busy}
+                onclick={() => reply(true)}>{t('willCome')}</Button
               >
             {/if}
             <Button kind="quiet" small onclick={() => (absent = true)}>{t('cannotCome')}</Button>

@@ -21,7 +21,7 @@
 
   async function ask() {
     missing = purpose.trim().length < 3 ? t('ask.missing') : '';
-    if (!missing) onasked(await post<Grants>('/api/officer/grants', { ...of, purpose }));
+    if (!missing) onasked(await post('/api/officer/grants', { ...of, purpose }));
   }
 </script>
 

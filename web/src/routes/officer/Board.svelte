@@ -8,19 +8,21 @@
   import Search from '@lucide/svelte/icons/search';
   import Server from '@lucide/svelte/icons/server';
   import Undo from '@lucide/svelte/icons/undo-2';
+  import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
+  import { resource } from '$lib/resource.svelte';
   import { ticking } from '$lib/session/ticking.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import DeskHeader from '$lib/ui/DeskHeader.svelte';
-  import type { CellTile, Grants } from '$lib/api/types';
+  import type { CellTile } from '$lib/api/types';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { access } from '$texts/vi/access';
   import { desk } from '$texts/vi/desk';
   import { figures } from '$texts/vi/figures';
-  import { Loading } from '../admin/loading.svelte';
   import Notices from '../admin/Notices.svelte';
   import ToAccount from '../admin/ToAccount.svelte';
   import Asking from './Asking.svelte';
@@ -34,8 +36,7 @@
 
   const t = texts(desk);
   const asks = texts(access);
-  const grants = new Loading<Grants>('/api/officer/grants');
-  $effect(grants.load);
+  const grants = resource(() => get('/api/officer/grants'));
   let asking = $state.raw<CellTile | null>(null);
   const feed = new BoardFeed();
   $effect(() => {
@@ -107,8 +108,8 @@
 {/snippet}
 
 {#if !board}
-  <main class="page" aria-busy={!feed.trouble}>
-    {#if feed.trouble}<Banner urgent title={feed.trouble} />{:else}<p>{t('board.loading')}</p>{/if}
+  <main class="page" aria-busy={!feed.error}>
+    {#if feed.error}<Banner urgent title={feed.error} />{:else}<p>{t('board.loading')}</p>{/if}
   </main>
 {:else}
   <DeskHeader
@@ -121,12 +122,12 @@
       {#if feed.link === 'open'}
         <Chip>
           {#snippet icon()}<Server size={18} />{/snippet}
-          {t('board.live', { time: clock(feed.updated) })}
+          {t('board.live', { time: clock(board.updated_at) })}
         </Chip>
       {:else}
         <Chip kind="warn">
           {#snippet icon()}<Server size={18} />{/snippet}
-          {t('board.lost', { time: clock(feed.updated) })}
+          {t('board.lost', { time: clock(board.updated_at) })}
         </Chip>
       {/if}
       <span class="clock">{clock(new Date(ticking()))}</span>
@@ -138,9 +139,10 @@
     <aside aria-label={t('board.running')}>
       <Tasks {board} />
       <Running tiles={board.tiles} />
+      <ErrorText text={grants.error} />
       {#if grants.value?.grants.length}
         <h2>{asks('grant.title')}</h2>
-        <GrantList grants={grants.value} ondecided={grants.load} />
+        <GrantList grants={grants.value} ondecided={grants.reload} />
       {/if}
       <Button small kind="quiet" href="/quy-dinh">{t('board.rules')}</Button>
     </aside>

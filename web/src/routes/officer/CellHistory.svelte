@@ -1,11 +1,12 @@
 <!-- One cell over the years: trends, each session, and what was sent to it. -->
 <script lang="ts">
-  import type { History, Threads } from '$lib/api/types';
+  import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
+  import { resource } from '$lib/resource.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { dispatches } from '$texts/vi/dispatches';
   import { figures } from '$texts/vi/figures';
-  import { Loading } from '../admin/loading.svelte';
-  import Part from '../admin/Part.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
   import Send from '../dispatches/Send.svelte';
   import ThreadList from '../dispatches/ThreadList.svelte';
   import DeskPage from './DeskPage.svelte';
@@ -17,15 +18,17 @@
   const t = texts(figures);
   const say = texts(dispatches);
   const to = $derived({ peer_id: peer, cell_id: cell, name: '' });
-  const found = $derived(new Loading<History>(`/api/officer/cells/${cellPath(to)}/figures`));
-  const sent = $derived(new Loading<Threads>(`/api/officer/cells/${cellPath(to)}/dispatches`));
-  $effect(() => sent.follow());
+  const path = $derived(`/api/officer/cells/${cellPath(to)}/figures` as const);
+  const found = resource(() => get(path));
+  const sent = resource(() => get(`/api/officer/cells/${cellPath(to)}/dispatches`));
+  sent.poll(10_000);
 </script>
 
 <DeskPage title={found.value?.name ?? t('history')} detail={found.value ? t('history') : ''}>
-  <Part of={found}>
+  <Loaded of={found}>
     {#snippet children({ sessions })}
-      <div><Send {to} onsent={sent.load} /></div>
+      <div><Send {to} onsent={sent.reload} /></div>
+      <ErrorText text={sent.error} />
       {#if sent.value?.threads.length}
         <details>
           <summary>{say('sent')} ({sent.value.threads.length})</summary>
@@ -37,9 +40,9 @@
           {#each CHARTS as measures, n (n)}<Trend {measures} {sessions} />{/each}
         </div>
       {/if}
-      <Summaries path={found.path} sessions={[...sessions].reverse()} />
+      <Summaries {path} sessions={[...sessions].reverse()} />
     {/snippet}
-  </Part>
+  </Loaded>
 </DeskPage>
 
 <style>

@@ -1,26 +1,26 @@
 <!-- In a dossier: what stands out, the officer's findings, the cell's answers, the conclusion. -->
 <script lang="ts">
-  import { post } from '$lib/api/client';
-  import type { History, RemarkBody, Threads } from '$lib/api/types';
+  import { get, post } from '$lib/api/client';
+  import type { DossierUrl } from '$lib/api/routes';
+  import type { RemarkBody } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clockSeconds } from '$lib/i18n/format';
+  import { resource } from '$lib/resource.svelte';
   import { place } from '$lib/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Rows from '$lib/ui/Rows.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { dispatches } from '$texts/vi/dispatches';
-  import { Loading } from '../admin/loading.svelte';
   import ThreadList from '../dispatches/ThreadList.svelte';
   import Write from '../dispatches/Write.svelte';
   import type { Player } from '../dossier/player.svelte';
   import Summary from './Summary.svelte';
 
-  let { base, player }: { base: string; player: Player | null } = $props();
+  let { base, player }: { base: DossierUrl; player: Player | null } = $props();
   const t = texts(dispatches);
-  const figures = $derived(new Loading<History>(`${base}/figures`));
-  const sent = $derived(new Loading<Threads>(`${base}/dispatches`));
-  $effect(() => figures.load());
-  $effect(() => sent.follow());
+  const figures = resource(() => get(`${base}/figures`));
+  const sent = resource(() => get(`${base}/dispatches`));
+  sent.poll(10_000);
   let write: Write;
   let section: HTMLElement;
 
@@ -40,12 +40,12 @@
   );
   const finding = $derived(moment ? t('find.at', { time: clockSeconds(moment) }) : t('find'));
 
-  const ask = (title: string, body: Partial<RemarkBody>, about = '') =>
+  const ask = (title: string, body: Omit<RemarkBody, 'text'>, about = '') =>
     write.open({
       draft: `${body.kind} ${body.petition}`,
       title,
       about,
-      send: (text) => post(sent.path, { ...body, text }).finally(sent.load),
+      send: (text) => post(`${base}/dispatches`, { ...body, text }).finally(sent.reload),
     });
 
   function conclude() {
@@ -66,7 +66,7 @@
     >
     <Button small onclick={conclude}>{t('conclude')}</Button>
   </header>
-  <Trouble text={sent.trouble} />
+  <ErrorText text={sent.error || figures.error} />
   {#each figures.value?.sessions ?? [] as session (session.session_id)}<Summary
       {session}
       {player}

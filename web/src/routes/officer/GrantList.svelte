@@ -1,6 +1,6 @@
 <!-- Who asked to see dossiers of cells that others follow, and how that stands. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';
   import type { Grant, Grants } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -9,13 +9,13 @@
   import Dialog from '$lib/ui/Dialog.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Rows from '$lib/ui/Rows.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { access } from '$texts/vi/access';
-  import Proving from '../member/Proving.svelte';
+  import StepUp from '../member/StepUp.svelte';
 
   let { grants, ondecided }: { grants: Grants; ondecided: () => void } = $props();
   const t = texts(access);
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
   let deciding = $state.raw<Grant | null>(null);
   let until = $state('');
 
@@ -36,19 +36,19 @@
         });
 
   function ask(grant: Grant) {
-    acting.trouble = '';
+    action.error = '';
     until = isoDay(Math.min(7, grants.most_days));
     deciding = grant;
   }
 
   const decide = (last: string | null) =>
-    acting.run(async () => {
+    action.run(async () => {
       await post(`/api/grants/${deciding?.id}/decision`, { until: last });
       deciding = null;
       ondecided();
     });
   const end = (grant: Grant) =>
-    acting.run(() => post(`/api/grants/${grant.id}/end`).then(ondecided));
+    action.run(() => post(`/api/grants/${grant.id}/end`).then(ondecided));
 </script>
 
 <Rows>
@@ -62,13 +62,13 @@
       {#if grant.to_decide}
         <Button small onclick={() => ask(grant)}>{t('grant.decide')}</Button>
       {:else if grant.to_end}
-        <Button small busy={acting.busy} onclick={() => end(grant)}>{t('grant.end')}</Button>
+        <Button small busy={action.busy} onclick={() => end(grant)}>{t('grant.end')}</Button>
       {/if}
     </li>
   {/each}
 </Rows>
-{#if !deciding}<Trouble text={acting.trouble} />{/if}
-{#if deciding && !acting.unproven}
+{#if !deciding}<ErrorText text={action.error} />{/if}
+{#if deciding && !action.awaitingStepUp}
   <Dialog
     title={subject(deciding)}
     onclose={() => (deciding = null)}
@@ -84,11 +84,11 @@
       bind:value={until}
       required
     />
-    <Trouble text={acting.trouble} />
+    <ErrorText text={action.error} />
     {#snippet foot()}
-      <Button busy={acting.busy} onclick={() => decide(null)}>{t('grant.refuse')}</Button>
-      <Button kind="primary" type="submit" busy={acting.busy}>{t('grant.give')}</Button>
+      <Button busy={action.busy} onclick={() => decide(null)}>{t('grant.refuse')}</Button>
+      <Button kind="primary" type="submit" busy={action.busy}>{t('grant.give')}</Button>
     {/snippet}
   </Dialog>
 {/if}
-<Proving {acting} />
+<StepUp {action} />

@@ -1,13 +1,13 @@
 <!-- All cells in a month or a year; sessions in which most stands out come first. -->
 <script lang="ts">
-  import type { History } from '$lib/api/types';
+  import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
+  import { resource } from '$lib/resource.svelte';
   import { go, place } from '$lib/router.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { figures } from '$texts/vi/figures';
-  import { Loading } from '../admin/loading.svelte';
-  import Part from '../admin/Part.svelte';
+  import Loaded from '$lib/ui/Loaded.svelte';
   import DeskPage from './DeskPage.svelte';
   import Summaries from './Summaries.svelte';
 
@@ -16,7 +16,8 @@
   const [, thisMonth, thisYear] = day(new Date()).split('/');
   const period = $derived(/ky=([\d-]+)/.exec(place.search)?.[1] ?? `${thisYear}-${thisMonth}`);
   const [year = '', month = 'all'] = $derived(period.split('-'));
-  const found = $derived(new Loading<History>(`/api/officer/periods/${period}/figures`));
+  const path = $derived(`/api/officer/periods/${period}/figures` as const);
+  const found = resource(() => get(path), { clear: true });
   const show = (year: string, month: string) =>
     go(`${place.path}?ky=${month === 'all' ? year : `${year}-${month}`}`, { replace: true });
 
@@ -35,17 +36,16 @@
     <Select label={t('month')} options={months} bind:value={() => month, (to) => show(year, to)} />
     <Select label={t('year')} options={years} bind:value={() => year, (to) => show(to, month)} />
   </div>
-  {#key found}
-    <Part of={found}>
-      {#snippet children({ sessions })}
-        <Summaries
-          named
-          path={found.path}
-          sessions={[...sessions].sort((a, b) => b.anomalies.length - a.anomalies.length)}
-        />
-      {/snippet}
-    </Part>
-  {/key}
+
+  <Loaded of={found}>
+    {#snippet children({ sessions })}
+      <Summaries
+        named
+        {path}
+        sessions={[...sessions].sort((a, b) => b.anomalies.length - a.anomalies.length)}
+      />
+    {/snippet}
+  </Loaded>
 </DeskPage>
 
 <style>

@@ -3,12 +3,12 @@
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import Users from '@lucide/svelte/icons/users-round';
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';
   import type { CellTile } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { guest } from '$texts/vi/guest';
   import { desk } from '$texts/vi/desk';
   import { stages } from '$texts/vi/stages';
@@ -18,15 +18,16 @@
 
   const t = texts(desk);
   const running = $derived(tiles.filter((tile) => tile.state === 'in_session' && !closed(tile)));
-  const acting = new Acting();
+  const action = new Action();
   const visit = ({ session_id }: CellTile) =>
-    acting.run(async () => {
-      location.assign((await post<{ url: string }>('/api/officer/visits', { session_id })).url);
+    action.run(async () => {
+      if (!session_id) return;
+      location.assign((await post('/api/officer/visits', { session_id })).url);
     });
 </script>
 
 <h2>{t('board.running')}</h2>
-<Trouble text={acting.trouble} />
+<ErrorText text={action.error} />
 {#if running.length}
   <ul class="running">
     {#each running as tile (tile.peer_id + tile.cell_id)}

@@ -1,16 +1,16 @@
 <!-- What waits for the officer, the first of it to be opened next. -->
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
-  import { Acting } from '$lib/acting.svelte';
-  import { post } from '$lib/api/client';
-  import type { CellBoard, CellTile, DeskTasks } from '$lib/api/types';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
+  import { Action } from '$lib/action.svelte';
+  import { get, post } from '$lib/api/client';
+  import type { CellBoard, CellTile } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
   import { desk } from '$texts/vi/desk';
   import { dispatches } from '$texts/vi/dispatches';
-  import { Loading } from '../admin/loading.svelte';
   import { hourOrDay, shortName } from './board';
 
   let { board }: { board: CellBoard } = $props();
@@ -19,18 +19,18 @@
   let whole = $state(false);
   const tasks = $derived([...board.waiting, ...board.unsigned]);
   const say = texts(dispatches);
-  const replies = new Loading<DeskTasks>('/api/officer/tasks');
-  $effect(() => replies.follow());
+  const replies = resource(() => get('/api/officer/tasks'));
+  replies.poll(10_000);
   const more = $derived(replies.value?.tasks ?? []);
   const count = $derived(tasks.length + more.length);
 
-  const acting = new Acting();
+  const action = new Action();
   const reminded = $state<CellTile['session_id'][]>([]);
-  const remind = ({ peer_id, cell_id, session_id, title, starts_at }: CellTile) =>
-    acting.run(async () => {
+  const remind = ({ peer_id, cell_id, name, session_id, title, starts_at }: CellTile) =>
+    action.run(async () => {
       await post('/api/officer/dispatches', {
         kind: 'reminder',
-        cells: [{ peer_id, cell_id }],
+        cells: [{ peer_id, cell_id, name }],
         title: say('remind.title', { title, day: day(starts_at ?? board.updated_at) }),
       });
       reminded.push(session_id);
@@ -41,7 +41,7 @@
   <h2>{t('board.tasks')}</h2>
   <span class="meta">{t('board.tasks.n', { n: count })}</span>
 </header>
-<Trouble text={acting.trouble} />
+<ErrorText text={action.error || replies.error} />
 {#if count}
   <ul class="tasks">
     {#each whole ? tasks : tasks.slice(0, 5) as tile, i (tile.session_id)}

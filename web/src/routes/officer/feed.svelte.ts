@@ -1,50 +1,41 @@
 /** The board as it changes: a socket sends it whole; without the socket it is asked for again. */
-import { get, sentence } from '$lib/api/client';
+import { get } from '$lib/api/client';
 import type { CellBoard } from '$lib/api/types';
+import { Resource } from '$lib/resource.svelte';
 
 const WAITS_MS = [500, 2000, 5000, 10_000];
 const POLL_MS = 15_000;
 
 export class BoardFeed {
-  board = $state.raw<CellBoard | null>(null);
+  readonly #board = new Resource(() => get('/api/officer/board'));
   link = $state<'connecting' | 'open' | 'lost'>('connecting');
-  updated = $state(new Date());
-  trouble = $state('');
 
   #socket: WebSocket | null = null;
   #timer = 0;
-  #poll = 0;
+
   #failures = 0;
   #stopped = false;
 
+  get board(): CellBoard | null {
+    return this.#board.value;
+  }
+
+  get error(): string {
+    return this.#board.error;
+  }
+
+  /** Called in an effect, with which the polling ends. */
   start() {
     this.#stopped = false;
-    void this.#load();
-    this.#poll = window.setInterval(() => {
-      if (this.link !== 'open' && document.visibilityState === 'visible') void this.#load();
-    }, POLL_MS);
+    this.#board.follow().poll(() => this.link !== 'open' && POLL_MS);
     this.#connect();
   }
 
   stop() {
     this.#stopped = true;
-    clearInterval(this.#poll);
+
     clearTimeout(this.#timer);
     this.#socket?.close();
-  }
-
-  async #load() {
-    try {
-      this.#show(await get<CellBoard>('/api/officer/board'));
-      this.trouble = '';
-    } catch (error) {
-      this.trouble = sentence(error);
-    }
-  }
-
-  #show(board: CellBoard) {
-    this.board = board;
-    this.updated = new Date(board.updated_at);
   }
 
   #connect() {
@@ -57,7 +48,7 @@ export class BoardFeed {
       this.#failures = 0;
     };
     socket.onmessage = (event) => {
-      this.#show(JSON.parse(event.data as string) as CellBoard);
+      this.#board.value = JSON.parse(event.data as string) as CellBoard;
     };
     socket.onclose = () => {
       if (this.#stopped) return;

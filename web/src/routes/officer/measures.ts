@@ -48,5 +48,5 @@ export const CHARTS: readonly (readonly [Measure, ...Measure[]])[] = [
   [share(t('tasks'), 'tasks_done', 'tasks_due')],
 ];
 
-export const cellPath = (of: { peer_id: string; cell_id: string }): string =>
-  [of.peer_id, of.cell_id].map(encodeURIComponent).join('/');
+export const cellPath = (of: { peer_id: string; cell_id: string }) =>
+  `${encodeURIComponent(of.peer_id)}/${encodeURIComponent(of.cell_id)}` as const;

@@ -1,7 +1,7 @@
 <!-- The tally sheet's numbers. The server does the sums, and names the one that is wrong. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import type { Live } from '$lib/session/live.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
@@ -10,7 +10,7 @@
 
   let { live, motion, ondone }: { live: Live; motion: OnPaper; ondone: () => void } = $props();
   const { names, columns, sheet } = untrack(() => motion.paper);
-  const acting = new Acting();
+  const action = new Action();
 
   const cell = (label: string, n?: number) => ({ label, typed: String(n ?? '') });
   const papers = $state(PAPERS.map((name) => cell(t(name), sheet?.[name])));
@@ -40,14 +40,14 @@
     const marks = rows.map((row) => numbers(row.cells));
     const forgotten = rows.find((row) => row.person && row.cells.every(empty));
     if (all.some(unfit)) {
-      acting.trouble = t('form.unfit');
+      action.error = t('form.unfit');
     } else if (papers.slice(0, 3).some(empty)) {
-      acting.trouble = t('form.missing');
+      action.error = t('form.missing');
     } else if (forgotten) {
-      acting.trouble = t('form.forgotten', { name: live.name(forgotten.person) });
+      action.error = t('form.forgotten', { name: live.name(forgotten.person) });
     } else {
       const counted = { issued, returned, valid, invalid, marks };
-      void acting.run(() =>
+      void action.run(() =>
         live.give('enter-count', { motion: motion.id, sheet: counted }).then(ondone),
       );
     }
@@ -78,8 +78,8 @@
   {#each rows as row (row.person)}
     {@render group(row.person ? live.name(row.person) : t('form.question'), row.cells)}
   {/each}
-  {#if acting.trouble}<p class="warn" role="alert">{acting.trouble}</p>{/if}
-  <Button kind="primary" type="submit" wide busy={acting.busy}>{t('form.send')}</Button>
+  {#if action.error}<p class="warn" role="alert">{action.error}</p>{/if}
+  <Button kind="primary" type="submit" wide busy={action.busy}>{t('form.send')}</Button>
   {#if sheet}<Button kind="quiet" small wide onclick={ondone}>{t('form.keep')}</Button>{/if}
 </form>
 

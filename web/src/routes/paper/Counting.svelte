@@ -1,13 +1,12 @@
 <!-- The counting board's work, one step at a time: figures, photograph, confirmation. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
-  import { needsFactor } from '$lib/api/client';
+  import { Action } from '$lib/action.svelte';
   import { self } from '$lib/me.svelte';
   import type { Live } from '$lib/session/live.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/paper';
   import { isSecret } from '../course/types';
-  import Proving from '../member/Proving.svelte';
+  import StepUp from '../member/StepUp.svelte';
   import { confirmCount, shrunk } from './board';
   import CountForm from './CountForm.svelte';
   import Figures from './Figures.svelte';
@@ -15,7 +14,7 @@
 
   let { live, motion }: { live: Live; motion: OnPaper } = $props();
   const paper = $derived(motion.paper);
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
   let changing = $state(false);
   let camera = $state<HTMLInputElement>();
 
@@ -23,7 +22,7 @@
     const file = camera?.files?.[0];
     if (!camera || !file) return;
     camera.value = '';
-    void acting.run(async () =>
+    void action.run(async () =>
       live.give('photograph-sheet', { motion: motion.id, jpeg: await shrunk(file) }),
     );
   }
@@ -31,12 +30,7 @@
   function confirm() {
     // What was on the screen at the press, even if the second factor is asked for first.
     const shown = motion;
-    const sign = () =>
-      confirmCount(live, self.installation?.id ?? '', shown).catch((error: unknown) => {
-        if (!needsFactor(error)) throw error;
-        acting.unproven = () => void acting.run(sign);
-      });
-    void acting.run(sign);
+    void action.run(() => confirmCount(live, self.installation?.id ?? '', shown));
   }
 </script>
 
@@ -46,17 +40,17 @@
   <Figures {live} {paper} sheet={paper.sheet} />
   <input type="file" accept="image/*" hidden bind:this={camera} onchange={photograph} />
   {#if paper.photo}<img src={photoOf(live.session, paper)} alt={t('photo')} />{/if}
-  {#if acting.trouble}<p class="warn" role="alert"><b>{acting.trouble}</b></p>{/if}
+  {#if action.error}<p class="warn" role="alert"><b>{action.error}</b></p>{/if}
   {#if live.view && isSecret(live.view)}<p class="warn">{t('photo.secret')}</p>{/if}
   {#if !paper.photo}
-    <Button kind="primary" wide busy={acting.busy} onclick={() => camera?.click()}>
+    <Button kind="primary" wide busy={action.busy} onclick={() => camera?.click()}>
       {t('photo.take')}
     </Button>
   {:else if paper.confirmed_by.includes(live.view?.me ?? '')}
     <p role="status"><b class="ok">{t('confirm.done')}</b> {t('form.anew')}</p>
   {:else}
     <p>{t('confirm.why')}</p>
-    <Button kind="primary" wide busy={acting.busy} onclick={confirm}>{t('confirm')}</Button>
+    <Button kind="primary" wide busy={action.busy} onclick={confirm}>{t('confirm')}</Button>
   {/if}
   <div>
     <Button kind="quiet" small onclick={() => (changing = true)}>{t('form.change')}</Button>
@@ -65,7 +59,7 @@
     {/if}
   </div>
 {/if}
-<Proving {acting} />
+<StepUp {action} />
 
 <style>
   img {

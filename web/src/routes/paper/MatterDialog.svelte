@@ -1,10 +1,12 @@
 <!-- The chair puts something about people to the vote. The law says what can be, and about whom. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { get, sentence } from '$lib/api/client';
+  import { get } from '$lib/api/client';
   import type { MatterOffer } from '$lib/api/types';
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Ticks from '$lib/ui/Ticks.svelte';
@@ -15,7 +17,8 @@
   let { desk, asking }: { desk: Desk; asking: Asking } = $props();
   const body = untrack(() => asking.act.body);
 
-  let offers = $state.raw<MatterOffer[]>([]);
+  const matters = resource(() => get(`/api/sessions/${untrack(() => desk.view.id)}/matters`));
+  const offers = $derived(matters.value?.offers ?? []);
   let purpose = $state('');
   let names = $state<string[]>([]);
   let seats = $state('');
@@ -36,13 +39,9 @@
     return one.decision === desk.current?.decision && !one.refused && !one.of;
   }
 
-  get<{ offers: MatterOffer[] }>(`/api/sessions/${untrack(() => desk.view.id)}/matters`).then(
-    (answer) => {
-      offers = answer.offers;
-      choose(offers.find(wanted)?.purpose ?? '');
-    },
-    (error: unknown) => (desk.refused = sentence(error)),
-  );
+  $effect(() => {
+    if (matters.value) untrack(() => choose(offers.find(wanted)?.purpose ?? ''));
+  });
 
   function submit() {
     if (!offer || offer.refused) return;
@@ -91,6 +90,7 @@
       />
     {/if}
   {/if}
+  <ErrorText text={matters.error} />
   {#if desk.refused}
     <p class="warn" role="alert" {@attach (said) => said.scrollIntoView({ block: 'nearest' })}>
       {desk.refused}

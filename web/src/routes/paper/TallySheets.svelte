@@ -1,23 +1,23 @@
 <!-- For the officer: no program reads the photograph, so it stands beside the figures. -->
 <script lang="ts">
-  import { get, sentence } from '$lib/api/client';
-  import type { TallySheets } from '$lib/api/types';
+  import { get } from '$lib/api/client';
+  import { resource } from '$lib/resource.svelte';
+  import type { DossierUrl } from '$lib/api/routes';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/paper';
 
-  let { base }: { base: string } = $props();
+  let { base }: { base: DossierUrl } = $props();
+  const found = resource(() => get(`${base}/tally-sheets`));
 </script>
 
-{#await get<TallySheets>(`${base}/tally-sheets`) then { sheets }}
-  {#each sheets as sheet (sheet.seq)}
-    <details>
-      <summary>{t('photo')}: {sheet.text}</summary>
-      {#each sheet.figures as line, at (at)}<p>{line}</p>{/each}
-      <img src="data:image/jpeg;base64,{sheet.jpeg}" alt={t('photo')} />
-    </details>
-  {/each}
-{:catch error}
-  <p role="status">{sentence(error)}</p>
-{/await}
+{#each found.value?.sheets ?? [] as sheet (sheet.seq)}
+  <details>
+    <summary>{t('photo')}: {sheet.text}</summary>
+    {#each sheet.figures as line, at (at)}<p>{line}</p>{/each}
+    <img src="data:image/jpeg;base64,{sheet.jpeg}" alt={t('photo')} />
+  </details>
+{/each}
+<ErrorText text={found.error} />
 
 <style>
   summary {

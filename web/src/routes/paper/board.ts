@@ -1,5 +1,5 @@
 /** What the device of a member of the counting board does: shrink the photograph, and sign. */
-import { Refused } from '$lib/api/client';
+import { ApiError } from '$lib/api/client';
 import { NotYetSeen, unbroken } from '$lib/session/acts';
 import { signed } from '$lib/session/ballot';
 import { certifiedKey } from '$lib/session/keys';
@@ -18,7 +18,7 @@ export async function shrunk(file: Blob): Promise<string> {
   try {
     await picture.decode();
   } catch {
-    throw new Refused('photo_unreadable', t('photo.unreadable'), 400);
+    throw new ApiError('photo_unreadable', t('photo.unreadable'), 400);
   } finally {
     URL.revokeObjectURL(picture.src);
   }

@@ -1,8 +1,8 @@
 <!-- One search over ended sessions; the server knows what this reader may find. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';
-  import type { SearchHit, SearchHits } from '$lib/api/types';
+  import type { SearchHit } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
@@ -10,7 +10,7 @@
   import Header from '$lib/ui/Header.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { search } from '$texts/vi/search';
   import Spoken from '../words/Spoken.svelte';
 
@@ -28,7 +28,7 @@
   type Kind = (typeof KINDS)[number];
 
   const t = texts(search);
-  const acting = new Acting();
+  const action = new Action();
   /** Who comes back from a hit finds the search again; it stands in no address. */
   const before: { text: string; kind: Kind } | undefined = history.state?.search;
   let typed = $state(before?.text ?? '');
@@ -39,10 +39,10 @@
   let more = $state(false);
 
   const find = (text: string, kind: Kind, shown: SearchHit[] = []) =>
-    acting.run(async () => {
+    action.run(async () => {
       history.replaceState({ ...history.state, search: { text, kind } }, '');
       const body = { text, kind: kind === 'all' ? null : kind, skip: shown.length };
-      const found = await post<SearchHits>('/api/search', body);
+      const found = await post('/api/search', body);
       hits = [...shown, ...found.hits];
       more = found.more;
       asked = text;
@@ -69,11 +69,11 @@
         options={KINDS.map((value) => ({ value, label: t(value) }))}
         bind:value={chosen}
       />
-      <Button kind="primary" type="submit" busy={acting.busy}>{t('go')}</Button>
+      <Button kind="primary" type="submit" busy={action.busy}>{t('go')}</Button>
     </div>
     <p class="meta">{t('recorded')}</p>
   </form>
-  <Trouble text={acting.trouble} />
+  <ErrorText text={action.error} />
   <p role="status">
     {#if hits.length}{t(more ? 'some' : 'found', { n: hits.length })}
     {:else if asked}{t('none', { text: asked })}{/if}
@@ -95,7 +95,7 @@
     </Rows>
   {/if}
   {#if more}
-    <Button busy={acting.busy} onclick={() => find(asked, askedKind, hits)}>{t('more')}</Button>
+    <Button busy={action.busy} onclick={() => find(asked, askedKind, hits)}>{t('more')}</Button>
   {/if}
   {#if asked}{#key asked}<Spoken text={asked} />{/key}{/if}
 </main>

@@ -1,13 +1,14 @@
 <!-- The second factor: this device's lock, a code from the app or of the printed card, or a recovery
      code. -->
 <script lang="ts">
+  import { Action } from '$lib/action.svelte';
   import Later from '$lib/ui/Later.svelte';
   import Clock from '@lucide/svelte/icons/clock';
   import User from '@lucide/svelte/icons/user-round';
   import Button from '$lib/ui/Button.svelte';
   import CodeInput from '$lib/ui/CodeInput.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import { post, sentence } from '$lib/api/client';
+  import { post } from '$lib/api/client';
   import type { FactorKind, FactorStep, Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
@@ -21,7 +22,7 @@
     onback?: () => void;
     onenter: (me: Me) => void;
     /** Where the code is given: signing in, or proving it again while signed in. */
-    path?: string;
+    path?: '/api/sign-in/factor' | '/api/me/factor';
     act?: string;
   }
   let { step, onback, onenter, path = '/api/sign-in/factor', act }: Props = $props();
@@ -34,8 +35,7 @@
   const easiest = ways.find((one) => one.kind === 'passkey') ?? ways.find(wasLast) ?? ways[0];
   let kind = $state(easiest?.kind);
   let code = $state('');
-  let wrong = $state('');
-  let busy = $state(false);
+  const action = new Action();
 
   const left = $derived(30 - (Math.floor(ticking() / 1000) % 30));
 
@@ -47,28 +47,23 @@
 
   function use(next: FactorKind) {
     kind = next;
-    code = wrong = '';
+    code = action.error = '';
   }
 
   async function submit(event?: SubmitEvent) {
     event?.preventDefault();
-    if (busy) return;
+    if (action.busy || !kind || kind === 'passkey') return;
     if (kind !== 'recovery' && code.length < 6) {
-      wrong = t('codeMissing');
+      action.error = t('codeMissing');
       return;
     }
-    busy = true;
-    wrong = '';
-    try {
-      const me = await post<Me>(path, { kind, code: code.trim() });
-      if (kind) localStorage.setItem(LAST, kind);
+    const body = { kind, code: code.trim() };
+    const entered = await action.run(async () => {
+      const me = await post(path, body);
+      localStorage.setItem(LAST, body.kind);
       onenter(me);
-    } catch (error) {
-      wrong = sentence(error);
-      code = '';
-    } finally {
-      busy = false;
-    }
+    });
+    if (!entered) code = '';
   }
 
   async function fill() {
@@ -93,24 +88,24 @@
         <h1>{t('codeTitle')}</h1>
         <p class="second">{t('codeLead')} <b>{self.installation?.name ?? 'Họp chi bộ'}</b>.</p>
       </div>
-      <CodeInput label={t('codeLabel')} bind:value={code} error={wrong} />
+      <CodeInput label={t('codeLabel')} bind:value={code} error={action.error} />
       <p class="time">
         <Clock size={24} />
         <span>{t('codeTime')} <b>{t('codeSeconds', { seconds: left })}</b>{t('codeThen')}</span>
       </p>
     {:else if kind === 'card'}
-      <CodeInput label={t('codeLabel')} bind:value={code} error={wrong} />
+      <CodeInput label={t('codeLabel')} bind:value={code} error={action.error} />
     {:else}
       <Field
         label={t('recoveryLabel')}
         bind:value={code}
-        error={wrong}
+        error={action.error}
         autocomplete="off"
         autocapitalize="none"
         spellcheck={false}
       />
     {/if}
-    <Button kind="primary" type="submit" wide {busy}>{act ?? t('enter')}</Button>
+    <Button kind="primary" type="submit" wide busy={action.busy}>{act ?? t('enter')}</Button>
     {#if self.installation?.demo && kind === 'totp'}
       <Button kind="quiet" wide onclick={fill}>{t('demoFill')}</Button>
     {/if}

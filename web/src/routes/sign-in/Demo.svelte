@@ -1,10 +1,10 @@
 <!-- The fictional people, each with an address, a password and the code of this moment. -->
 <script lang="ts">
+  import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import Digits from '$lib/ui/Digits.svelte';
-  import { get, sentence } from '$lib/api/client';
-  import type { DemoPeople, DemoPerson } from '$lib/api/types';
+  import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { phone } from '$lib/i18n/phone';
   import { ticking } from '$lib/session/ticking.svelte';
@@ -12,24 +12,17 @@
   import EntryPage from './EntryPage.svelte';
 
   const e = texts(entry);
-  let people = $state.raw<DemoPerson[]>([]);
-  let until = $state(0);
-  let trouble = $state('');
-  const left = $derived(Math.max(0, Math.ceil((until - ticking()) / 1000)));
+  const demo = resource(async () => {
+    const { people } = await get('/api/demo/people');
+    return { people, until: Date.now() + 1000 * (people[0]?.code_seconds_left ?? 30) };
+  });
+  const people = $derived(demo.value?.people ?? []);
+  const trouble = $derived(demo.error || (demo.value && !people.length ? e('demoEmpty') : ''));
+  const left = $derived(Math.max(0, Math.ceil(((demo.value?.until ?? 0) - ticking()) / 1000)));
 
-  async function load() {
-    try {
-      ({ people } = await get<DemoPeople>('/api/demo/people'));
-      until = Date.now() + 1000 * (people[0]?.code_seconds_left ?? 30);
-      trouble = people.length ? '' : e('demoEmpty');
-    } catch (error) {
-      trouble = sentence(error);
-      until = Date.now() + 5000;
-    }
-  }
-
+  demo.poll(() => !!demo.error && 5000);
   $effect(() => {
-    if (left === 0) void load();
+    if (demo.value && left === 0) void demo.reload();
   });
 </script>
 

@@ -1,9 +1,11 @@
 <!-- First time: install an authenticator, scan, type the first code, copy the recovery codes. -->
 <script lang="ts">
+  import { resource } from '$lib/resource.svelte';
+  import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import CodeInput from '$lib/ui/CodeInput.svelte';
-  import { get, post, sentence } from '$lib/api/client';
-  import type { FactorStep, Me, RecoveryCodes, TotpSecret } from '$lib/api/types';
+  import { get, post } from '$lib/api/client';
+  import type { FactorStep, Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { groups } from '$lib/i18n/written';
   import { entry } from '$texts/vi/entry';
@@ -17,47 +19,27 @@
   let { step, onback, onenter }: Props = $props();
   const t = texts(signIn);
   const e = texts(entry);
-  let secret = $state.raw<TotpSecret | null>(null);
+  const totp = resource(() => post('/api/sign-in/totp'));
+  const secret = $derived(totp.value);
   let codes = $state.raw<string[]>([]);
   let code = $state('');
-  let wrong = $state('');
-  let busy = $state(false);
-
-  $effect(() => {
-    post<TotpSecret>('/api/sign-in/totp').then(
-      (made) => (secret = made),
-      (error: unknown) => (wrong = sentence(error)),
-    );
-  });
+  const action = new Action();
+  const wrong = $derived(action.error || totp.error);
 
   async function confirm(event: SubmitEvent) {
     event.preventDefault();
+    if (action.busy) return;
     if (code.length < 6) {
-      wrong = t('codeMissing');
+      action.error = t('codeMissing');
       return;
     }
-    busy = true;
-    wrong = '';
-    try {
-      const answer = await post<RecoveryCodes>('/api/sign-in/totp/confirm', { kind: 'totp', code });
-      codes = answer.codes;
-    } catch (error) {
-      wrong = sentence(error);
-      code = '';
-    } finally {
-      busy = false;
-    }
+    const confirmed = await action.run(async () => {
+      ({ codes } = await post('/api/sign-in/totp/confirm', { kind: 'totp', code }));
+    });
+    if (!confirmed) code = '';
   }
 
-  async function done() {
-    busy = true;
-    try {
-      onenter(await get<Me>('/api/me'));
-    } catch (error) {
-      wrong = sentence(error);
-      busy = false;
-    }
-  }
+  const done = () => action.run(async () => onenter(await get('/api/me')));
 </script>
 
 {#if codes.length}
@@ -67,7 +49,7 @@
     {#each codes as one (one)}<li>{one}</li>{/each}
   </ol>
   {#if wrong}<p role="alert">{wrong}</p>{/if}
-  <Button kind="primary" wide {busy} onclick={done}>{e('recoveryCodesDone')}</Button>
+  <Button kind="primary" wide busy={action.busy} onclick={done}>{e('recoveryCodesDone')}</Button>
   <Button kind="quiet" wide onclick={() => print()}>{e('print')}</Button>
 {:else}
   <div>
@@ -93,7 +75,7 @@
       {e('enrolStep3')}
       <form onsubmit={confirm} novalidate>
         <CodeInput label={t('codeLabel')} bind:value={code} error={wrong} />
-        <Button kind="primary" type="submit" wide {busy}>{e('enrolConfirm')}</Button>
+        <Button kind="primary" type="submit" wide busy={action.busy}>{e('enrolConfirm')}</Button>
       </form>
     </li>
   </ol>

@@ -1,8 +1,9 @@
 <!-- A link used once: first administrator, new member, or a reset that two people approved. -->
 <script lang="ts">
+  import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import { post, sentence } from '$lib/api/client';
+  import { post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { entry } from '$texts/vi/entry';
   import { signIn } from '$texts/vi/sign-in';
@@ -22,7 +23,7 @@
   let password = $state('');
   let again = $state('');
   let wrong = $state({ password: '', again: '' });
-  let busy = $state(false);
+  const action = new Action();
   let done = $state(false);
 
   async function save(event: SubmitEvent) {
@@ -31,20 +32,15 @@
       password: password.length < 10 ? e('passwordShort') : '',
       again: password === again ? '' : e('passwordsDiffer'),
     };
-    if (wrong.password || wrong.again || busy) return;
-    busy = true;
-    try {
+    if (wrong.password || wrong.again) return;
+    await action.run(async () => {
       await post('/api/one-time-link', {
         token,
         new_password: password,
         ...(first ? { name: name.trim(), phone: phone.trim() } : {}),
       });
       done = true;
-    } catch (error) {
-      wrong.again = sentence(error);
-    } finally {
-      busy = false;
-    }
+    });
   }
 </script>
 
@@ -77,9 +73,9 @@
         type="password"
         autocomplete="new-password"
         bind:value={again}
-        error={wrong.again}
+        error={wrong.again || action.error}
       />
-      <Button kind="primary" type="submit" wide {busy}>{e('linkSave')}</Button>
+      <Button kind="primary" type="submit" wide busy={action.busy}>{e('linkSave')}</Button>
     </form>
   {/if}
 </EntryPage>

@@ -10,7 +10,7 @@
   interface Props {
     kind: FactorKind;
     ways: FactorChoice[];
-    path: string;
+    path: '/api/sign-in/factor' | '/api/me/factor';
     onenter: (me: Me) => void;
     /** This browser has no lock to ask for. */
     onnone: () => void;
@@ -31,7 +31,7 @@
     <h1>{e('unlockTitle')}</h1>
     <p class="second">{e('unlockLead')}</p>
   </div>
-  <Unlock path={path.replace('factor', 'passkey')} {onenter} />
+  <Unlock path={path === '/api/me/factor' ? '/api/me/passkey' : '/api/sign-in/passkey'} {onenter} />
 {:else if kind === 'recovery'}
   <div>
     <h1>{t('recoveryTitle')}</h1>

@@ -1,7 +1,8 @@
 <script lang="ts">
+  import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import { post, sentence } from '$lib/api/client';
+  import { post } from '$lib/api/client';
   import type { FactorStep } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { phone as grouped } from '$lib/i18n/phone';
@@ -13,7 +14,7 @@
   const t = texts(signIn);
   let phone = $state('');
   let password = $state('');
-  let busy = $state(false);
+  const action = new Action();
   let wrong = $state({ phone: '', password: '' });
 
   async function submit(event: SubmitEvent) {
@@ -22,20 +23,10 @@
       phone: phone.trim() ? '' : t('phoneMissing'),
       password: password ? '' : t('passwordMissing'),
     };
-    if (wrong.phone || wrong.password || busy) return;
-    busy = true;
-    try {
-      onstep(
-        await post<FactorStep>('/api/sign-in/password', {
-          phone: phone.replace(/\s/g, ''),
-          password,
-        }),
-      );
-    } catch (error) {
-      wrong.password = sentence(error);
-    } finally {
-      busy = false;
-    }
+    action.error = '';
+    if (wrong.phone || wrong.password) return;
+    const body = { phone: phone.replace(/\s/g, ''), password };
+    await action.run(async () => onstep(await post('/api/sign-in/password', body)));
   }
 
   async function fill() {
@@ -43,6 +34,7 @@
     if (!mine) return;
     phone = mine.phone;
     password = mine.password;
+    action.error = '';
     wrong = { phone: '', password: '' };
   }
 </script>
@@ -66,9 +58,9 @@
     type="password"
     autocomplete="current-password"
     bind:value={password}
-    error={wrong.password}
+    error={wrong.password || action.error}
   />
-  <Button kind="primary" type="submit" wide {busy}>{t('enter')}</Button>
+  <Button kind="primary" type="submit" wide busy={action.busy}>{t('enter')}</Button>
   {#if self.installation?.demo}
     <Button kind="quiet" wide onclick={fill}>{t('demoFill')}</Button>
   {/if}

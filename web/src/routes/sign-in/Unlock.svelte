@@ -1,7 +1,8 @@
 <!-- The button that has this device unlocked: to sign in, to prove it again, or to record it. -->
 <script lang="ts">
   import LockOpen from '@lucide/svelte/icons/lock-open';
-  import { post, Refused } from '$lib/api/client';
+  import { Action } from '$lib/action.svelte';
+  import { post, ApiError } from '$lib/api/client';
   import type { Me, PasskeyQuestion } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { make, unlock } from '$lib/passkey';
@@ -12,55 +13,46 @@
     /** Record this device, instead of using what was recorded. */
     record?: boolean;
     /** Where the answer goes. */
-    path?: string;
+    path?: '/api/sign-in/passkey' | '/api/me/passkey';
     onenter: (me: Me) => void;
   }
-  let { record = false, path, onenter }: Props = $props();
+  let { record = false, path = '/api/sign-in/passkey', onenter }: Props = $props();
   const e = texts(entry);
   const NEW = '/api/sign-in/new-passkey';
   const STALE_MS = 4 * 60_000; // the server waits five minutes for an answer
-  let busy = $state(false);
-  let wrong = $state('');
+  const action = new Action({ describe });
   let asked = 0;
   // Asked ahead: Safari opens the lock only at once after a press.
   let question = ask();
 
   function ask(): Promise<PasskeyQuestion> {
     asked = Date.now();
-    const asking = post<PasskeyQuestion>(`${record ? NEW : '/api/sign-in/passkey'}/question`);
-    asking.catch(failed);
+    const asking = post(`${record ? NEW : '/api/sign-in/passkey'}/question`);
+    asking.catch((error: unknown) => (action.error = describe(error)));
     return asking;
   }
 
-  function failed(error: unknown) {
-    if (error instanceof Refused) wrong = error.message;
-    else {
-      const known = error instanceof DOMException && error.name === 'InvalidStateError';
-      wrong = e(known ? 'recorded' : 'notUnlocked');
-    }
+  function describe(error: unknown): string {
+    if (error instanceof ApiError) return error.message;
+    const known = error instanceof DOMException && error.name === 'InvalidStateError';
+    return e(known ? 'recorded' : 'notUnlocked');
   }
 
   async function press() {
-    busy = true;
-    wrong = '';
-    try {
+    const entered = await action.run(async () => {
       if (Date.now() - asked > STALE_MS) question = ask();
       const credential = await (record ? make : unlock)(await question);
-      onenter(await post<Me>(record ? NEW : (path ?? ''), { credential }));
-    } catch (error) {
-      failed(error);
-      question = ask();
-    } finally {
-      busy = false;
-    }
+      onenter(await post(record ? NEW : path, { credential }));
+    });
+    if (!entered) question = ask();
   }
 </script>
 
-<Button kind="primary" wide {busy} onclick={press}>
+<Button kind="primary" wide busy={action.busy} onclick={press}>
   {#snippet icon()}<LockOpen size={28} />{/snippet}
   {e('unlock')}
 </Button>
-{#if wrong}<p role="alert">{wrong}</p>{/if}
+{#if action.error}<p role="alert">{action.error}</p>{/if}
 
 <style>
   p {

@@ -1,9 +1,9 @@
 <!-- One question to the body's language model, and what was left of its answer. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { texts } from '$lib/i18n';
   import Button from '$lib/ui/Button.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { words } from '$texts/vi/words';
   import Line from './Line.svelte';
   import type { Reading } from './reading.svelte';
@@ -18,7 +18,7 @@
   }
   let { reading, about, item = null, onplay, notes }: Props = $props();
   const t = texts(words);
-  const acting = new Acting();
+  const action = new Action();
   const advice = $derived(
     reading.words?.advice?.find((one) => one.about === about && one.item === item),
   );
@@ -29,12 +29,12 @@
     <Button
       small
       kind="quiet"
-      busy={acting.busy || advice?.state === 'waiting'}
-      onclick={() => acting.run(() => reading.ask(about, item))}
+      busy={action.busy || advice?.state === 'waiting'}
+      onclick={() => action.run(() => reading.ask(about, item))}
     >
       {t(`ask.${about}`)}
     </Button>
-    <Trouble text={acting.trouble} />
+    <ErrorText text={action.error} />
     {#if advice}
       {@const empty = advice.state === 'done' && !advice.suggestions.length}
       <p class="meta" role="status">

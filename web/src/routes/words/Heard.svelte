@@ -1,9 +1,9 @@
 <!-- The secretary's draft. Nothing of it comes into the minutes but by a press. -->
 <script lang="ts">
-  import { Refused } from '$lib/api/client';
+  import { ApiError } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { words } from '$texts/vi/words';
   import type { Desk } from '../chair/desk.svelte';
   import Panel from '../chair/panels/Panel.svelte';
@@ -19,22 +19,19 @@
   const SCRIBE_EVERY_MS = 10_000;
   let { id, desk }: { id: string; desk: Desk } = $props();
   const t = texts(words);
-  // svelte-ignore state_referenced_locally
-  const reading = new Reading(`/api/sessions/${id}/heard`);
+
   const sound = new Audio();
   let begun = $state.raw<{ text: string; person: string; due: string }>();
   const drafts = $derived(!!offer.of(id)?.recognised && desk.may('note'));
-  $effect(() => (drafts ? reading.follow(true) : undefined));
-  $effect(() => {
-    const timer = drafts ? window.setInterval(() => offer.ask(id), SCRIBE_EVERY_MS) : 0;
-    return () => clearInterval(timer);
-  });
+  const path = $derived(`/api/sessions/${id}/heard` as const);
+  const reading = new Reading(() => path, { enabled: () => drafts, growing: true });
+  offer.status.poll(() => drafts && SCRIBE_EVERY_MS);
   $effect(() => () => sound.pause());
 
   async function play(line: SpokenLine) {
-    sound.src = `${reading.path}/lines/${line.id}/sound`;
+    sound.src = `${path}/lines/${line.id}/sound`;
     await sound.play().catch((error: Error) => {
-      if (error.name !== 'AbortError') throw new Refused('network', t('unplayed'));
+      if (error.name !== 'AbortError') throw new ApiError('network', t('unplayed'));
     });
   }
 
@@ -76,7 +73,9 @@
 
 {#if drafts}
   <Panel title={t('title')}>
-    <Trouble text={offer.of(id)?.stopped ? t('stopped') : ''} />
+    <ErrorText
+      text={offer.of(id)?.stopped ? t('stopped') : reading.error ? '' : offer.status.error}
+    />
     <Lines {reading} current={reading.words?.lines.at(-1)} mends onplay={play} {notes} />
   </Panel>
   {#if begun}<TaskDialog {desk} {begun} onclose={() => (begun = undefined)} />{/if}

@@ -1,13 +1,13 @@
 <!-- One utterance: its sound, its words, and what can be done with them. -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { texts } from '$lib/i18n';
   import { clockSeconds } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { words } from '$texts/vi/words';
   import { doubted } from './lines';
   import type { Notes, SpokenLine } from './types';
@@ -21,14 +21,14 @@
   }
   let { line, current = false, onplay, onmend, notes }: Props = $props();
   const t = texts(words);
-  const acting = new Acting();
+  const action = new Action();
   /** As it stood when the correcting began. */
   let before = $state<string | null>(null);
   let text = $state('');
   const entry = $derived(notes?.entry(line));
 
   const save = () =>
-    acting.run(async () => {
+    action.run(async () => {
       if (text !== before) await onmend?.(before ?? '', text);
       before = null;
     });
@@ -71,14 +71,14 @@
   {#if line.mended_by}
     <p class="meta">{t('mended', { name: line.mended_by, heard: line.heard })}</p>
   {/if}
-  {#if entry?.outdated}<Trouble text={t(entry.note ? 'oldNote' : 'oldWork')} />{/if}
+  {#if entry?.outdated}<ErrorText text={t(entry.note ? 'oldNote' : 'oldWork')} />{/if}
   <div class="row">
-    <Button small kind="quiet" onclick={() => acting.run(async () => onplay(line))}>
+    <Button small kind="quiet" onclick={() => action.run(async () => onplay(line))}>
       {#snippet icon()}<Play size={18} />{/snippet}
       {t('listen', { time: clockSeconds(new Date(line.from_ms)) })}
     </Button>
     {#if before !== null}
-      <Button small busy={acting.busy} onclick={save}>{t('save')}</Button>
+      <Button small busy={action.busy} onclick={save}>{t('save')}</Button>
       <Button small kind="quiet" onclick={() => (before = null)}>{t('cancel')}</Button>
     {:else}
       {#if onmend}
@@ -91,14 +91,14 @@
           <Button
             small
             kind={n ? 'quiet' : undefined}
-            busy={acting.busy}
-            onclick={() => acting.run(async () => take())}>{label}</Button
+            busy={action.busy}
+            onclick={() => action.run(async () => take())}>{label}</Button
           >
         {/each}
       {/if}
     {/if}
   </div>
-  <Trouble text={acting.trouble} />
+  <ErrorText text={action.error} />
 </li>
 
 <style>

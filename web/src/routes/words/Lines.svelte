@@ -6,7 +6,7 @@
   import { finds } from '$lib/i18n/plain';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { words } from '$texts/vi/words';
   import Advised from './Advised.svelte';
   import Line from './Line.svelte';
@@ -40,7 +40,7 @@
   });
 </script>
 
-<Trouble text={reading.trouble} />
+<ErrorText text={reading.error} />
 {#if reading.words}
   {@const told = reading.words}
   <p class="meta">

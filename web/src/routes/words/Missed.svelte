@@ -3,10 +3,10 @@
   import { untrack, type Snippet } from 'svelte';
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
+  import { Resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { captions } from '$texts/vi/captions';
   import ReadBack from './ReadBack.svelte';
-  import type { MissedWords, SpokenLine } from './types';
 
   interface Props {
     session: string;
@@ -23,7 +23,10 @@
   const MOST_DROPS = 20;
   let { session, open, now, above }: Props = $props();
   const t = texts(captions);
-  let lines = $state.raw<SpokenLine[]>([]);
+  let query = '';
+  /** A failure is retried at the next of `ASKED_AFTER`; the room's banner tells of the connection. */
+  const missed = new Resource(() => get(`/api/sessions/${session}/missed?${query}`));
+  const lines = $derived(missed.value?.lines ?? []);
   let read = $state.raw<number[]>([]);
   let reading = $state(false);
   const unread = $derived(lines.filter((line) => !read.includes(line.id)));
@@ -35,14 +38,13 @@
     if (!open) return void (lost ||= at);
     if (lost) drops.push(`down=${lost - UNNOTICED_MS}-${at + SOUND_MS}`);
     lost = 0;
-    const path = `/api/sessions/${session}/missed?${drops.slice(-MOST_DROPS).join('&')}`;
+    query = drops.slice(-MOST_DROPS).join('&');
     const timers: number[] = [];
     const stop = () => timers.forEach(clearTimeout);
-    const ask = () =>
-      get<MissedWords>(path).then(
-        (told) => (told.dropped ? (lines = told.lines) : stop()),
-        () => {},
-      );
+    const ask = async () => {
+      await missed.reload();
+      if (!missed.error && !missed.value?.dropped) stop();
+    };
     timers.push(...ASKED_AFTER.map((seconds) => window.setTimeout(ask, 1000 * seconds)));
     return stop;
   });

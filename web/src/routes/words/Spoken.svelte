@@ -1,13 +1,13 @@
 <!-- The same search in what was said, for who may play recordings. Made anew for each search. -->
 <script lang="ts">
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { clockSeconds, day } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
-  import Trouble from '$lib/ui/Trouble.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { words } from '$texts/vi/words';
   import FactorPrompt from '../member/FactorPrompt.svelte';
   import type { SpeechHits } from './types';
@@ -16,16 +16,16 @@
   const IN_VAIN = 5;
   let { text }: { text: string } = $props();
   const t = texts(words);
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
   const plays = self.me?.roles.some(({ role }) => /^(secretary|deputy|officer)$/.test(role));
   let sessions = $state.raw<SpeechHits['sessions']>([]);
   let skip = $state<number | null>(0);
   let proving = $state(false);
 
   const find = () =>
-    acting.run(async () => {
+    action.run(async () => {
       for (let n = 0; n < IN_VAIN && skip !== null; n++) {
-        const found = await post<SpeechHits>('/api/search/speech', { text, skip });
+        const found = await post('/api/search/speech', { text, skip });
         sessions = [...sessions, ...found.sessions];
         skip = found.next;
         if (found.sessions.length) return;
@@ -35,17 +35,17 @@
 
   function proven() {
     proving = false;
-    acting.proven();
+    action.resume();
   }
 </script>
 
 {#if plays}
   <h2>{t('search.title')}</h2>
-  {#if acting.unproven}
+  {#if action.awaitingStepUp}
     <Button onclick={() => (proving = true)}>{t('search.prove')}</Button>
-  {:else if !acting.trouble}
+  {:else if !action.error}
     <p class="second">
-      {t(sessions.length ? 'search.machine' : acting.busy ? 'search.going' : 'notFound')}
+      {t(sessions.length ? 'search.machine' : action.busy ? 'search.going' : 'notFound')}
     </p>
   {/if}
   {#each sessions as one, i (i)}
@@ -62,9 +62,9 @@
       {#if one.others}<p class="meta">{t('search.others', { count: one.others })}</p>{/if}
     </Card>
   {/each}
-  <Trouble text={acting.trouble} />
-  {#if (skip || acting.trouble) && !acting.unproven}
-    <Button busy={acting.busy} onclick={find}>{t(skip ? 'search.more' : 'search.prove')}</Button>
+  <ErrorText text={action.error} />
+  {#if (skip || action.error) && !action.awaitingStepUp}
+    <Button busy={action.busy} onclick={find}>{t(skip ? 'search.more' : 'search.prove')}</Button>
   {/if}
   {#if proving}<FactorPrompt onproven={proven} onclose={() => (proving = false)} />{/if}
 {/if}

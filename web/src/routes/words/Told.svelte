@@ -1,6 +1,7 @@
 <!-- The summons says that speech is turned into text, where it is. -->
 <script lang="ts">
   import { texts } from '$lib/i18n';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { captions } from '$texts/vi/captions';
   import { offer } from './offer.svelte';
 
@@ -9,4 +10,5 @@
   $effect(() => offer.ask(id));
 </script>
 
+<ErrorText text={offer.status.outage} />
 {#if offer.of(id)?.recognised}<p class="meta">{t('told')}</p>{/if}

@@ -1,5 +1,7 @@
 <!-- Under the player: the line that is heard is marked, and each line plays its moment. -->
 <script lang="ts">
+  import { isOfficerUrl } from '$lib/api/routes';
+  import type { DossierUrl, SessionUrl } from '$lib/api/routes';
   import { texts } from '$lib/i18n';
   import Card from '$lib/ui/Card.svelte';
   import { words } from '$texts/vi/words';
@@ -8,10 +10,9 @@
   import { Reading } from './reading.svelte';
   import type { SpokenLine } from './types';
 
-  let { base, player }: { base: string; player: Player } = $props();
+  let { base, player }: { base: SessionUrl | DossierUrl; player: Player } = $props();
   const t = texts(words);
-  const reading = $derived(new Reading(`${base}/words`));
-  $effect(() => reading.follow(false));
+  const reading = new Reading(() => `${base}/words`);
   const began = $derived(Date.parse(player.recording.started_at));
   const lines = $derived(reading.words?.lines ?? []);
   const current = $derived(lines.findLast((line) => line.from_ms <= began + player.at) ?? lines[0]);
@@ -22,11 +23,11 @@
   }
 </script>
 
-{#if reading.trouble || (reading.words && reading.words.stage !== 'none')}
+{#if reading.error || (reading.words && reading.words.stage !== 'none')}
   <div>
     <Card label={t('title')}>
       <h2>{t('title')}</h2>
-      <Lines {reading} {current} mends={!base.includes('/officer/')} onplay={play} />
+      <Lines {reading} {current} mends={!isOfficerUrl(base)} onplay={play} />
     </Card>
   </div>
 {/if}

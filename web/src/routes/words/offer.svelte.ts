@@ -1,11 +1,17 @@
 /** Whether this session has captions, and whether the owner of this device wants them. */
 import { get } from '$lib/api/client';
+import { Resource } from '$lib/resource.svelte';
 import type { WordsOffered } from './types';
 
 const KEY = 'captions';
 
 class Offer {
-  #told = $state.raw<Record<string, WordsOffered>>({});
+  #session = '';
+  /** A failure hides captions until the connection is back, which the room's banner tells of. */
+  readonly status = new Resource(async () => {
+    const session = this.#session;
+    return { session, offered: await get(`/api/sessions/${session}/recognition`) };
+  });
   wanted = $state(false);
   /** On this page, and not only remembered. */
   pressed = false;
@@ -18,13 +24,12 @@ class Offer {
     }
   }
 
-  of = (session: string): WordsOffered | undefined => this.#told[session];
+  of = (session: string): WordsOffered | undefined =>
+    this.status.value?.session === session ? this.status.value.offered : undefined;
 
   ask(session: string) {
-    get<WordsOffered>(`/api/sessions/${session}/recognition`).then(
-      (told) => (this.#told = { [session]: told }),
-      () => {}, // asked again when the line is back
-    );
+    this.#session = session;
+    void this.status.reload();
   }
 
   toggle = () => {

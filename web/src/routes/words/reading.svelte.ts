@@ -1,55 +1,71 @@
 /** One transcript, kept up to date while it grows or a language model is at it. */
-import { get, post, put, Refused, sentence } from '$lib/api/client';
+import { untrack } from 'svelte';
+import { errorCode, get, post, put } from '$lib/api/client';
+import { isOfficerUrl } from '$lib/api/routes';
+import { Resource } from '$lib/resource.svelte';
+import type { DossierUrl, SessionUrl } from '$lib/api/routes';
 import type { Advice, SessionWords, SpokenLine } from './types';
 
 const EVERY_MS = 5000;
 
+type Editable = `${SessionUrl}/${'heard' | 'words'}`;
+
+/** Made while a component is created, and loaded as long as that lives. */
 export class Reading {
-  words = $state.raw<SessionWords | null>(null);
-  trouble = $state('');
-  #loading = false;
+  readonly #loaded: Resource<SessionWords | null>;
 
-  constructor(readonly path: string) {}
-
-  /** Gives what ends it. */
-  follow(growing: boolean): () => void {
-    void this.load();
-    const timer = setInterval(() => {
-      const waiting = this.words?.advice?.some((one) => one.state === 'waiting');
-      if (document.hidden) return;
-      if (waiting) void this.load();
-      else if (growing || this.words?.stage === 'open') void this.load(this.words?.version);
-    }, EVERY_MS);
-    return () => clearInterval(timer);
+  constructor(
+    private readonly url: () => Editable | `${DossierUrl}/words`,
+    { enabled = (): boolean => true, growing = false } = {},
+  ) {
+    this.#loaded = new Resource(() => (enabled() ? this.#load(url()) : null)).follow();
+    this.#loaded.poll(
+      () => enabled() && (growing || this.words?.stage === 'open' || this.#advising) && EVERY_MS,
+    );
   }
 
-  async load(known?: number) {
-    if (this.#loading) return;
-    this.#loading = true;
-    try {
-      this.#take(await get(known ? `${this.path}?known=${known}` : this.path));
-      this.trouble = '';
-    } catch (error) {
-      this.trouble = sentence(error);
-    } finally {
-      this.#loading = false;
-    }
+  get words(): SessionWords | null {
+    return this.#loaded.value;
+  }
+
+  get error(): string {
+    return this.#loaded.error;
   }
 
   async mend(line: SpokenLine, before: string, text: string) {
     try {
-      this.#take(await put(`${this.path}/lines/${line.id}`, { text, before }));
+      this.#take(await put(`${this.#editable}/lines/${line.id}`, { text, before }));
     } catch (error) {
-      if (error instanceof Refused && error.code === 'words_changed') void this.load();
+      if (errorCode(error) === 'words_changed') void this.#loaded.reload();
       throw error;
     }
   }
 
   async ask(about: Advice['about'], item: string | null) {
-    this.#take(await post(`${this.path}/advice`, { about, item }));
+    this.#take(await post(`${this.#editable}/advice`, { about, item }));
   }
 
-  #take(told: SessionWords | undefined) {
-    if (told && told.version >= (this.words?.version ?? 0)) this.words = told;
+  get #advising(): boolean {
+    return !!this.words?.advice?.some((one) => one.state === 'waiting');
+  }
+
+  get #editable(): Editable {
+    const url = this.url();
+    if (isOfficerUrl(url)) throw new Error('officers only read a transcript');
+    return url;
+  }
+
+  /** The response is empty while the `known` version stands. Advice has no version. */
+  async #load(url: Editable | `${DossierUrl}/words`) {
+    const known = untrack(() => !this.#advising && this.words?.version);
+    return this.#newer(await (known ? get(`${url}?known=${known}`) : get(url)));
+  }
+
+  #newer(words: SessionWords | undefined) {
+    return words && words.version >= (this.words?.version ?? 0) ? words : this.words;
+  }
+
+  #take(words: SessionWords) {
+    this.#loaded.value = this.#newer(words);
   }
 }

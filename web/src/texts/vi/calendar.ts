@@ -3,7 +3,6 @@ import { texts } from '$lib/i18n';
 
 export const t = texts({
   title: 'Lịch sinh hoạt',
-  loading: 'Đang tải…',
   only: 'Chỉ tính những buổi họp ghi trên hệ thống này.',
   month: 'Sinh hoạt thường kỳ',
   congress: 'Đại hội chi bộ',

@@ -5,9 +5,9 @@
   import MapPin from '@lucide/svelte/icons/map-pin';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import Users from '@lucide/svelte/icons/users-round';
-  import { Acting } from '$lib/acting.svelte';
+  import { Action } from '$lib/action.svelte';
   import { t } from '$texts/vi/chair';
-  import Proving from '../../member/Proving.svelte';
+  import StepUp from '../../member/StepUp.svelte';
   import type { Desk } from '../desk.svelte';
   import RoomDevices from '../RoomDevices.svelte';
   import Panel from './Panel.svelte';
@@ -16,7 +16,7 @@
   let { desk }: { desk: Desk } = $props();
   const here = $derived(desk.view.people.filter((person) => person.connected).length);
   const ready = $derived(desk.view.recorder.state === 'recording');
-  const acting = new Acting();
+  const action = new Action({ stepUp: true });
 </script>
 
 <Panel title={t('waiting.title')}>
@@ -43,12 +43,12 @@
     {#if desk.view.mode === 'hybrid'}
       <li>
         <MapPin size={22} />
-        <RoomDevices session={desk.view.id} {acting} />
+        <RoomDevices session={desk.view.id} {action} />
       </li>
     {/if}
   </ul>
 </Panel>
-<Proving {acting} />
+<StepUp {action} />
 
 <style>
   ul {

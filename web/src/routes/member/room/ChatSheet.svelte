@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Clock from '@lucide/svelte/icons/clock';
+  import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
-  import { sentence } from '$lib/api/client';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
@@ -22,20 +22,15 @@
   const t = texts(roomStage);
   const s = texts(roomSheets);
   let text = $state('');
-  let wrong = $state('');
+  const action = new Action({ concurrent: true });
   const waiting = $derived(live.outbox.pending.filter((item) => item.name === 'say'));
 
   async function send(event: SubmitEvent) {
     event.preventDefault();
     const words = text.trim();
     if (!words) return;
-    text = wrong = '';
-    try {
-      await live.give('say', { text: words });
-    } catch (error) {
-      wrong = sentence(error);
-      text = words;
-    }
+    text = '';
+    if (!(await action.run(() => live.give('say', { text: words })))) text = words;
   }
 </script>
 
@@ -59,7 +54,7 @@
   </div>
   {#snippet foot()}
     <form onsubmit={send}>
-      <Field label={s('chatWrite')} bind:value={text} maxlength={1000} error={wrong} />
+      <Field label={s('chatWrite')} bind:value={text} maxlength={1000} error={action.error} />
       <Button type="submit" wide>{s('chatSend')}</Button>
     </form>
   {/snippet}

@@ -2,10 +2,10 @@
      scanned it only confirms; whoever came otherwise, or too slowly, types it. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
-  import { needsFactor, sentence } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import type { Live } from '$lib/session/live.svelte';
   import { room } from '$texts/vi/room';
@@ -25,8 +25,7 @@
   const s = texts(roomSheets);
   // svelte-ignore state_referenced_locally
   let typed = $state(code);
-  let wrong = $state('');
-  let busy = $state(false);
+  const action = new Action({ stepUp: () => onfactor(() => void send()) });
   // svelte-ignore state_referenced_locally
   let scanned = $state(code !== '');
 
@@ -35,23 +34,14 @@
   });
 
   async function send() {
-    busy = true;
-    wrong = '';
-    try {
+    await action.run(async () => {
       await live.give('check-in-by-code', { code: typed.trim() });
       onclose();
-    } catch (error) {
-      if (needsFactor(error)) {
-        onfactor(() => void send());
-        return;
-      }
-      wrong = sentence(error);
-      // The scanned code is spent: the one on the screen now must be typed.
-      if (scanned) typed = '';
-      scanned = false;
-    } finally {
-      busy = false;
-    }
+    });
+    if (!action.error) return;
+    // The scanned code is spent: the one on the screen now must be typed.
+    if (scanned) typed = '';
+    scanned = false;
   }
 </script>
 
@@ -70,7 +60,7 @@
         label={s('inRoomCodeLabel')}
         hint={live.view?.mode === 'in_room' ? course('room.code') : s('inRoomCodeWhy')}
         bind:value={typed}
-        error={wrong}
+        error={action.error}
         inputmode="numeric"
         autocomplete="off"
       />
@@ -79,7 +69,7 @@
       kind="primary"
       type="submit"
       wide
-      {busy}
+      busy={action.busy}
       blocked={typed.trim() ? '' : s('inRoomCodeWhy')}>{t('checkInHere')}</Button
     >
   </form>

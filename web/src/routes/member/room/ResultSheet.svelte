@@ -4,12 +4,12 @@
   import Check from '@lucide/svelte/icons/check';
   import Minus from '@lucide/svelte/icons/minus';
   import X from '@lucide/svelte/icons/x';
+  import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Later from '$lib/ui/Later.svelte';
   import PersonRow from '$lib/ui/PersonRow.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
-  import { sentence } from '$lib/api/client';
   import type { Motion } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import type { Live } from '$lib/session/live.svelte';
@@ -33,9 +33,9 @@
   let writing = $state<'' | 'object' | 'reserve-opinion'>('');
   const secret = $derived(!!live.view && isSecret(live.view, motion.item_id));
   let text = $state('');
-  let wrong = $state('');
+
   let done = $state('');
-  let busy = $state(false);
+  const action = new Action();
 
   const voted = $derived(new Set(motion.ballots.map((ballot) => ballot.person)));
   const silent = $derived(
@@ -45,12 +45,10 @@
   async function send(event: SubmitEvent) {
     event.preventDefault();
     if (!secret && text.trim().length < 3) {
-      wrong = writing === 'object' ? s('objectLabel') : s('reserveLabel');
+      action.error = writing === 'object' ? s('objectLabel') : s('reserveLabel');
       return;
     }
-    busy = true;
-    wrong = '';
-    try {
+    await action.run(async () => {
       const words = { text: secret ? course('secret.words') : text.trim() };
       await live.give(
         writing,
@@ -59,11 +57,7 @@
       done = writing === 'object' ? s('objected') : s('reserved');
       writing = '';
       text = '';
-    } catch (error) {
-      wrong = sentence(error);
-    } finally {
-      busy = false;
-    }
+    });
   }
 </script>
 
@@ -116,10 +110,10 @@
           rows={3}
           maxlength={1000}
           bind:value={text}
-          error={wrong}
+          error={action.error}
         />
       {/if}
-      <Button type="submit" wide {busy}>
+      <Button type="submit" wide busy={action.busy}>
         {writing === 'object' ? s('objectSend') : s('reserveSend')}
       </Button>
     </form>

@@ -1,12 +1,14 @@
 <!-- My device keys in this session's log: what they sign is said to be by me. A lost one is ended here. -->
 <script lang="ts">
   import KeyRound from '@lucide/svelte/icons/key-round';
+  import { resource } from '$lib/resource.svelte';
+  import { Action } from '$lib/action.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
+  import ErrorText from '$lib/ui/ErrorText.svelte';
   import { inGroups } from '$lib/ui/fingerprint';
-  import { get, post, sentence } from '$lib/api/client';
-  import type { SessionView } from '$lib/api/types';
+  import { get, post } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
@@ -15,36 +17,20 @@
 
   let { id }: { id: string } = $props();
   const t = texts(deviceKeys);
-  let keys = $state.raw<SessionView['my_keys']>([]);
-  let here = $state('');
-  let trouble = $state('');
-  let busy = $state('');
+  const view = resource(() => get(`/api/sessions/${id}/view`));
+  const keys = $derived(view.value?.my_keys ?? []);
+  /** Where the browser stores nothing, no key is this device's. */
+  const stored = resource(() => storedKey(id, self.me?.account_id ?? ''));
+  const here = $derived(stored.value?.keyId);
+  const action = new Action();
+  const trouble = $derived(action.error || view.outage);
 
-  function load() {
-    get<SessionView>(`/api/sessions/${id}/view`).then(
-      (view) => (keys = view.my_keys),
-      () => {},
-    );
-    storedKey(id, self.me?.account_id ?? '').then(
-      (kept) => (here = kept?.keyId ?? ''),
-      () => {},
-    );
-  }
-  $effect(load);
-
-  async function revoke(key_id: string) {
-    busy = key_id;
-    trouble = '';
-    try {
+  const revoke = (key_id: string) =>
+    action.run(async () => {
       const command_id = crypto.randomUUID();
       await post(`/api/sessions/${id}/commands/revoke-device`, { command_id, key_id });
-      load();
-    } catch (error) {
-      trouble = sentence(error);
-    } finally {
-      busy = '';
-    }
-  }
+      void view.reload();
+    }, key_id);
 </script>
 
 {#if keys.length}
@@ -69,7 +55,7 @@
             <Button
               small
               kind="quiet"
-              busy={busy === key.key_id}
+              busy={action.running === key.key_id}
               onclick={() => revoke(key.key_id)}
             >
               {t('revoke')}
@@ -79,6 +65,8 @@
       {/each}
     </ul>
   </Card>
+{:else}
+  <ErrorText text={trouble} />
 {/if}
 
 <style>

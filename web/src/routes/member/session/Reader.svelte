@@ -22,7 +22,7 @@
   let large = $state(false);
   let shown = $state<'loading' | 'shown' | 'failed'>('loading');
   let attempt = $state(0);
-  const base = $derived(`/api/sessions/${session}/documents/${document.id}`);
+  const base = $derived(`/api/sessions/${session}/documents/${document.id}` as const);
   // svelte-ignore state_referenced_locally
   let reached = document.my_last_page;
 

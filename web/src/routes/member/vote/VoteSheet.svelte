@@ -5,12 +5,13 @@
   import Eye from '@lucide/svelte/icons/eye';
   import Minus from '@lucide/svelte/icons/minus';
   import X from '@lucide/svelte/icons/x';
+  import { Action } from '$lib/action.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
   import Digits from '$lib/ui/Digits.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
-  import { Refused, sentence } from '$lib/api/client';
+  import { errorMessage } from '$lib/api/client';
   import type { Choice, Document, Motion } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { duration } from '$lib/i18n/format';
@@ -43,8 +44,10 @@
   let chosen = $state<Choice | null>(null);
   let receipt = $state.raw<Receipt | null>(null);
   let looked = $state(false);
-  let busy = $state(false);
-  let trouble = $state('');
+  const action = new Action({
+    stepUp: (retry) => onfactor(retry),
+    describe: (error) => (error instanceof NotYetSeen ? t('notYet') : errorMessage(error)),
+  });
 
   const left = $derived.by(() => {
     if (!motion.closes_at) return null;
@@ -78,7 +81,7 @@
 
   // Over before anything was sent from here: the room says what happens next.
   $effect(() => {
-    if (looked && !shown && !busy && motion.state !== 'open') onclose();
+    if (looked && !shown && !action.busy && motion.state !== 'open') onclose();
   });
 
   /** The ballot that is being replaced: its receipt must not come back over the options. */
@@ -119,16 +122,14 @@
     const said = (currentTarget as Element).textContent.trim();
     const named = options.find(({ choice }) => saying(choice) === said);
     if (named && named.choice === chosen) return send(named.choice);
-    trouble = t('rewritten');
+    action.error = t('rewritten');
     chosen = null;
     drawn++;
   }
 
-  async function send(choice: Choice) {
-    if (busy || !self.me || !self.installation) return;
-    busy = true;
-    trouble = '';
-    try {
+  const send = (choice: Choice) =>
+    action.run(async () => {
+      if (!self.me || !self.installation) return;
       const { receipt: kept, sent } = await castBallot(live, self.installation.id, motion, choice);
       changing = null;
       receipt = kept;
@@ -137,14 +138,7 @@
         (ack) => receipt === kept && (receipt = { ...kept, ack }),
         () => {},
       );
-    } catch (error) {
-      if (error instanceof Refused && error.code.includes('factor'))
-        onfactor(() => void send(choice));
-      else trouble = error instanceof NotYetSeen ? t('notYet') : sentence(error);
-    } finally {
-      busy = false;
-    }
-  }
+    });
 
   function change() {
     changing = receipt?.command_id ?? '';
@@ -158,7 +152,7 @@
 
 <Sheet
   label={motion.text}
-  firm={busy || !(shown || sought)}
+  firm={action.busy || !(shown || sought)}
   closer={!shown}
   apart={!shown}
   {above}
@@ -252,7 +246,7 @@
             {/each}
           </div>
         {/key}
-        {#if trouble}<Banner title={trouble} urgent />{/if}
+        {#if action.error}<Banner title={action.error} urgent />{/if}
         {#if stands}<div class="gap"></div>
         {:else}<p class="second">{chosen ? t('canChange') : t('choose')}</p>{/if}
         <!-- Made anew for each choice: words written over would stay what another program made them. -->
@@ -260,7 +254,7 @@
           <Button
             kind="primary"
             wide
-            {busy}
+            busy={action.busy}
             lock={false}
             quietReason
             blocked={chosen ? '' : t('choose')}

@@ -1,0 +1,61 @@
+/** Requests for files: upload with progress, a document's HTML, and whether a file can be had. */
+import { connectionError, csrf, request, responseError } from './client';
+import type { IfRoute, ResponseOf } from './routes';
+
+/** Phones buffer much of an upload and report its progress in steps. */
+const STALLED_MS = 90_000;
+/** For the server to process a file, or for a long document on a slow connection. */
+const LONG_MS = 10 * 60_000;
+
+/** Asks for the first byte of a file and rejects with the reason if it cannot be had. */
+export const checkFile = (url: string): Promise<void> =>
+  request(url, { headers: { range: 'bytes=0-0' } }, async (response) => {
+    if (!response.ok) throw await responseError(response);
+    await response.body?.cancel();
+  });
+
+export function getText(url: string): Promise<string> {
+  const read = async (response: Response) => {
+    if (!response.ok) throw await responseError(response);
+    return response.text();
+  };
+  return request(url, {}, read, LONG_MS);
+}
+
+/** Reports progress from 0 to 1, which `fetch` cannot do. */
+export function upload<Url extends string>(
+  url: Url,
+  ...args: IfRoute<'post', Url, [form: FormData, onprogress?: (part: number) => void]>
+): Promise<ResponseOf<'post', Url>> {
+  const [form, onprogress] = args;
+  return new Promise((resolve, reject) => {
+    const xhr = new XMLHttpRequest();
+    const fail = (code: 'network' | 'slow') => reject(connectionError(code));
+    // A connection can die without an event: no progress for this long ends the upload.
+    let timer = 0;
+    const within = (ms: number, code: 'network' | 'slow') => {
+      clearTimeout(timer);
+      timer = window.setTimeout(() => {
+        fail(code);
+        xhr.abort();
+      }, ms);
+    };
+    xhr.open('POST', url);
+    xhr.setRequestHeader('accept', 'application/json');
+    if (csrf) xhr.setRequestHeader('x-csrf', csrf);
+    xhr.upload.onprogress = (event) => {
+      within(STALLED_MS, 'network');
+      if (event.lengthComputable) onprogress?.(event.loaded / event.total);
+    };
+    xhr.upload.onload = () => within(LONG_MS, 'slow');
+    xhr.onloadend = () => clearTimeout(timer);
+    xhr.onerror = () => fail('network');
+    xhr.onload = () => {
+      const response = new Response(xhr.responseText, { status: xhr.status });
+      if (!response.ok) void responseError(response).then(reject);
+      else response.json().then(resolve, () => fail('network'));
+    };
+    within(STALLED_MS, 'network');
+    xhr.send(form);
+  });
+}
