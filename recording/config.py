@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from recording.errors import BadConfig
+from signaling.shared.settings import SettingsReader
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,30 +27,22 @@ class RecorderConfig:
         """CHIBO_APP_URL, CHIBO_SERVICE_KEY or CHIBO_SERVICE_KEY_FILE, CHIBO_RECORDER_KEY_FILE,
         CHIBO_RECORDING_DIR, and optionally LIVEKIT_INTERNAL_URL. Raises BadConfig listing all
         that is wrong."""
-        wrong = [
-            f"{name} is not set"
-            for name in ("CHIBO_APP_URL", "CHIBO_RECORDER_KEY_FILE", "CHIBO_RECORDING_DIR")
-            if not environ.get(name)
-        ]
-        service_key = environ.get("CHIBO_SERVICE_KEY", "")
-        key_path = environ.get("CHIBO_SERVICE_KEY_FILE", "")
-        if not service_key and key_path:
-            try:
-                service_key = Path(key_path).read_text().strip()
-            except OSError as error:
-                wrong.append(f"CHIBO_SERVICE_KEY_FILE cannot be read: {error.strerror}")
-        elif not service_key:
-            wrong.append("CHIBO_SERVICE_KEY or CHIBO_SERVICE_KEY_FILE is not set")
-        app_url = environ.get("CHIBO_APP_URL", "")
+        read = SettingsReader(environ, unreadable="{name} cannot be read: {reason}".format)
+        for name in ("CHIBO_APP_URL", "CHIBO_RECORDER_KEY_FILE", "CHIBO_RECORDING_DIR"):
+            if not read.text(name):
+                read.problems.append(f"{name} is not set")
+        if not read.has_secret("CHIBO_SERVICE_KEY"):
+            read.problems.append("CHIBO_SERVICE_KEY or CHIBO_SERVICE_KEY_FILE is not set")
+        service_key, app_url = read.secret("CHIBO_SERVICE_KEY"), read.text("CHIBO_APP_URL")
         if app_url and not app_url.startswith(("http://", "https://")):
-            wrong.append("CHIBO_APP_URL must begin with http:// or https://")
-        if wrong:
-            raise BadConfig("; ".join(wrong))
+            read.problems.append("CHIBO_APP_URL must begin with http:// or https://")
+        if read.problems:
+            raise BadConfig("; ".join(read.problems))
         return cls(
             app_url=app_url.rstrip("/"),
             service_key=service_key,
-            key_file=Path(environ["CHIBO_RECORDER_KEY_FILE"]),
-            directory=Path(environ["CHIBO_RECORDING_DIR"]),
-            livekit_url=environ.get("LIVEKIT_INTERNAL_URL", ""),
-            name=f"{environ.get('CHIBO_SEAT', '')}/{secrets.token_hex(8)}",
+            key_file=Path(read.text("CHIBO_RECORDER_KEY_FILE")),
+            directory=Path(read.text("CHIBO_RECORDING_DIR")),
+            livekit_url=read.text("LIVEKIT_INTERNAL_URL"),
+            name=f"{read.text('CHIBO_SEAT')}/{secrets.token_hex(8)}",
         )

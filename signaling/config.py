@@ -6,15 +6,19 @@ import os
 import sys
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from pathlib import Path
 
 from signaling.errors import LocalError
+from signaling.shared.settings import SettingsReader
 
 VIDEO_CODECS = ("vp8", "h264", "vp9", "av1")
 MAX_WORKERS = 64
 SOCKET_BUFFER = 4 << 20  # bytes of kernel buffer for packets that arrive while we are busy
 SUPPORTS_WORKERS = sys.platform == "linux"  # elsewhere the kernel does not end orphans
 MIN_SECRET = 32  # bytes: an HS256 key shorter than its hash is weaker than the hash
+
+_UNREADABLE = "{name}: cannot read {file} ({reason})".format
+_NOT_A_NUMBER = "{name} is not a number: {value!r}".format
+_NOT_A_PORT = "{name} is not a port number: {value!r}".format
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,62 +85,36 @@ class MediaConfig:
     @classmethod
     def from_env(cls, env: Mapping[str, str]) -> MediaConfig:
         """Reads LIVEKIT_API_* and CHIBO_MEDIA_*; raises LocalError naming every problem."""
+        read = SettingsReader(env, unreadable=_UNREADABLE)
+        try:
+            config = cls._read(read)
+        except LocalError as error:
+            raise LocalError("; ".join([*read.problems, str(error)])) from None
+        if read.problems:
+            raise LocalError("; ".join(read.problems))
+        return config
+
+    @classmethod
+    def _read(cls, read: SettingsReader) -> MediaConfig:
         return cls(
-            api_key=env.get("LIVEKIT_API_KEY", ""),
-            api_secret=_secret(env, "LIVEKIT_API_SECRET"),
-            host=env.get("CHIBO_MEDIA_HOST", "127.0.0.1"),
-            port=_port(env, "CHIBO_MEDIA_PORT", 7880),
-            udp_port=_port(env, "CHIBO_MEDIA_UDP_PORT", 7882),
-            tcp_port=_port(env, "CHIBO_MEDIA_TCP_PORT", 7881),
-            node_ips=_words(env.get("CHIBO_MEDIA_NODE_IP", "")),
-            tls_cert=env.get("CHIBO_MEDIA_TLS_CERT", ""),
-            tls_key=env.get("CHIBO_MEDIA_TLS_KEY", ""),
-            turn_urls=_words(env.get("CHIBO_MEDIA_TURN_URLS", "")),
-            turn_secret=_secret(env, "CHIBO_MEDIA_TURN_SECRET"),
-            metrics_token=_secret(env, "CHIBO_METRICS_TOKEN"),
-            video_codecs=_words(env.get("CHIBO_MEDIA_CODECS", "vp8").lower()),
-            workers=_number(env, "CHIBO_MEDIA_WORKERS", default_workers()),
-            listen_fds=tuple(
-                _decimal("CHIBO_MEDIA_FDS", word) for word in _words(env.get("CHIBO_MEDIA_FDS", ""))
-            ),
+            api_key=read.text("LIVEKIT_API_KEY"),
+            api_secret=read.secret("LIVEKIT_API_SECRET"),
+            host=read.text("CHIBO_MEDIA_HOST", "127.0.0.1"),
+            port=read.number("CHIBO_MEDIA_PORT", 7880, _NOT_A_PORT),
+            udp_port=read.number("CHIBO_MEDIA_UDP_PORT", 7882, _NOT_A_PORT),
+            tcp_port=read.number("CHIBO_MEDIA_TCP_PORT", 7881, _NOT_A_PORT),
+            node_ips=read.items("CHIBO_MEDIA_NODE_IP"),
+            tls_cert=read.text("CHIBO_MEDIA_TLS_CERT"),
+            tls_key=read.text("CHIBO_MEDIA_TLS_KEY"),
+            turn_urls=read.items("CHIBO_MEDIA_TURN_URLS"),
+            turn_secret=read.secret("CHIBO_MEDIA_TURN_SECRET"),
+            metrics_token=read.secret("CHIBO_METRICS_TOKEN"),
+            video_codecs=tuple(name.lower() for name in read.items("CHIBO_MEDIA_CODECS", "vp8")),
+            workers=read.number("CHIBO_MEDIA_WORKERS", default_workers(), _NOT_A_NUMBER),
+            listen_fds=read.numbers("CHIBO_MEDIA_FDS", _NOT_A_NUMBER),
         )
-
-
-def _secret(env: Mapping[str, str], name: str) -> str:
-    """The value itself, or what the file says that NAME_FILE names."""
-    file = env.get(f"{name}_FILE")
-    if not file:
-        return env.get(name, "")
-    try:
-        return Path(file).read_text("utf-8").strip()
-    except OSError as error:
-        raise LocalError(f"{name}_FILE: cannot read {file} ({error.strerror})") from None
 
 
 def default_workers() -> int:
     """One for each processor that this process may use."""
     return min(len(os.sched_getaffinity(0)), MAX_WORKERS) if SUPPORTS_WORKERS else 1
-
-
-def _number(env: Mapping[str, str], name: str, default: int) -> int:
-    text = env.get(name, "")
-    return _decimal(name, text) if text else default
-
-
-def _decimal(name: str, text: str) -> int:
-    if not text.isdecimal():
-        raise LocalError(f"{name} is not a number: {text!r}")
-    return int(text)
-
-
-def _port(env: Mapping[str, str], name: str, default: int) -> int:
-    text = env.get(name, "")
-    if not text:
-        return default
-    if not text.isdecimal():
-        raise LocalError(f"{name} is not a port number: {text!r}")
-    return int(text)
-
-
-def _words(text: str) -> tuple[str, ...]:
-    return tuple(word.strip() for word in text.split(",") if word.strip())

@@ -17,7 +17,7 @@ OURS = ("voting", "signaling", "recording", "server")
 MAY_IMPORT = {
     "voting": (),
     "signaling": (),
-    "recording": ("signaling.client", "signaling.shared.overload"),
+    "recording": ("signaling.client", "signaling.shared.overload", "signaling.shared.settings"),
     "server": ("voting", "recording", "signaling"),
     "server.verify": ("voting", "server.verify"),
 }

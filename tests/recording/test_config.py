@@ -49,3 +49,15 @@ def test_a_key_of_another_kind_is_refused(tmp_path: Path) -> None:
     (tmp_path / "key.pem").write_text("no key")
     with pytest.raises(BadConfig):
         Signer.load(tmp_path / "key.pem")
+
+
+def test_the_keys_file_takes_precedence_as_it_does_for_the_application(tmp_path: Path) -> None:
+    (tmp_path / "key").write_text("from-the-file\n")
+    env = {
+        "CHIBO_APP_URL": "http://127.0.0.1:8000",
+        "CHIBO_SERVICE_KEY": "from-the-environment",
+        "CHIBO_SERVICE_KEY_FILE": str(tmp_path / "key"),
+        "CHIBO_RECORDER_KEY_FILE": str(tmp_path / "recorder.pem"),
+        "CHIBO_RECORDING_DIR": str(tmp_path / "recordings"),
+    }
+    assert RecorderConfig.from_env(env).service_key == "from-the-file"

@@ -1,0 +1,70 @@
+"""The settings reader of all processes: typed values from environment variables.
+
+An empty variable counts as unset. A secret NAME can also come from the file that NAME_FILE names,
+which takes precedence. An invalid value does not raise: the reader notes a problem and returns the
+default, so that the caller can report all problems at once. Each process words its own messages.
+"""
+
+from collections.abc import Callable, Container, Mapping
+from pathlib import Path
+
+Message = Callable[..., str]  # makes a sentence from keyword arguments, like str.format
+PORTS = range(65536)
+
+
+class SettingsReader:
+    """`unreadable` words the problem with a secret's file; it gets `name`, `file` and `reason`."""
+
+    def __init__(self, env: Mapping[str, str], *, unreadable: Message) -> None:
+        self._env, self._unreadable = env, unreadable
+        self.problems: list[str] = []
+
+    def text(self, name: str, default: str = "") -> str:
+        return self._env.get(name) or default
+
+    def items(self, name: str, default: str = "") -> tuple[str, ...]:
+        """A comma-separated list, without blank items."""
+        return tuple(filter(None, map(str.strip, self.text(name, default).split(","))))
+
+    def path(self, name: str, default: Path) -> Path:
+        """An absolute path."""
+        return Path(self.text(name) or default).resolve()
+
+    def optional_path(self, name: str) -> Path | None:
+        """An absolute path; None if the setting is blank."""
+        text = self.text(name).strip()
+        return Path(text).resolve() if text else None
+
+    def number(
+        self, name: str, default: int, invalid: Message, allowed: Container[int] | None = None
+    ) -> int:
+        """A whole number without a sign. `invalid` words the problem from `name` and `value`."""
+        number = self._parse(name, self.text(name, str(default)), invalid, allowed)
+        return default if number is None else number
+
+    def numbers(self, name: str, invalid: Message) -> tuple[int, ...]:
+        """A comma-separated list of whole numbers; `invalid` as for `number`."""
+        parsed = (self._parse(name, item, invalid, None) for item in self.items(name))
+        return tuple(number for number in parsed if number is not None)
+
+    def has_secret(self, name: str) -> bool:
+        """Whether NAME or NAME_FILE is set. The file is not read."""
+        return bool(self.text(name) or self.text(f"{name}_FILE"))
+
+    def secret(self, name: str) -> str:
+        """The content of the file that NAME_FILE names, else the value of NAME."""
+        if file := self.text(f"{name}_FILE"):
+            try:
+                return Path(file).read_text("utf-8").strip()
+            except OSError as error:
+                problem = self._unreadable(name=f"{name}_FILE", file=file, reason=error.strerror)
+                self.problems.append(problem)
+        return self.text(name)
+
+    def _parse(
+        self, name: str, text: str, invalid: Message, allowed: Container[int] | None
+    ) -> int | None:
+        if text.isdecimal() and (allowed is None or int(text) in allowed):
+            return int(text)
+        self.problems.append(invalid(name=name, value=text))
+        return None
