@@ -1,4 +1,4 @@
-"""Composition root of the application: its services and itself from one Config."""
+"""Composition root: builds the web application and its services from one Config."""
 
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
@@ -34,7 +34,7 @@ from server.store.schema import require_current
 def build_services(
     config: Config, web_bundle: str = "", clock: Callable[[], datetime] = utc_now
 ) -> Services:
-    """What handlers share. Nothing is started yet."""
+    """Builds the services that handlers share, without starting them."""
     core = build_core(config, clock)
     session = SessionService(
         config=config, database=core.database, keys=core.keys, clock=clock, new_id=core.new_id

@@ -1,4 +1,4 @@
-"""Runs the application under uvicorn: `chibo app`."""
+"""The application process (`chibo app`): runs the web application under uvicorn."""
 
 import gc
 import signal

@@ -1,6 +1,7 @@
-"""Work that takes long, beside the event loop, and never much of it at once.
+"""Bounded thread pools for slow work that must not block the event loop.
 
-Its own threads: reading files and the database must not wait behind the packages of strangers.
+The pools have their own threads, so that file reads and database queries never queue
+behind the processing of packages that others sent.
 """
 
 import asyncio
@@ -13,7 +14,7 @@ T = TypeVar("T")
 
 
 class Turns:
-    """Two threads of their own; when both are taken, the next piece of work waits for one."""
+    """A pool of two threads. Further calls wait until one is free."""
 
     def __init__(self, name: str) -> None:
         self._threads = ThreadPoolExecutor(2, name)

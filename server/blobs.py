@@ -1,4 +1,4 @@
-"""Files outside the web root: on local disk, or in an S3 bucket."""
+"""Blob storage: files outside the web root, on local disk or in an S3 bucket."""
 
 import asyncio
 import errno
@@ -126,7 +126,7 @@ class LocalBlobs:
 
 @contextmanager
 def local_faults() -> Iterator[None]:
-    """Turns the operating system's refusals into sentences for the person who waits."""
+    """Translates operating system errors into BlobMissing or Unavailable."""
     try:
         yield
     except FileNotFoundError as error:
@@ -243,7 +243,7 @@ class S3Blobs:
 
 @contextmanager
 def s3_faults(name: str) -> Iterator[None]:
-    """Of a store that does not answer, one that refuses us, and a file that is not there."""
+    """Translates S3 errors: store unreachable, access denied, object missing."""
     try:
         yield
     except FileNotFoundError as error:  # the library's NotFoundError is one
@@ -271,14 +271,14 @@ async def _nothing() -> AsyncIterator[bytes]:
 
 
 def bounds(size: int, first: int, last: int | None) -> tuple[int, int]:
-    """The half-open stretch for "from `first` to `last`, both included", kept inside the file."""
+    """The half-open range for the inclusive `first` to `last`, clamped to the file."""
     start = min(max(first, 0), size)
     end = size if last is None else min(last + 1, size)
     return start, max(start, end)
 
 
 def checked(name: str) -> str:
-    """The name. Raises ValueError for what cannot be one of ours."""
+    """Returns the name. Raises ValueError if it is not a valid blob name."""
     if not NAME.fullmatch(name):
         raise ValueError(f"not a blob name: {name!r}")
     return name

@@ -1,4 +1,4 @@
-"""Who asks for something, and who makes a change."""
+"""The authenticated caller (`Principal`) and the author of a change (`Actor`)."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -11,7 +11,10 @@ from server.store.database import Connection
 
 @dataclass(frozen=True, slots=True)
 class Principal:
-    """Who calls. `roles` are (role, cell id or None); empty strings never stand for a person."""
+    """The caller of a request.
+
+    `roles` are (role, cell id or None) pairs. An empty string never identifies a person.
+    """
 
     kind: str  # anonymous, account, recorder, peer
     account_id: str | None = None

@@ -1,4 +1,7 @@
-"""The `chibo` command: one subcommand per process or task, each importing only what it needs."""
+"""The `chibo` command line: one subcommand per process or task.
+
+Each subcommand imports only what it needs.
+"""
 
 import argparse
 import asyncio
@@ -204,7 +207,7 @@ def serve(_options: argparse.Namespace) -> int:
 
 
 def announce(_options: argparse.Namespace) -> int:
-    """For `serve`: the test client, until it has heard itself."""
+    """Runs the echo test for `serve` until it succeeds."""
     from server.setup.hearing import until_heard
 
     asyncio.run(until_heard(settings()))

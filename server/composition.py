@@ -1,6 +1,7 @@
-"""Builds what the application and the worker share from one Config.
+"""Builds the services that the application and the worker share from one Config.
 
-Apart from the application, so that a worker starts again without what only handlers need.
+This is separate from the application so that a worker restarts without loading what
+only handlers need.
 """
 
 from collections.abc import Callable
@@ -20,7 +21,7 @@ def utc_now() -> datetime:
 
 
 def build_core(config: Config, clock: Callable[[], datetime] = utc_now) -> CoreServices:
-    """Nothing is started yet."""
+    """Builds the shared services, without starting them."""
     database = Database(config.database_url)
     return CoreServices(
         config=config,

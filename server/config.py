@@ -1,4 +1,4 @@
-"""Settings of an application process: read once from the environment, checked as a whole."""
+"""Process configuration, read once from the environment and validated as a whole."""
 
 import os
 import re
@@ -223,7 +223,7 @@ class Config:
 
 
 def is_here(host: str) -> bool:
-    """Whether what is sent to this name stays on this machine."""
+    """Whether traffic to this host stays on this machine."""
     return host in ("localhost", "127.0.0.1", "::1") or host.endswith(".localhost")
 
 

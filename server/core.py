@@ -1,4 +1,4 @@
-"""What every process works with; built by `server.composition`."""
+"""The services that every process uses, and the blob store interface."""
 
 from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
@@ -12,17 +12,17 @@ from server.store.database import Database
 
 @dataclass(frozen=True, slots=True)
 class Piece:
-    """A file's whole size in bytes, and what was asked of it, as it arrives."""
+    """A streamed read: the size of the whole file in bytes, and the requested chunks."""
 
     size: int
     chunks: AsyncIterator[bytes]
 
 
 class Blobs(Protocol):
-    """Files outside the web root: local disk or S3. Names are `kind/id...`, never user text.
+    """Blob storage outside the web root: local disk or S3.
 
-    Whatever `put` has returned from is durable. All raise BlobMissing, or Unavailable when the
-    store is away, full, or refuses us.
+    Names are `kind/id...`, never user text. Data is durable once `put` returns. Methods
+    raise BlobMissing, or Unavailable when the store is unreachable, full or denies access.
     """
 
     async def put(self, name: str, data: bytes) -> None: ...
@@ -33,17 +33,17 @@ class Blobs(Protocol):
         ...
 
     async def put_new(self, name: str, data: bytes) -> None:
-        """Unless there is one of that name: of two that write at once, the first counts."""
+        """Writes the blob unless it exists. Of two concurrent writers the first wins."""
         ...
 
     async def delete(self, name: str) -> None: ...
 
     async def clear(self, folder: str) -> None:
-        """Deletes all whose names go on from that one with a slash."""
+        """Deletes every blob whose name starts with `folder/`."""
         ...
 
     async def under(self, folder: str) -> list[str]:
-        """The names that go on from that one with a slash."""
+        """The names that start with `folder/`."""
         ...
 
     async def check(self) -> None:
@@ -51,13 +51,13 @@ class Blobs(Protocol):
         ...
 
     def room(self) -> int | None:
-        """Bytes left; None where nobody can say."""
+        """Free space in bytes, or None if the store cannot report it."""
         ...
 
 
 @dataclass(frozen=True, slots=True)
 class CoreServices:
-    """The worker has no more than this."""
+    """The services common to all processes. The worker needs no others."""
 
     config: Config
     database: Database

@@ -1,4 +1,7 @@
-"""The installation's own keys, on disk beside the database and never in it."""
+"""The installation's signing key and master key, stored in files.
+
+The files lie beside the database. The keys are never stored in it.
+"""
 
 import base64
 import hashlib
@@ -30,7 +33,7 @@ class KeysUnusable(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Keyring:
-    """Signs for the installation, and keeps second-factor secrets unreadable in the database."""
+    """Signs for the installation and encrypts second-factor secrets in the database."""
 
     seal: PrivateKey
     installation_id: str
@@ -39,16 +42,16 @@ class Keyring:
 
     @property
     def seals(self) -> list[PublicKey]:
-        """Our signing key, and those it has followed."""
+        """The current public signing key, then the former ones, newest first."""
         former = [PublicKey.from_text(one.former) for one in self.rotations]
         return [self.seal.public, *reversed(former)]
 
     @classmethod
     def open(cls, folder: Path) -> Self:
-        """Reads the key files; makes those that are missing when the folder is new.
+        """Reads the key files, or creates them if there are none.
 
-        Raises KeysUnusable when some are there and some are not: making a new one then would
-        silently lose what the old one sealed.
+        Raises KeysUnusable when only some exist: a new key would silently lose access to what
+        the old one protected.
         """
         there = [name for name in FILES if (folder / name).exists()]
         if not there:
@@ -102,9 +105,9 @@ def make(folder: Path, installation: str) -> None:
 
 
 def rotate(folder: Path, time: str) -> Rotation:
-    """A new seal in the place of the old, whose last act is to sign for it; the old one is gone.
+    """Replaces the signing key. The old key signs the change and is then deleted.
 
-    Broken off anywhere and called again, it goes on where it stood.
+    If interrupted at any point, another call resumes the rotation.
     """
     installation = (folder / "installation.id").read_text("ascii").strip()
     rotations = _rotations(folder)

@@ -1,4 +1,4 @@
-"""Which processes an installation has, with what settings, and how each is known to be ready."""
+"""Start-up of an installation: its processes, their settings and readiness probes."""
 
 import asyncio
 import errno
@@ -54,7 +54,7 @@ FORBIDDEN = (errno.EACCES, errno.EPERM)  # to open a port below 1024
 
 
 class CannotStart(Exception):
-    """A sentence for the operator."""
+    """The installation cannot start. The message is for the operator."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -155,7 +155,7 @@ def _body(url: str, timeout: float) -> bytes | None:
 
 
 def readiness(url: str, timeout: float) -> dict[str, Any] | None:
-    """What the application there says of itself; None if nothing of ours answers."""
+    """The application's /readyz response, or None if chibo does not answer there."""
     body = _body(f"{url}/readyz", timeout) or b""
     try:
         said = json.loads(body)
@@ -178,7 +178,7 @@ def app_ready(url: str, checks: tuple[str, ...]) -> Probe:
 
 
 def silent(url: str) -> Probe:
-    """Whether the process there gives no answer at all."""
+    """A probe that is true when the process does not answer /healthz at all."""
 
     async def hangs() -> bool:
         return await asyncio.to_thread(_body, f"{url}/healthz", 3) is None
@@ -187,7 +187,7 @@ def silent(url: str) -> Probe:
 
 
 def missed(url: str, check: str) -> Probe:
-    """Whether the application hears nothing of a process, though it would."""
+    """A probe that is true when /readyz has the database up but this process away."""
 
     async def hangs() -> bool:
         said = await asyncio.to_thread(readiness, url, 3)
@@ -234,7 +234,7 @@ def check_ports(plans: list[Plan]) -> None:
 
 
 def port_troubles(plans: list[Plan]) -> dict[int, str]:
-    """A sentence for each errno that ports of these plans meet."""
+    """One message for each errno that binding the ports of these plans gives."""
     found: dict[int, list[str]] = {}
     for plan in plans:
         config = plan.config
@@ -312,7 +312,7 @@ def serve() -> tuple[list[Plan], str | None]:
 
 
 def planned(environ: Mapping[str, str], *, at_work: bool = True) -> Plan:
-    """The installation of these settings; `at_work` with its keys, made if it has none yet."""
+    """The plan for these settings. With `at_work`, missing keys are created."""
     given = {k: v for k, v in environ.items() if _ours(k)}
     own = runs_engine(given)
     env = for_others(given) if own else given
@@ -320,10 +320,10 @@ def planned(environ: Mapping[str, str], *, at_work: bool = True) -> Plan:
 
 
 def for_others(env: Mapping[str, str]) -> dict[str, str]:
-    """An installation with a public name lets other machines reach its own engine too.
+    """Makes the media engine reachable from outside if the public URL is not local.
 
-    The address that they see may be a router's, which our recorder on this machine often cannot
-    reach: it finds the engine at the machine's own.
+    The advertised address may be a NAT router's, which the recorder on this machine often
+    cannot reach, so the machine's own address is advertised too.
     """
     full = dict(env)
     public = urlsplit(env.get("CHIBO_PUBLIC_URL", "")).hostname
@@ -337,9 +337,9 @@ def for_others(env: Mapping[str, str]) -> dict[str, str]:
 
 
 async def announce(env: Mapping[str, str], link: str | None) -> None:
-    """Prints what the test client finds until it has heard itself, and the link once.
+    """Prints the echo test's output until it succeeds, and the one-time link once.
 
-    The client is a process of its own, so that what it needs leaves the memory with it.
+    The test runs in a child process, so that its memory is freed afterwards.
     """
     client = await asyncio.create_subprocess_exec(
         *CHIBO,
@@ -367,9 +367,10 @@ async def announce(env: Mapping[str, str], link: str | None) -> None:
 
 
 async def check_storage(config: Config) -> None:
-    """Raises CannotStart when the blob store refuses us: waiting will not mend wrong keys.
+    """Raises CannotStart if the blob store denies access: wrong keys do not heal.
 
-    A store that is away or full is only told of; what needs it says so until it is back.
+    A store that is unreachable or full is only logged. Requests that need it fail until it
+    is back.
     """
     try:
         await open_blobs(config.blob_url).check()

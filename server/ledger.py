@@ -1,7 +1,8 @@
-"""The blob store as every process has it: whatever is written is listed with its hash.
+"""Blob inventory: a wrapper of the blob store that lists each file with its hash.
 
-The archive's round reads what this list names, so a new kind of file needs no check of its own. A
-name leaves the list before its file changes and enters it afterwards: no crash raises an alarm.
+Every process uses the store through it. The fixity check reads the files on this list,
+so a new kind of file needs no check of its own. A name is removed before its file
+changes and added afterwards, so a crash causes no false alarm.
 """
 
 import asyncio

@@ -1,4 +1,4 @@
-"""One structured log: a JSON line per event, with secrets and personal data masked."""
+"""Structured logging: a JSON line per event, with secrets and personal data masked."""
 
 import logging
 import os

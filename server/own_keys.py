@@ -1,4 +1,4 @@
-"""Keys and database belong to one installation: neither acts with another's."""
+"""Checks that the key files and the database belong to the same installation."""
 
 from pathlib import Path
 
@@ -32,5 +32,5 @@ def require_keys(conn: Connection, config: Config) -> None:
 
 
 def _begun(database: Database) -> bool:
-    """Asking an SQLite database that is not there would make one."""
+    """Whether the database may exist. Querying a missing SQLite file would create it."""
     return not database.sqlite or Path(str(database.url.database)).exists()

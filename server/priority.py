@@ -1,4 +1,4 @@
-"""Work that can wait leaves the processor to meetings that are going on."""
+"""CPU scheduling priority, so that background work yields to running sessions."""
 
 import contextlib
 import os
@@ -10,10 +10,10 @@ FIRST = -3  # twice as much: more would starve the application, which takes the 
 
 
 def stand_back() -> None:
-    """Puts this process, and those it starts, behind all others. Safe as `preexec_fn`.
+    """Lowers the priority of this process and its children. Safe as `preexec_fn`.
 
-    Linux shares the processor between terminal sessions first (sched(7), autogroup), and each
-    process of `chibo serve` has one: `nice` alone would only yield to the parent.
+    Linux divides CPU time between terminal sessions first (sched(7), autogroup), and each
+    process of `chibo serve` has its own: `nice` alone would only yield to the parent.
     """
     os.nice(NICE)
     with contextlib.suppress(OSError):  # it leads a session already, or a shell's job
@@ -22,7 +22,10 @@ def stand_back() -> None:
 
 
 def go_first() -> None:
-    """For what is lost if it waits. It takes root, or `LimitNICE` as in our unit."""
+    """Raises the priority, for work that is lost if delayed.
+
+    Needs root, or `LimitNICE` as in our systemd unit.
+    """
     with contextlib.suppress(PermissionError):
         _weigh_session(os.nice(FIRST))
 
@@ -42,8 +45,11 @@ def _weigh_session(nice: int) -> None:
 
 
 def take_only_idle_time() -> None:
-    """For work that goes on all through a meeting. Its core still counts as free when the media
-    engine wakes, which else would queue on the other one."""
+    """Uses SCHED_IDLE, for background work that runs throughout a session.
+
+    Its core then still counts as free when the media engine wakes, which would otherwise
+    queue on the other core.
+    """
     stand_back()
     if hasattr(os, "SCHED_IDLE"):
         with contextlib.suppress(OSError):

@@ -1,4 +1,4 @@
-"""Every HTTP and socket route of an installation, one row each, and who may call it."""
+"""The route table: every HTTP and WebSocket route, and who may call it."""
 
 import json
 from functools import lru_cache
@@ -67,7 +67,7 @@ from server.words.taking import MOST_WORDS, take_words
 
 
 def of_command(name: str, law: Law) -> Route:
-    """The law checks its role against the fresh state."""
+    """The route of a session command. The law checks the role against current state."""
     path, give = f"/api/sessions/{{session_id}}/commands/{name}", session.giving(name)
     rate, role = VITAL if law.vital else ACT, law.role.value
     return Route(
@@ -76,7 +76,10 @@ def of_command(name: str, law: Law) -> Route:
 
 
 async def openapi(_call: Call) -> Response:
-    """Anybody may ask, so what takes a tenth of a second is done once, and not on the loop."""
+    """Serves the OpenAPI document.
+
+    The route is public and building takes 0.1 s, so it is built once, off the event loop.
+    """
     return Response(await aside(_document), media_type="application/json")
 
 

@@ -1,4 +1,4 @@
-"""What the application's handlers share; built by `server.app`."""
+"""The services that the application's handlers share."""
 
 from dataclasses import dataclass, field
 

@@ -1,4 +1,4 @@
-"""What one officer may see of the cells: need to know. Pure."""
+"""Access scope: the cells and sessions that an officer may see (need to know). Pure."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -11,7 +11,11 @@ State = Literal["asked", "refused", "running", "ended"]
 
 @dataclass(frozen=True, slots=True)
 class Sight:
-    """`assigned`: the officers of each cell that has any; `cells`, `sessions`: granted for now."""
+    """One officer's access scope.
+
+    `assigned` holds the officers of each cell that has any. `cells` and `sessions` are
+    temporary grants.
+    """
 
     account_id: str
     assigned: Mapping[Cell, Mapping[str, str]]  # account and name
@@ -19,7 +23,7 @@ class Sight:
     sessions: frozenset[str] = frozenset()
 
     def assigned_to(self, cell: Cell) -> bool:
-        """Whoever follows it by assignment, or because nobody is assigned."""
+        """Whether the officer is assigned to the cell, or nobody is."""
         return cell not in self.assigned or self.account_id in self.assigned[cell]
 
     def whole(self, cell: Cell) -> bool:
@@ -30,7 +34,7 @@ class Sight:
 
 
 def state_of_grant(decided: bool, until: date | None, today: date) -> State:
-    """It runs until its last day is over, and ends by itself."""
+    """The state of a grant. It expires by itself at the end of its last day."""
     if not decided:
         return "asked"
     if until is None:

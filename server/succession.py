@@ -1,8 +1,8 @@
-"""Where the upper committee's key has gone, from the one that a device knows.
+"""Follows the upper committee's key rotations from the key that a device has pinned.
 
-As far as the keys signed for each other a device follows by itself. A change that our own
-installation only accepted, by a fingerprint read out, leads on as well, but its owner is shown it
-and asked first. In a browser: web/src/lib/session/pins.ts and acceptance.ts.
+A device follows signed rotations by itself. A change that our installation only
+accepted, by a fingerprint read aloud, also continues the chain, but the device's owner
+is shown it and must confirm it. The browser implements the same rules.
 """
 
 from collections.abc import Mapping, Sequence
@@ -19,8 +19,12 @@ FIELDS = ("installation", "former", "spki", "time", "by")
 
 @dataclass(frozen=True, slots=True)
 class Way:
-    """`before` passed to the known key, which passed to `signed`, the newest last. From there
-    `accepted` go on, of which `word` is the installation's last."""
+    """The chain of keys around a pinned key, the newest last in `signed` and `accepted`.
+
+    `before` are its predecessors and `signed` its successors by signed rotation. `accepted`
+    continue from there and need confirmation; `word` is the installation's last acceptance
+    among them.
+    """
 
     before: tuple[PublicKey, ...]
     signed: tuple[PublicKey, ...]
@@ -29,7 +33,10 @@ class Way:
 
 
 def way_from(key: PublicKey, told: Told, seals: Sequence[PublicKey]) -> Way:
-    """`seals` are the keys of our installation; a change that is not signed leads nowhere."""
+    """The key chain from `key`. `seals` are our installation's public keys.
+
+    A change without a valid signature is not followed.
+    """
     changes = [Rotation(**one) for one in told["rotations"]]
     before, signed = _before(key, changes), _after(key, changes)
     accepted, word, at = list[PublicKey](), None, (key, *signed)[-1]
@@ -77,7 +84,7 @@ def _step(change: Rotation, key: PublicKey) -> PublicKey | None:
 def _vouched(
     key: PublicKey, acceptances: Sequence[Told], seals: Sequence[PublicKey]
 ) -> Told | None:
-    """The word, signed by one of the seals, that another key came in the place of this one."""
+    """The acceptance, signed by one of `seals`, of a key that replaced this one."""
     for one in acceptances:
         said = {"purpose": "key-acceptance"} | {name: one[name] for name in FIELDS}
         signers = [seal for seal in seals if seal.key_id == one["key_id"]]

@@ -1,9 +1,9 @@
-"""Keeps the processes of one or more installations running, under one log.
+"""Process supervisor: keeps the processes of installations running, with one log.
 
-A child that dies is started again at once, then ever more slowly while it keeps dying; one that
-hangs is killed for that. Children live in sessions of their own, so that Ctrl-C reaches only the
-supervisor, which stops them in order; should the supervisor itself be killed, the kernel tells
-them.
+A child that exits is restarted at once, then with exponential backoff while it keeps
+exiting. A child that hangs is killed and restarted. Children run in their own process
+sessions, so that Ctrl-C reaches only the supervisor, which stops them cleanly. If the
+supervisor itself is killed, the kernel signals them.
 """
 
 import asyncio
@@ -41,7 +41,7 @@ Probe = Callable[[], Awaitable[bool]]
 
 
 class NotHealthy(Exception):
-    """Processes did not come up in time, or, if `ended`, end as soon as they are started."""
+    """Processes were not ready in time or, if `ended`, keep exiting at start."""
 
     def __init__(self, names: list[str], *, ended: bool) -> None:
         super().__init__(", ".join(names))
@@ -50,11 +50,12 @@ class NotHealthy(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Program:
-    """One process: `chibo <command>` with these settings; `ready` says when it can be used,
-    `hangs` that it does nothing now.
+    """One process: `chibo <command>` with these settings.
 
-    `port` is a host and a port that we hold open for it: who connects while it is down waits until
-    it is back and is not refused. It finds the sockets by the numbers in CHIBO_MEDIA_FDS.
+    `ready` is its readiness probe, and `hangs` a probe that is true while it is
+    unresponsive. `port` is a host and port that the supervisor holds open for it, so that
+    connections wait during a restart and are not refused. The process finds the sockets by
+    the descriptors in CHIBO_MEDIA_FDS.
     """
 
     name: str
@@ -76,7 +77,10 @@ class Child:
 
 
 class Supervisor:
-    """Owns the children. Use: `start`, `healthy`, `watch`, `stop`."""
+    """Owns the child processes.
+
+    Call `start`, `wait_until_ready`, `kill_hung_children` and `stop`, in this order.
+    """
 
     def __init__(self, programs: list[Program], output: BinaryIO | None = None) -> None:
         self.children = [Child(program) for program in programs]
@@ -111,7 +115,7 @@ class Supervisor:
         await asyncio.gather(*map(_watch, self.children))
 
     async def stop(self) -> None:
-        """Ends all children: kindly, then by force. Returns within five seconds."""
+        """Stops all children with SIGTERM, then SIGKILL. Returns within five seconds."""
         self._stopping = True
         for child in self.children:
             for sock in child.held:
@@ -169,7 +173,7 @@ class Supervisor:
         return {"PYTHONDONTWRITEBYTECODE": "", "PYTHONPYCACHEPREFIX": kept}
 
     def seat(self, program: Program) -> str:
-        """Of this child under this supervisor: whoever sat there before is dead."""
+        """Identifies this child's slot. Any earlier process in the same slot is dead."""
         return f"{self._name}.{program.name.replace(' ', '-')}"
 
     async def _spawn(self, program: Program, held: list[int]) -> asyncio.subprocess.Process:
@@ -194,7 +198,11 @@ class Supervisor:
 
 
 async def _watch(child: Child) -> None:
-    """Looks are counted, not seconds: after the whole machine stood still nobody has hung."""
+    """Kills the child after several failed probes in a row.
+
+    It counts probes, not seconds, so that a pause of the whole machine is not taken for a
+    hang.
+    """
     looks = 0
     while child.program.hangs is not None:
         process = child.process
@@ -207,7 +215,7 @@ async def _watch(child: Child) -> None:
 
 
 def pause_after(lived: float, pause: float) -> float:
-    """Seconds before the next start of a child that lived so long, started after `pause`."""
+    """The restart delay in seconds, from the child's lifetime and the previous delay."""
     if lived > STEADY_SECONDS:
         return 0.0
     return min(LONGEST_PAUSE, max(FIRST_PAUSE, pause * 2))
@@ -248,7 +256,7 @@ def stop_event() -> asyncio.Event:
 
 
 def port_trouble(host: str, port: int, kind: socket.SocketKind = socket.SOCK_STREAM) -> int:
-    """Why nobody can begin to listen there now: an errno, or 0 if one can."""
+    """The errno that prevents listening on this port now, or 0."""
     with socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET, kind) as probe:
         if kind == socket.SOCK_STREAM:
             probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)

@@ -1,4 +1,4 @@
-"""What went wrong, for whoever typed a command: the cause and the next step."""
+"""Error messages for the command line: the cause and the next step."""
 
 import errno
 import sqlite3
@@ -12,7 +12,7 @@ NO_ROOM = (errno.ENOSPC, errno.EDQUOT)
 
 
 def explained(error: BaseException) -> str:
-    """A sentence; empty for an error that has none, and may be a fault of ours."""
+    """A message for the error. Empty for an unexpected one, which may be a bug."""
     match error:
         case _ if no_room(error):
             return say("serve.disk_full")
@@ -27,7 +27,7 @@ def explained(error: BaseException) -> str:
 
 
 def no_room(error: BaseException) -> bool:
-    """Whether a disk was full, by whichever way it is told."""
+    """Whether the error means a full disk, whichever layer reported it."""
     match error:
         case OSError():
             return error.errno in NO_ROOM

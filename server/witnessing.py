@@ -1,6 +1,6 @@
-"""What a headless member checks of the log it is shown: links, signed heads, signed answers.
+"""Log verification for headless members: hash chain, signed heads and signed acks.
 
-The same checks as a browser's (web/src/lib/session/watch.ts), by the keys told at sign-in.
+These are the same checks as a browser makes, with the keys received at sign-in.
 """
 
 from collections.abc import Mapping
@@ -26,7 +26,7 @@ def _signed_time(text: str) -> str:
 
 @dataclass(slots=True)
 class Watch:
-    """One session's log as this device follows it. Every check raises HistoryChanged."""
+    """Verifies one session's log on this device. Every check raises HistoryChanged."""
 
     session: str
     seal: PublicKey
@@ -39,7 +39,7 @@ class Watch:
 
     @classmethod
     def of(cls, session: str, installation: Mapping[str, Any]) -> "Watch":
-        """`installation` as `/api/me` tells it; its keys are those kept from the sign-in on."""
+        """A verifier that pins the keys of `installation`, as `/api/me` returns it."""
         told = installation["witness"]
         witness = PublicKey.from_text(told["spki"]) if told else None
         seal = PublicKey.from_text(installation["seal"]["spki"])
@@ -53,8 +53,11 @@ class Watch:
         return any(key is not None and key.key_id == key_id for key in keys)
 
     def renewed(self, installation: Mapping[str, Any]) -> None:
-        """Follows the committee's key as far as its changes are signed; what the installation
-        only accepted waits for `confirm`. `installation` as `/api/installation` tells it."""
+        """Follows the signed rotations of the committee's key.
+
+        A key that the installation only accepted waits for `confirm`. `installation` is as
+        `/api/installation` returns it.
+        """
         told = installation["witness"]
         if told is None or self.witness is None:
             return
@@ -80,7 +83,7 @@ class Watch:
         head: Mapping[str, Any],
         witnessed: Mapping[str, Any] | None,
     ) -> None:
-        """One snapshot or update: its lines, and the head and countersignature then in view."""
+        """Verifies a snapshot or update: its entries, head and countersignature."""
         for header in headers:
             self._line(header)
         self._head(head)
@@ -88,7 +91,7 @@ class Watch:
             self._countersigned(witnessed, (self.witness, *self.former, *self.awaiting))
 
     def answered(self, ack: Mapping[str, Any], subject: str) -> None:
-        """The installation's word that `subject` stands in this very log."""
+        """Verifies the installation's signed acknowledgement that `subject` is in this log."""
         said = {
             "purpose": "ack",
             "session": self.session,

@@ -1,7 +1,8 @@
-"""The worker: seals and delivers what ended sessions leave, their recordings included, has running
-ones witnessed, and sends people what they are to be told.
+"""The background worker: reports, recordings, witnessing and notifications.
 
-Any number of workers may run; a lease in the database decides which one works.
+It signs and delivers the reports and recordings of ended sessions, has running sessions
+countersigned, and sends e-mail and SMS. Any number of workers may run; a lease in the
+database elects the active one.
 """
 
 import asyncio
@@ -262,7 +263,7 @@ class Worker:
         await self._note("history_differs", any(one.differs for one in followers.values()))
 
     async def _note(self, name: str, stands: bool) -> None:
-        """For the watchmen, of whom another process may be the one that speaks."""
+        """Stores a flag for the monitors: the one that alerts may be in another process."""
         if stands != self._noted.get(name):
             await self.services.database.write(upkeep.note, name, stands, self.services.clock())
             self._noted[name] = stands

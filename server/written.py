@@ -1,4 +1,4 @@
-"""What people write, tidied as it comes in: much of it is pasted from Word."""
+"""Normalisation of text that users enter, much of which is pasted from Word."""
 
 import re
 import unicodedata
@@ -25,7 +25,7 @@ def one_line(text: str) -> str:
 
 
 def paragraphs(text: str) -> str:
-    """The same for each line, the lines kept."""
+    """Applies `one_line` to each line and keeps the line breaks."""
     lines = [one_line(_SYMBOL_BULLET.sub("- ", line)) for line in text.splitlines()]
     return _BLANK_LINES.sub("\n\n", "\n".join(lines)).strip()
 

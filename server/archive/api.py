@@ -1,4 +1,4 @@
-"""Handlers of the archive's routes, at the cell and at the committee."""
+"""HTTP handlers for archiving, disposal and fixity checks, at cell and committee."""
 
 from collections.abc import Sequence
 from datetime import datetime

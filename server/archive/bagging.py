@@ -1,4 +1,4 @@
-"""Writes a sealed BagIt bag into a ZIP file, one file at a time (docs/dossier-format.md)."""
+"""Writes a signed BagIt bag into a ZIP file, one file at a time."""
 
 import hashlib
 import zipfile

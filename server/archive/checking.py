@@ -1,4 +1,4 @@
-"""Reads all that is stored of one session, and holds each thing against its hash."""
+"""Fixity check of one session: compares everything stored with its hashes."""
 
 import json
 from collections.abc import Awaitable, Callable
@@ -75,7 +75,7 @@ class Check:
         return self._received["peer_id"] if self._received else issuing.OURS
 
     async def _step(self, what: str, step: Callable[[], Awaitable[None]]) -> None:
-        """Damage takes any shape, and must not keep the rest from being read."""
+        """Run one part of the check. An error counts as damage and does not stop the rest."""
         try:
             await step()
         except Exception as error:
@@ -151,7 +151,7 @@ class Check:
             self._found(same, say("archive.part.followed_header"))
 
     async def records(self) -> None:
-        """A seal that was lost with all keys can no longer be tried."""
+        """Verify issued documents' signatures, skipping those whose key is no longer known."""
         theirs = map(PublicKey.from_text, await self.read(peer_keys.keys_of, self._sender))
         keys = {key.key_id: key for key in (*theirs, *self.services.keys.seals)}
         for row in await self.read(issuing.versions, self._sender, self.session):
@@ -166,7 +166,7 @@ class Check:
             self._found(not fault_of(certificate), say("archive.part.kept_recording"))
 
     async def transcript(self) -> None:
-        """What was altered does not open."""
+        """Decrypt the transcript, which fails if it was altered."""
         if row := await self.read(transcripts.of_session, self.session):
             await words.opened(self.services, row)
             self.files += 1
@@ -220,7 +220,11 @@ ROWS: dict[str, Callable[[Check], Awaitable[None]]] = {
 
 
 async def _opens(record: Segment, data: bytes, reader: Reader) -> bool:
-    """Of what was sealed before sessions had keys, the key may rightly be kept elsewhere."""
+    """Return whether a segment matches its hashes and decrypts.
+
+    Segments from before per-session keys are only hashed, as their key may legitimately be
+    kept elsewhere.
+    """
     if "clear_sha256" not in record:
         return bool(copies.digest_of(data) == record["sha256"])
     try:

@@ -1,4 +1,4 @@
-"""What an archive wants to know of a session, and how long each kind of thing is kept. Pure."""
+"""A session's archival metadata and its retention schedule. Pure."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime

@@ -1,5 +1,7 @@
-"""Papers and lesser documents whose term has run out. As with a recording, one person asks for
-their destruction and another approves."""
+"""Disposal of attachments and lesser documents whose retention period has expired.
+
+As with a recording, one person requests the destruction and another approves it.
+"""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -33,6 +35,7 @@ class Disposal(Keeping):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OfKind(Standing):
+    """The retention state of a session's attachments or of its lesser documents."""
     kept: Retention
     recording_held: bool  # which holds all of its session
 

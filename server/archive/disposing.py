@@ -1,7 +1,7 @@
-"""The worker destroys the papers or documents that two people have given up.
+"""Worker job that destroys attachments or documents once two people have agreed to it.
 
-One transaction takes away the rows and writes down which files are to go; so whatever a crash
-leaves is given out no more, and is deleted at the next step.
+One transaction removes the rows and records which files to delete. Whatever a crash
+leaves behind is no longer served, and the next run deletes it.
 """
 
 from contextlib import suppress
@@ -104,7 +104,10 @@ def _documents(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any
 
 
 async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -> None:
-    """A document also lies as it was before each signature: those files begin with its bytes."""
+    """Delete the files, including each document's copies from before each signature.
+
+    Those copies are recognised by starting with the unsigned document's bytes.
+    """
     blobs, doomed = services.blobs, set(done["blobs"])
     for name in await blobs.under("issued") if done["documents"] else ():
         if name.startswith(f"issued/{session_id}-"):

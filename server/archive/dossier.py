@@ -1,4 +1,4 @@
-"""Gathers a session's dossier from what this installation has, and says what it has not."""
+"""Assembles a session's archival dossier from local data, listing any missing parts."""
 
 import asyncio
 import json
@@ -44,7 +44,7 @@ LOST = {"reason": "lost"}
 
 
 class Holdings:
-    """Of one session. `row` is its report as a committee received it; None at the cell."""
+    """Reads a session's dossier parts. `row` is the received report, or None at the cell."""
 
     def __init__(
         self, services: Services, row: RowMapping | None, export: dict[str, bytes], now: datetime

@@ -1,4 +1,7 @@
-"""What a person carries by hand into the Party's other systems, which have no public interface."""
+"""Builds the ZIP file for manual filing in the Party's other systems.
+
+Those systems have no public interface.
+"""
 
 import hashlib
 import io

@@ -1,4 +1,4 @@
-"""The page that verifies dossiers: the web build's, with this version's own verifier put in."""
+"""Builds the dossier verifier page: the web build plus this version's verifier."""
 
 import base64
 import gzip

@@ -1,5 +1,4 @@
-"""The worker reads everything that is kept again and again, so that damage is found while a backup
-still has the file."""
+"""Schedules periodic fixity checks, so damage is found while a backup has the file."""
 
 from datetime import datetime, timedelta
 
@@ -17,8 +16,11 @@ DAY, MOST_NAMED = timedelta(days=1), 20
 
 
 async def check_due(services: CoreServices) -> None:
-    """Session by session, then the store as a whole. One that does not answer has lost nothing:
-    that raises Unavailable, and is tried again."""
+    """Run the due fixity checks: session by session, then the whole store.
+
+    A store that does not answer is not counted as a loss: this raises Unavailable, and the
+    check is retried.
+    """
     database = services.database
     while due := await database.read(_due, services.clock()):
         from server.archive.checking import Check  # which a worker need not wait for as it starts
@@ -44,7 +46,7 @@ def _few(faults: list[str]) -> list[str]:
 
 
 def _due(conn: Connection, now: datetime) -> list[str]:
-    """What an administrator asked for; by the calendar only while nobody meets."""
+    """Return the sessions to check: at once on request, else only while none is running."""
     asked = upkeep.get(conn, ASKED)
     if asked and asked[1] <= now and (due := store.unchecked(conn, asked[1], asked[1], asked[1])):
         return due

@@ -1,4 +1,4 @@
-"""Reads every file that the ledger lists, whatever its kind, and the rows of no one session."""
+"""Fixity check of the whole store: every registered file, and the signed dispatches."""
 
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
@@ -23,8 +23,10 @@ EARLIER = (
 async def sweep(
     services: CoreServices, before: datetime, goes_on: Callable[[], Awaitable[bool]]
 ) -> list[str] | None:
-    """The faults; None when it gave way, to go on later where it stood. Files found sound since
-    `before` are not read. Raises Unavailable."""
+    """Check the store and return its faults; None if it paused, to resume later.
+
+    Files found intact since `before` are skipped. Raises Unavailable.
+    """
     database, after = services.database, ""
     for kind in EARLIER:
         await _adopt(services, await services.blobs.under(kind))
@@ -42,7 +44,7 @@ async def sweep(
 
 
 async def _adopt(services: CoreServices, names: list[str]) -> None:
-    """As they lie today."""
+    """Register files that have no recorded hash yet, with their current hash."""
     database, blobs = services.database, services.blobs
     for begin in range(0, len(names), AT_ONCE):
         some = set(names[begin : begin + AT_ONCE])

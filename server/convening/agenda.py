@@ -1,4 +1,7 @@
-"""What a draft's fields must be, and which agenda items the rules keep out of online sessions."""
+"""Validation of a draft session and its agenda.
+
+It also finds the agenda items that the rules bar from online sessions.
+"""
 
 from collections.abc import Callable, Iterable
 from typing import Any

@@ -1,4 +1,4 @@
-"""Handlers of the convening routes."""
+"""HTTP handlers for drafting and convening sessions, and for their attachments."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Handlers of what leaders change after the convening: the hour, the session itself, papers."""
+"""HTTP handlers for a convened session: reschedule, cancel, withdraw an attachment."""
 
 from collections.abc import Callable
 from datetime import datetime

@@ -1,4 +1,7 @@
-"""A session that was called off, as a new draft: the same agenda and papers for another day."""
+"""HTTP handler that copies a session that was called off into a new draft.
+
+The draft has the same agenda and attachments, for another day.
+"""
 
 from typing import Any
 

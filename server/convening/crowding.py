@@ -1,7 +1,9 @@
-"""Whether this installation has room for a session at an hour, and at which hours it has.
+"""Admission control: whether the installation has capacity for one more session.
 
-Every cell of a commune meets on the same evening. A machine that took one session more than it
-can carry would spoil them all, so that it says so while people can still choose another hour.
+If it has none at the requested time, this module proposes other start times. Every cell
+of a commune meets on the same evening, and one session too many would overload the
+machine for all of them. So the limit is enforced while people can still choose another
+time.
 """
 
 from collections.abc import Iterator, Sequence
@@ -20,7 +22,7 @@ PROPOSED = 3
 
 @dataclass(frozen=True, slots=True)
 class Span:
-    """The time in which a session needs the machine."""
+    """The period in which a session uses the machine, with a margin at both ends."""
 
     begins: datetime
     ends: datetime
@@ -31,7 +33,7 @@ class Span:
 
 
 def most_at_once(spans: Sequence[Span], during: Span) -> int:
-    """How many of them, at most, need the machine at one moment of that time."""
+    """The highest number of slots that overlap at any moment of `during`."""
     beginnings = [during.begins, *(s.begins for s in spans)]
     moments = [at for at in beginnings if during.begins <= at < during.ends]
     return max(sum(s.begins <= at < s.ends for s in spans) for at in moments)
@@ -44,7 +46,7 @@ def has_room(spans: Sequence[Span], starts_at: datetime, minutes: int, limit: in
 def other_hours(
     spans: Sequence[Span], starts_at: datetime, minutes: int, limit: int, now: datetime
 ) -> list[datetime]:
-    """The nearest hours with room, in their order."""
+    """The nearest start times with free capacity, in chronological order."""
     found: list[datetime] = []
     for at in _around(starts_at):
         if now < at and at.astimezone(VIETNAM).hour in DAY and has_room(spans, at, minutes, limit):

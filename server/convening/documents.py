@@ -1,4 +1,7 @@
-"""Documents of a session: taken in, drawn, kept outside the web root, given out again."""
+"""Attachments of a session: upload, rendering, storage and download.
+
+The files are stored outside the web root.
+"""
 
 import asyncio
 import hashlib
@@ -106,7 +109,10 @@ def _checked(form: FormData) -> Upload:
 
 
 async def take_document(call: Call, upload: Upload) -> str:
-    """Checks, draws and stores; the new document's id. Nothing is listed unless all went well."""
+    """Validates, renders and stores an attachment, and returns its id.
+
+    The attachment is listed only if every step succeeded.
+    """
     services, session_id = call.services, call.path["session_id"]
     database = services.database
     await database.read(_require_place, session_id, upload, call)
@@ -229,7 +235,7 @@ async def file_response(call: Call) -> Response:
 
 
 def saved_as(name: str) -> dict[str, str]:
-    """Headers by which a stranger's PDF is saved, and not opened."""
+    """Headers that make the browser download an untrusted PDF instead of opening it."""
     name = quote(f"{name}.pdf", safe="")
     return _INERT | {
         "Content-Disposition": f"attachment; filename=\"tai-lieu.pdf\"; filename*=UTF-8''{name}",

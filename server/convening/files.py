@@ -1,4 +1,4 @@
-"""Where a paper and the pictures of its pages lie in the blob store."""
+"""Blob store keys of an attachment and of its page images."""
 
 
 def file_blob(document_id: str) -> str:

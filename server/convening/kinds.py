@@ -1,4 +1,7 @@
-"""Whom a session of the cell's committee or of a party group summons, and how often groups meet."""
+"""Who is summoned to a session of the cell's committee or of a party group.
+
+It also checks the rules on how often a cell may meet by groups.
+"""
 
 from collections.abc import Sequence
 from datetime import date
@@ -25,7 +28,10 @@ def checked_participants(conn: Connection, cell_id: str, body: SessionBody) -> l
 
 
 def taking_part(session: Line, members: Sequence[Line], roles: Sequence[Line]) -> list[Line]:
-    """Of the cell's members; secretary and deputy are of its committee without being named."""
+    """The members who take part in this kind of session.
+
+    Secretary and deputy belong to the cell's committee without being named.
+    """
     if session["kind"] not in PARTIAL:
         return list(members)
     leading = {

@@ -1,4 +1,4 @@
-"""Preparing a session: agenda, documents, summons."""
+"""Request and response models for preparing a session: agenda, attachments, summons."""
 
 from datetime import datetime
 from typing import Literal

@@ -1,4 +1,7 @@
-"""Turns an uploaded paper into page pictures, in a process of its own that may fail alone."""
+"""Renders an uploaded attachment to page images in a subprocess.
+
+A crash of the subprocess does not affect the server.
+"""
 
 import asyncio
 import json

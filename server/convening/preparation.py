@@ -1,4 +1,8 @@
-"""All that a convening depends on, what still stands in its way, and the log's first event."""
+"""Preconditions for convening a session, and the first event of its log.
+
+`Preparation` holds all data that convening depends on; `convening_obstacles` lists what
+still prevents it.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -171,7 +175,7 @@ def obstacles(conn: Connection, prepared: Preparation, now: datetime, at_once: i
 
 
 def too_many(conn: Connection, prepared: Preparation, now: datetime, at_once: int) -> list[str]:
-    """That the machine has no room at that hour, with the hours at which it has."""
+    """An obstacle if capacity is exhausted at that time, naming other start times."""
     if not at_once or prepared.one_room:
         return []
     session, minutes = prepared.session, sum(item["minutes"] for item in prepared.items)
@@ -186,14 +190,17 @@ def too_many(conn: Connection, prepared: Preparation, now: datetime, at_once: in
 def take_hour(
     conn: Connection, prepared: Preparation, now: datetime, at_once: int, refusal: str
 ) -> None:
-    """In the transaction that writes the hour. Raises Conflict if others have filled it since."""
+    """Checks capacity under a lock, in the transaction that stores the start time.
+
+    Raises Conflict if other sessions have taken the capacity meanwhile.
+    """
     store.lock_hours(conn)
     if found := too_many(conn, prepared, now, at_once):
         raise Conflict(refusal, why=" ".join(found))
 
 
 def against_the_rules(prepared: Preparation) -> list[str]:
-    """What the rules of its day have against the session: agenda, cell, permission."""
+    """How the agenda, the cell or the authorisation break the rules of the session's day."""
     rules, kind, mode = prepared.held, prepared.session["kind"], prepared.session["mode"]
     found = [
         say("convening.item", number=item["number"], why=why)

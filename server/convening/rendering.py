@@ -1,10 +1,12 @@
-"""The child process that opens a stranger's files: checks them, draws each page as a WebP picture.
+"""The subprocess that validates untrusted uploads and renders each page as WebP.
 
-Files come on standard input, each behind its length in 4 bytes: one PDF, or photographs, which
-become the pages of a PDF. It answers on standard output: a line of JSON, {"pages": n} or
-{"error": code}, then in the same way the PDF (empty when it is the one that came) and each page. It
-imports nothing of ours, and limits itself first, because a file may be made to exhaust or crash
-whoever reads it.
+Standard input carries the files, each prefixed by its length in 4 bytes: one PDF, or
+photographs, which become the pages of a PDF. Standard output carries a line of JSON,
+{"pages": n} or {"error": code}, then, framed in the same way, the PDF (empty if it is
+the uploaded one) and each page.
+
+The subprocess imports nothing from this project and sets its resource limits first,
+because a file may be crafted to exhaust or crash its reader.
 """
 
 import io

@@ -1,4 +1,7 @@
-"""Who is told when something about a convened session changes: those summoned, and those above."""
+"""Notifications about changes to a convened session.
+
+They go to the summoned members and, through the outbox, to the upper committees.
+"""
 
 import hashlib
 from dataclasses import dataclass
@@ -26,16 +29,16 @@ WHEN_HELD = (
 
 @dataclass(frozen=True, slots=True)
 class Told:
-    """A notice: `[notice] <code>` of the texts, with its words."""
+    """A notice: its code in the `[notice]` texts, and the parameters of that text."""
 
     code: str
     words: dict[str, Any]
 
 
 def tell_summoned(conn: Connection, actor: Actor, session_id: str, told: Told) -> None:
-    """A notice on the next screen of everybody summoned, except who made the change.
+    """Notifies everybody summoned, except the person who made the change.
 
-    Of several about the hour of one session only the newest waits to be read.
+    A notice about the session's time replaces earlier unread ones about it.
     """
     if told.code in WHEN_HELD:
         accounts.drop_unseen_notices(conn, session_id, WHEN_HELD)
@@ -56,7 +59,7 @@ def tell_summoned(conn: Connection, actor: Actor, session_id: str, told: Told) -
 
 
 def tell_ending(conn: Connection, actor: Actor, state: State) -> None:
-    """That the session is not held, or is held another day."""
+    """Notifies that the session was cancelled, adjourned or ended as leaderless."""
     words = {"title": state.convened.title, "reason": state.end_reason}
     if state.stage is Stage.ADJOURNED:
         until = from_text(state.adjourned_until)

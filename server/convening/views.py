@@ -1,4 +1,4 @@
-"""Drafts and sessions as lists and preparation screens show them."""
+"""Builds the API responses for the session list and the preparation page."""
 
 import json
 from collections.abc import Sequence

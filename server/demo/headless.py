@@ -1,7 +1,7 @@
-"""A member without a screen: signs in, joins, checks in and votes over the public API.
+"""A headless client that signs in, joins, checks in and votes over the public API.
 
-The demo's synthetic members, the fault and load runs and the tests drive the application with it,
-so it uses nothing that a browser could not.
+The demo's synthetic members, the fault and load runs and the tests drive the
+application with it, so it uses nothing that a browser could not.
 """
 
 import asyncio

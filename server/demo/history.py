@@ -1,8 +1,8 @@
-"""A fictional neighbouring cell with a year behind it, for `chibo demo --history`.
+"""A year of sessions of a fictional neighbouring cell, for `chibo demo --history`.
 
-Its sessions are played through the session law on a clock set back, in one room and so without a
-recording. The worker seals and reports them as any other, and the committee's verdict says
-truthfully that it did not witness them.
+They are simulated through the session law with the clock set back, in one room and so
+without a recording. The worker signs and reports them like any other, and the
+committee's verdict states truthfully that it did not witness them.
 """
 
 import os

@@ -1,6 +1,7 @@
-"""`--lan`: HTTPS for phones on the same network, by a certificate authority of this demo's own.
+"""HTTPS for phones on the local network (`--lan`), with the demo's own CA.
 
-Phones give no camera to a page without HTTPS. The authority's key never leaves this folder.
+Phones give no camera access to a page without HTTPS. The CA's key never leaves the
+demo's folder.
 """
 
 import ipaddress

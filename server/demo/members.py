@@ -1,4 +1,4 @@
-"""`chibo demo --members N`: synthetic members who come, check in, ask for the floor and vote."""
+"""Synthetic members (`chibo demo --members N`): they join, ask for the floor and vote."""
 
 import asyncio
 import random

@@ -1,4 +1,4 @@
-"""The fictional people of the demo: who they are, where they live, their live codes."""
+"""The demo's fictional people: identities, host names and current one-time codes."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -92,7 +92,7 @@ PEOPLE: tuple[Fictional, ...] = (
 
 
 def elsewhere(host: str, kind: str, other_url: str) -> str | None:
-    """Where a person of the other installation lives, when `host` is theirs."""
+    """The URL at the other installation if `host` belongs to one of its people."""
     slug = host.partition(".")[0]
     theirs = any(person.slug == slug and person.installation != kind for person in PEOPLE)
     return address(slug, other_url) + "/" if theirs and other_url else None

@@ -1,4 +1,4 @@
-"""`chibo demo`: a cell's installation and its upper committee's, on one machine, ready to try."""
+"""`chibo demo`: runs a cell's installation and its upper committee's on one machine."""
 
 import asyncio
 import os

@@ -1,4 +1,4 @@
-"""Fills the demo: accounts straight into the database, all else over the public API."""
+"""Seeds the demo: accounts directly in the database, all else over the public API."""
 
 import asyncio
 import time

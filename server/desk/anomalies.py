@@ -1,4 +1,4 @@
-"""What stands out in a session, by itself and beside the cell's earlier ones. Pure."""
+"""Anomaly detection for a session, alone and against the cell's earlier ones. Pure."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ USUAL_FROM = 3  # earlier sessions; fewer say nothing about what is usual
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """The committee's own, as they stand today; in per cent but for the last."""
+    """The committee's current thresholds: percentages, except for the count `absences`."""
 
     attendance: int
     fall: int

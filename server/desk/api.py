@@ -1,4 +1,7 @@
-"""History of one cell, and all cells in a month or a year: on the screen and as sheets."""
+"""HTTP handlers for session statistics of one cell, or of all in a month or year.
+
+They serve JSON for the screen and spreadsheets for download.
+"""
 
 import re
 from collections import defaultdict

@@ -1,4 +1,4 @@
-"""What is kept of a session for the desk: numbers, moments, and who was absent. Pure."""
+"""Computes a session's stored statistics: counts, timestamps and absences. Pure."""
 
 from datetime import datetime, timedelta
 

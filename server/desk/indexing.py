@@ -1,4 +1,7 @@
-"""The worker's job that keeps figures and passages of every ended session, older ones included."""
+"""Worker job that indexes the statistics and search passages of every ended session.
+
+It also backfills older sessions.
+"""
 
 import json
 from collections.abc import Iterable

@@ -1,4 +1,4 @@
-"""The figures of sessions, and what stands out among them."""
+"""API models for session statistics and anomalies."""
 
 from datetime import datetime
 

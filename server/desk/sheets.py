@@ -1,4 +1,4 @@
-"""Figures as CSV and XLSX, in which what people wrote is never a formula. Pure."""
+"""CSV and XLSX export of statistics, safe against formula injection. Pure."""
 
 import csv
 import io
@@ -33,14 +33,14 @@ def _row(one: SessionSummary) -> list[Value]:
 
 
 def as_csv(rows: Rows) -> bytes:
-    """With the mark by which Excel knows UTF-8."""
+    """Encode as CSV with a byte order mark, by which Excel recognises UTF-8."""
     out = io.StringIO()
     csv.writer(out, quoting=csv.QUOTE_NONNUMERIC).writerows(map(_inert, row) for row in rows)
     return out.getvalue().encode("utf-8-sig")
 
 
 def _inert(value: Value) -> Value:
-    """An Excel set to Vietnamese parts cells at semicolons, so that one may begin there too."""
+    """Escape formulas, also after semicolons, where a Vietnamese Excel splits cells."""
     if not isinstance(value, str):
         return value
     parts = value.split(";")

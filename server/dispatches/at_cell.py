@@ -1,4 +1,4 @@
-"""A cell's leaders read what came from above, and answer it."""
+"""HTTP handlers with which a cell's leaders read and answer dispatches."""
 
 from server.dispatches import envelopes
 from server.dispatches.exchange import require_room
@@ -19,7 +19,7 @@ def _threads(conn: Connection, cell_id: str) -> Threads:
 
 
 async def answer(call: Call) -> Threads:
-    """Signed and kept here; the worker takes it up as soon as there is a line."""
+    """Sign and store an answer; the worker sends it once the committee is reachable."""
     cell_id, about = call.path["cell_id"], call.path["dispatch_id"]
     if not call.body.text:
         raise BadInput("dispatch_empty")

@@ -1,4 +1,4 @@
-"""Signing a dispatch, believing one, and putting replies to what they reply to. Pure."""
+"""Signs and verifies dispatches, and groups them and their replies in threads. Pure."""
 
 import hashlib
 from collections import defaultdict
@@ -18,12 +18,15 @@ REPLIES: tuple[str, ...] = get_args(Reply)
 
 
 class Unbelievable(Exception):
-    """Not signed by the other side, not for us, or nothing that this version can read."""
+    """The dispatch has a bad signature, another addressee, or content we cannot accept."""
 
 
 def signed(keys: Keyring, now: datetime, **said: Any) -> Envelope:
-    """The same words of the same person on the same day have the same id: who presses again
-    because the answer was lost sends nothing twice."""
+    """Sign a dispatch. Its id is an idempotency key.
+
+    The same content from the same person on the same day gets the same id, so a retry after
+    a lost response sends nothing twice.
+    """
     same = repr((now.astimezone(VIETNAM).date(), sorted(said.items())))
     named = keys.mac("dispatch", same.encode())[:32]
     one = Dispatch(id=named, sender=keys.installation_id, at=now, **said)
@@ -38,12 +41,15 @@ def reply(keys: Keyring, now: datetime, to: Envelope, **said: Any) -> Envelope:
 
 
 def read(envelope: Envelope) -> Dispatch:
-    """A newer version may tell more than we know of."""
+    """Parse an envelope without verifying it, ignoring fields of newer versions."""
     return Dispatch.model_validate_json(envelope.body, extra="ignore")
 
 
 def believed(envelope: Envelope, sender: str, keys: Collection[str], receiver: str) -> Dispatch:
-    """`keys` are the sender's, former ones included. Raises Unbelievable."""
+    """Verify signature, sender and receiver, and return the dispatch.
+
+    `keys` are the sender's, including former ones. Raises InvalidDispatch.
+    """
     if envelope.spki not in keys or not intact(envelope):
         raise Unbelievable("signature")
     try:

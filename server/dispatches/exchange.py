@@ -1,4 +1,4 @@
-"""The committee's end of the way: cells ask what there is, fetch it, and bring their replies."""
+"""Committee side of dispatch synchronisation: cells list, fetch and reply."""
 
 import hashlib
 from contextlib import suppress
@@ -23,7 +23,10 @@ MOST_REPLIES = 20  # of one kind to one dispatch
 
 
 async def compare(call: Call) -> DispatchesThere:
-    """Nobody keeps a place in a queue, so that a cell restored from a backup gets all again."""
+    """List the dispatches and replies we hold for the caller, if its digest differs.
+
+    There is no queue cursor, so a cell restored from a backup gets everything again.
+    """
     database, peer_id = call.services.database, call.principal.peer_id or ""
     if await database.read(store.cells_told, peer_id) != call.body.cells:
         await database.write(store.put_cells, peer_id, call.body.cells)

@@ -1,4 +1,7 @@
-"""The cell's end of the way, a job of its worker: few cells can be reached from outside."""
+"""Cell side of dispatch synchronisation, run by the worker.
+
+The cell polls, because few cells are reachable from outside.
+"""
 
 import hashlib
 from collections.abc import Awaitable, Callable
@@ -28,7 +31,7 @@ class Courier:
         self._failed: dict[str, datetime] = {}
 
     async def exchange(self) -> None:
-        """Fetches what we lack, then brings what the committee lacks."""
+        """Download the dispatches that we lack, then upload the replies the committee lacks."""
         read = self.services.database.read
         if (committee := await read(submission.committee)) is None:
             return
@@ -77,7 +80,7 @@ class Courier:
         await services.database.write(self._keep, envelope, one)
 
     def _keep(self, conn: Connection, envelope: Envelope, one: Dispatch) -> None:
-        """Kept, signed for, in force and told to the leaders, or none of it."""
+        """In one transaction, store a dispatch, sign its receipt, apply it and notify leaders."""
         now, keys = self.services.clock(), self.services.keys
         if (cell := people.cell_by_id(conn, one.cell_id)) is None:
             raise Unbelievable("cell")

@@ -1,4 +1,4 @@
-"""A dispatch as it is signed, as it travels, and as people write and read it."""
+"""API models of a dispatch: the signed body, its envelope, and the forms and views."""
 
 from datetime import date, datetime
 from typing import Annotated, Literal

@@ -1,4 +1,4 @@
-"""What officers send down: to cells, or about one dossier."""
+"""HTTP handlers with which officers send dispatches to cells or about one dossier."""
 
 import hashlib
 from datetime import timedelta
@@ -35,7 +35,7 @@ async def list_tasks(call: Call) -> m.DeskTasks:
 
 
 def followed(conn: Connection, call: Call) -> dict[Cell, str]:
-    """A grant lets an officer read a cell's dossiers, and not direct the cell."""
+    """Return the cells the officer may send to. A grant allows reading, but not sending."""
     sight = need_to_know.sight(conn, call.principal.account_id or "", call.actor.today)
     enrolled = {row["id"] for row in submission.peers(conn) if row["confirmed_at"]}
     cells = need_to_know.cells(conn)
@@ -145,7 +145,11 @@ async def remark(call: Call) -> m.Threads:
 
 
 def _grounds(conn: Connection, session_id: str, seen: list[str]) -> dict[str, str]:
-    """Nobody signs for having weighed an answer that came while they were writing."""
+    """Return the digests of the findings and answers on which a conclusion rests.
+
+    Raises Conflict if the author has not seen one, such as an answer that came while they
+    were writing.
+    """
     found = {
         envelopes.read(one).id: envelopes.digest([one.body])
         for kind in ("finding", "answer")

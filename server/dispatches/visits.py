@@ -1,7 +1,8 @@
-"""An officer sits in on a running session, without an account at the cell.
+"""Guest access for an officer to a running session, without an account at the cell.
 
-The committee sends down who comes and the hash of a key; the officer's browser shows that key to
-the cell's server. It opens nothing until the chair has let them in.
+The committee sends a dispatch with the visitor's name and the hash of a key, and the
+officer's browser presents that key to the cell's server. The key gives no access until
+the chair admits the guest.
 """
 
 from datetime import datetime
@@ -81,7 +82,10 @@ async def announce(call: Call) -> VisitLink:
 
 
 async def attend(call: Call) -> GuestScreen:
-    """The first look asks the chair; whoever was turned away asks again only by saying so."""
+    """Return the guest's screen. The first poll asks the chair for admission.
+
+    A guest who was turned away must ask again explicitly.
+    """
     services, guest, wish = call.services, _guest(call.body.key), call.body.wish
     found = await services.database.read(store.find, kind="visit", about=guest)
     if not found:

@@ -1,4 +1,4 @@
-"""Handlers of the film routes, the same for the cell's leaders and the committee's officers."""
+"""HTTP handlers for films, shared by the cell's leaders and the committee's officers."""
 
 import json
 from functools import partial
@@ -44,7 +44,7 @@ async def show(call: Call) -> Films:
 
 
 async def ask(call: Call) -> Films:
-    """Has the film made, or made on from where it stopped."""
+    """Queue the film for rendering, or resume it from where it stopped."""
     session_id, kind, database = call.path["session_id"], call.path["kind"], call.services.database
     await _rows(call)
     if kind not in ENDINGS:

@@ -1,4 +1,7 @@
-"""What stands around a film's picture. Drawn here, so that nobody's name is part of a command."""
+"""Draws the title card around a film's picture.
+
+It is drawn here so that no user-supplied text becomes part of an ffmpeg command.
+"""
 
 from pathlib import Path
 
@@ -11,7 +14,7 @@ WIDTH, HEIGHT, BAND = 640, 360, 56  # of a camera's picture, and the words above
 
 
 def draw(shot: Shot, warning: str, scale: int, target: Path) -> None:
-    """A `warning` takes the place of the matter."""
+    """Draw the card for a shot. A `warning` replaces the line that names the vote or item."""
     card = Image.new("RGB", (WIDTH * scale, (BAND + HEIGHT) * scale), "black")
     pen = ImageDraw.Draw(card)
     pen.rectangle((0, 0, card.width, BAND * scale - 1), "#26262b")

@@ -1,4 +1,4 @@
-"""What a film is made of: a finished recording and its log, as this installation has them."""
+"""Loads a film's source material: a finished recording and its session's log."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -37,8 +37,11 @@ class Footage:
         return {"seq": last["seq"], "hash": manifest.digest(manifest.encode(last))}
 
     async def files(self, names: Iterable[str]) -> dict[str, bytes]:
-        """Those that can be had as they were recorded. Raises Refused for what would be so with
-        any file: the key is lacking, the store away."""
+        """Return the plaintext of those files that are available and intact.
+
+        Raises Refused for failures that affect every file, such as a missing key or a store
+        that is down.
+        """
         found = {}
         for name in names:
             try:

@@ -1,4 +1,8 @@
-"""One film is made part by part, each kept before the next begins, then joined and sealed."""
+"""Resumable job that renders one film.
+
+Each part is stored before the next begins. The parts are then joined, and the film is
+encrypted and its provenance signed.
+"""
 
 import asyncio
 import hashlib
@@ -32,7 +36,7 @@ class Making:
         self.left_out = set[str]()
 
     async def run(self) -> None:
-        """Whatever fails stops this film, with a sentence, and holds no other up."""
+        """Render the film. A failure stops it with a message and blocks no other film."""
         failed = {"state": "stopped", "why": Conflict("film_failed").message}
         try:
             with local_faults():
@@ -102,7 +106,7 @@ class Making:
         return canonical_bytes({"record": record, **signed}).decode()
 
     def _require_room(self, more: int) -> None:
-        """A film can wait; a session's recording and report cannot."""
+        """Stop if disk space is short: sessions' recordings and reports need it more."""
         rooms = shutil.disk_usage(self.folder).free, self.services.blobs.room()
         if any(room is not None and room < RESERVE + more for room in rooms):
             raise Unavailable("film_no_room")

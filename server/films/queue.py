@@ -1,4 +1,4 @@
-"""The worker makes the films that were asked for, one at a time."""
+"""Worker job that renders the requested films, one at a time."""
 
 import asyncio
 import shutil
@@ -12,7 +12,10 @@ FOLDER = "film-work"  # the one place where a sealed recording is in the clear, 
 
 
 async def make_next(services: CoreServices) -> None:
-    """Until the first in line is done or stopped. What a killed worker left is cleared away."""
+    """Render the first queued film until it is done or stopped.
+
+    Files left by a killed worker are deleted first.
+    """
     folder = services.config.data_dir / FOLDER
     await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
     row = await services.database.read(store.first_in_line)

@@ -1,6 +1,7 @@
-"""ffmpeg makes a film's parts and joins them, in one folder, behind all other work of the machine.
+"""Renders a film's parts and joins them with ffmpeg, in one folder, at low priority.
 
-A part's sound is lossless and is encoded only when all are joined, so that no seam is heard.
+The parts have lossless audio, which is compressed only after joining so that the joins
+are inaudible.
 """
 
 import asyncio

@@ -1,6 +1,6 @@
-"""What a film shows and lets hear at each moment, its chapters and its subtitles. Pure.
+"""A film's edit list: picture and sound at each moment, chapters and subtitles. Pure.
 
-Times are milliseconds after the start of the recording, as in the player.
+Times are milliseconds from the start of the recording, as in the player.
 """
 
 import html
@@ -51,7 +51,10 @@ class Part:
 
 
 class Script:
-    """A shared screen, else whoever has the floor, else whoever was last heard; all voices."""
+    """Chooses the shots: a shared screen, else whoever has the floor, else the last speaker.
+
+    All audio tracks are mixed.
+    """
 
     def __init__(self, recording: Recording) -> None:
         self.recording = recording

@@ -1,4 +1,8 @@
-"""Handlers: a cell's calendar for its leaders, all calendars for an officer, a member's tasks."""
+"""HTTP handlers for calendars and tasks.
+
+Leaders get their cell's calendar, an officer gets all calendars, and members get their
+own tasks.
+"""
 
 from collections import defaultdict
 from datetime import datetime, timedelta

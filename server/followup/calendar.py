@@ -1,6 +1,8 @@
-"""What a cell owes the calendar: its monthly day, a theme each quarter, absences, reports. Pure.
+"""Computes a cell's calendar duties. Pure.
 
-Nothing is said of the time before its first session here: that was held elsewhere.
+They concern the monthly session day, a theme each quarter, absences and reports. The
+time before the cell's first session on this installation is not assessed, because those
+sessions were held elsewhere.
 """
 
 from collections import Counter, defaultdict

@@ -1,4 +1,4 @@
-"""The calendar and the open work of a cell, as screens get them."""
+"""Response models for a cell's calendar, tasks and petitions."""
 
 from typing import Literal
 

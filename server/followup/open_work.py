@@ -1,4 +1,4 @@
-"""Tasks and petitions that sessions have left open, and what the next one brings back."""
+"""Tasks and petitions left open by earlier sessions, and which the next takes up."""
 
 import json
 from collections.abc import Collection

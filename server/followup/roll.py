@@ -1,4 +1,7 @@
-"""What the calendar keeps of an ended session, at the cell and at the upper committee alike."""
+"""The attendance summary of an ended session that is stored for the calendar.
+
+The cell and the upper committee store the same summary.
+"""
 
 from datetime import datetime
 

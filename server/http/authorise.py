@@ -1,6 +1,7 @@
-"""Who may call a route: one function per `Who`, all reading the database, none trusting a cookie.
+"""Authentication and authorisation of requests: one check for each `Who`.
 
-Things a caller may not know of answer 404; things they know but may not touch answer 403.
+The checks read the database and trust no claim in a cookie. What a caller may not know
+of answers 404; what they know of but may not touch answers 403.
 """
 
 import hmac
@@ -33,8 +34,11 @@ def cookie_name(config: Config) -> str:
 
 
 def cookie(request: HTTPConnection, name: str) -> str:
-    """Ours are never quoted, and what Python before 3.11.10 does to unquote a stranger's takes
-    seconds (CVE-2024-7592)."""
+    """Reads a cookie without unquoting it.
+
+    Ours are never quoted, and before Python 3.11.10 unquoting a crafted one takes seconds
+    (CVE-2024-7592).
+    """
     pairs = (part.strip().partition("=") for part in request.headers.get("cookie", "").split(";"))
     return next((value for key, _, value in pairs if key == name), "")
 
@@ -259,7 +263,7 @@ async def administrator(
 
 
 async def stepped_up(s: CoreServices, principal: Principal, now: datetime) -> Principal:
-    """The same. Raises Forbidden unless the second factor was given lately, by the rules."""
+    """Returns the principal. Raises Forbidden unless the second factor is recent."""
     return _proven(principal, now, await s.database.read(step_up_lasts, now))
 
 

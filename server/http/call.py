@@ -1,4 +1,4 @@
-"""What a handler is given: the caller, the checked body, the clock's reading, the services."""
+"""The request context of a handler: caller, validated body, time and services."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -25,6 +25,6 @@ class Call:
 
     @property
     def actor(self) -> Actor:
-        """Who makes a change, for what makes it."""
+        """The caller as the author of a change."""
         who = self.principal
         return Actor(who.account_id, self.now, self.services.new_id, who.stepped_up_at)

@@ -1,4 +1,4 @@
-"""One request through one row of the route table: who, what, may they, do it, answer."""
+"""Request dispatch: authenticates, authorises, validates and calls the handler."""
 
 import asyncio
 import gzip
@@ -129,8 +129,10 @@ class SocketEndpoint:
 
 
 def limited(receive: Receive, limit: int) -> Receive:
-    """A `receive` that stops a body longer than `limit` bytes, whatever its length header said,
-    and one that would never end."""
+    """Wraps `receive` with a size limit and a deadline for the body.
+
+    The limit of `limit` bytes holds whatever Content-Length says.
+    """
     taken, until = 0, asyncio.get_running_loop().time() + BODY_BEGINS
 
     async def limited_receive() -> Message:

@@ -1,16 +1,16 @@
-"""What a request can be refused for. `problems` makes the answer of it.
+"""The exceptions that refuse a request. `problem_response` makes their responses.
 
 Refused
 ├── BadInput (400)      the body or path is not what the route takes
-├── NotSignedIn (401)   nobody, or nobody any more
-├── Forbidden (403)     known, but not allowed
-├── NotFound (404)      not there, or not for this caller's eyes
+├── NotSignedIn (401)   not authenticated, or no longer
+├── Forbidden (403)     authenticated, but not allowed
+├── NotFound (404)      missing, or hidden from this caller
 ├── Conflict (409)      not possible in the present state
-├── Unlawful (409, 403) against the session law; in `server.session.law.refusal`
-├── TooSlow (408)       the body did not come
+├── Unlawful (409, 403) against the session law, and defined with it
+├── TooSlow (408)       the body did not arrive in time
 ├── TooLarge (413)
-├── TooMany (429)       slowed down; `retry_after` in seconds
-└── Unavailable (503)   something we depend on is away; try again
+├── TooMany (429)       rate limited; `retry_after` in seconds
+└── Unavailable (503)   a dependency is unreachable; try again
 """
 
 from typing import Self
@@ -21,8 +21,10 @@ Param = str | int | None
 
 
 class Refused(Exception):
-    """A refusal with a stable `code`; its sentence is `refused.<code>` of the texts, unless it is
-    worded more closely."""
+    """A refusal with a stable `code`.
+
+    Its message is the text `refused.<code>`, unless `with_message` selects another.
+    """
 
     status = 400
 
@@ -32,7 +34,7 @@ class Refused(Exception):
         self.params = params
 
     def worded(self, text: str) -> Self:
-        """For people who need to know more than the programs that look at `code`."""
+        """Selects a more specific message for people. `code` stays the same for programs."""
         self.text = text
         return self
 

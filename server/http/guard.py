@@ -1,4 +1,7 @@
-"""Ends open sockets whose sign-in, role or membership has ended, on whichever instance it did."""
+"""Detects revoked access of open WebSockets, so that they can be closed.
+
+It notices an ended sign-in, role or membership, whichever instance ended it.
+"""
 
 import asyncio
 import contextlib
@@ -20,14 +23,14 @@ log = structlog.get_logger()
 
 @dataclass(eq=False, slots=True)
 class _Open:
-    """One socket. The first look counts as a change: something may have ended just before it."""
+    """One socket. The first poll counts as a change: access may just have ended."""
 
     changed: asyncio.Event = field(default_factory=asyncio.Event)
     seen: Mark | None = ("never",)
 
 
 class Guard:
-    """One per process. Looks by itself, so that no way of revoking can forget to tell it."""
+    """One per process. It polls, so that no code that revokes has to notify it."""
 
     def __init__(self, database: Database, clock: Callable[[], datetime]) -> None:
         self._database = database
@@ -46,7 +49,7 @@ class Guard:
 
     @contextlib.contextmanager
     def watch(self, sign_in_id: str) -> Iterator[asyncio.Event]:
-        """Set whenever that which the sign-in's permissions rest on is not as it was."""
+        """Yields an event that is set whenever the sign-in's permissions may have changed."""
         entry = _Open()
         self._open.setdefault(sign_in_id, set()).add(entry)
         try:

@@ -1,4 +1,4 @@
-"""Security headers on every answer, and one log line and one count for every request."""
+"""Middleware: security headers, and a log entry and metrics for every request."""
 
 import time
 from urllib.parse import urlsplit

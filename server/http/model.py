@@ -1,4 +1,4 @@
-"""The base of every request and response model."""
+"""The pydantic base class of every request and response model."""
 
 from pydantic import BaseModel, ConfigDict
 

@@ -1,4 +1,4 @@
-"""The OpenAPI 3.1 document, computed from the route table and nothing else."""
+"""Generates the OpenAPI 3.1 document from the route table alone."""
 
 import re
 from collections.abc import Sequence

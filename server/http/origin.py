@@ -1,4 +1,4 @@
-"""Refuses requests that another site made a browser send with our cookie."""
+"""CSRF protection: refuses cross-site requests that carry our cookie."""
 
 import hmac
 from urllib.parse import urlsplit

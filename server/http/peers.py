@@ -1,4 +1,7 @@
-"""Requests between installations: signed for one receiver, fresh, and good only once."""
+"""Request signing between installations, with replay protection.
+
+A signature is valid for one receiver, for a short time, and only once.
+"""
 
 import hashlib
 import hmac
@@ -40,8 +43,10 @@ def signed_headers(
 async def peer_of(
     core: CoreServices, rates: Rates, request: Request, rate: Rate, now: datetime
 ) -> Principal:
-    """The confirmed peer that signed this request; of anybody else's not a byte of the body is
-    read. Raises NotSignedIn, TooMany."""
+    """The confirmed peer that signed this request. Raises NotSignedIn or TooMany.
+
+    The body is not read before the sender is authenticated.
+    """
     headers = request.headers
     row = await core.database.read(access.peer_by_id, headers.get("x-peer", ""))
     if row is None or row["key_id"] != headers.get("x-key-id"):

@@ -1,4 +1,4 @@
-"""The one place where refusals and faults become answers."""
+"""Converts refusals and unexpected exceptions into error responses, in one place."""
 
 import structlog
 from starlette.responses import JSONResponse

@@ -1,4 +1,4 @@
-"""One file from the blob store as an answer, in whole or in the range asked for (RFC 9110 §14)."""
+"""Serves a blob as a response, whole or as a byte range (RFC 9110 §14)."""
 
 import re
 from collections.abc import Awaitable, Callable, Mapping

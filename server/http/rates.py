@@ -1,8 +1,8 @@
-"""How fast one sign-in, or one other installation, may ask: a token bucket for each kind of route.
-Of strangers, one address.
+"""Rate limiting: a token bucket for each caller and kind of route.
 
-Buckets belong to one sign-in and one kind: nobody's traffic slows anybody else's, and nothing
-slows a ballot or a check-in but ballots and check-ins of the same sign-in.
+A caller is a sign-in, another installation or, if anonymous, an IP address. Buckets are
+not shared: one caller's traffic never slows another's, and ballots and check-ins are
+limited only by those of the same sign-in.
 """
 
 import math
@@ -67,7 +67,7 @@ def take(bucket: Bucket | None, rate: Rate, now: float) -> tuple[Bucket, float]:
 
 
 class Rates:
-    """The buckets of this process."""
+    """The token buckets of this process."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
@@ -91,8 +91,10 @@ class Rates:
 
     @contextmanager
     def large(self, who: str) -> Iterator[None]:
-        """While this is entered a large body of this sender is here, as few may be at once.
-        Raises TooMany for one more."""
+        """Holds one of the sender's slots for a large request body.
+
+        Raises TooMany when all of them are in use.
+        """
         if self._large[who] >= MOST_LARGE:
             raise TooMany("large_on_the_way", retry_after=5)
         self._large[who] += 1

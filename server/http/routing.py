@@ -1,4 +1,4 @@
-"""What one row of the route table is, and who may call it."""
+"""The types of the route table: a route, and who may call it."""
 
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""How long an open socket may stay open, and how it is closed."""
+"""WebSocket lifetime: reauthorises an open socket and closes it."""
 
 import asyncio
 import contextlib
@@ -19,8 +19,11 @@ CLOSING = 2.0  # seconds that a line which takes nothing more is given for its c
 async def barred(
     call: Call, socket: WebSocket, admitted: Callable[[Principal], None] = lambda _: None
 ) -> int:
-    """The code to close the socket with, as soon as its caller may not have it any more: 4000 and
-    the status that the same request by HTTP gets. `admitted` hears what else changed of them."""
+    """Waits until the caller loses access to the socket and returns the close code.
+
+    The code is 4000 plus the status that the same request gets over HTTP. `admitted` is
+    called with the current principal after each check that passes.
+    """
     services = call.services
     with services.guard.watch(call.principal.sign_in_id or "") as changed:
         while True:
@@ -41,6 +44,6 @@ async def barred(
 
 
 async def close(socket: WebSocket, code: int) -> None:
-    """Says why and ends it, also when the other side takes nothing or is gone already."""
+    """Closes the socket with the code, even if the client is stalled or gone."""
     with contextlib.suppress(WebSocketDisconnect, RuntimeError, TimeoutError):
         await asyncio.wait_for(socket.close(code), CLOSING)

@@ -1,7 +1,7 @@
-"""What anybody may ask of us is counted by the address it comes from.
+"""Rate limiting by client IP address.
 
-Whoever is signed in goes on, also from an address that others flood from: a carrier gives one to
-thousands of phones.
+Signed-in users pass even from an address that others flood from, because a carrier puts
+thousands of phones behind one address.
 """
 
 import asyncio
@@ -23,12 +23,12 @@ HELD = 2.0  # seconds that a refused stranger waits for the answer, and their co
 
 
 def source_of(request: HTTPConnection) -> str:
-    """The other end's line; uvicorn has put in what a trusted proxy says."""
+    """The client's network. Behind a trusted proxy, uvicorn has set the forwarded one."""
     return network(request.client.host if request.client else "")
 
 
 class Sources:
-    """Slows down whoever floods us from one address."""
+    """ASGI middleware that slows down a flood from one address."""
 
     def __init__(self, app: ASGIApp, services: Services) -> None:
         self.app = app

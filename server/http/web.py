@@ -1,4 +1,8 @@
-"""The web bundle: read once into memory, served with its hash, each file compressed once."""
+"""Static file serving for the web bundle.
+
+The bundle is read into memory once and served with its hash. Each file is compressed
+once.
+"""
 
 import gzip
 import hashlib

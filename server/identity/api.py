@@ -1,4 +1,4 @@
-"""Handlers of the identity routes: signing in and out, one's own factors and sign-ins."""
+"""Handlers for signing in and out, and for a person's own factors and sign-ins."""
 
 import io
 

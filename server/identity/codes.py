@@ -1,4 +1,7 @@
-"""One-time codes (RFC 4226, RFC 6238): which counter a code belongs to, if any that is unused."""
+"""One-time codes: HOTP (RFC 4226), TOTP (RFC 6238) and recovery codes.
+
+Verification returns the counter of a code that is valid and unused.
+"""
 
 import hmac
 import re

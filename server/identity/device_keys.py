@@ -1,4 +1,4 @@
-"""A sign-in that ends takes its device keys with it: in every session that has not ended."""
+"""Revokes the device keys of an ended sign-in in every session that has not ended."""
 
 from collections import defaultdict
 from datetime import datetime

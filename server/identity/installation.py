@@ -1,4 +1,4 @@
-"""The installation's own entry in its database, and the link for its first administrator."""
+"""The installation's own database row, and the link for its first administrator."""
 
 from dataclasses import asdict
 from datetime import datetime, timedelta
@@ -72,7 +72,7 @@ def witness(conn: Connection) -> models.SigningKey | None:
 
 
 def shown(services: Services, witness: models.SigningKey | None) -> models.Installation:
-    """`witness` as above."""
+    """The installation as clients see it. `witness` is the result of `witness_key`."""
     config, keys = services.config, services.keys
     seal = models.SigningKey(
         key_id=keys.seal.key_id,

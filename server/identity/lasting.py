@@ -1,4 +1,4 @@
-"""How long a second factor counts as proven: rules of the day."""
+"""How long a second factor stays valid, by the rules in force on the day."""
 
 from datetime import datetime, timedelta
 

@@ -1,4 +1,4 @@
-"""What a signed-in person's screens know about them."""
+"""The signed-in person's profile (`Me`) and the sign-in cookie."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta

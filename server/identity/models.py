@@ -1,4 +1,4 @@
-"""What sign-in screens send and get."""
+"""Request and response models of the sign-in screens."""
 
 from datetime import datetime
 from typing import Any, Literal

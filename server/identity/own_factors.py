@@ -1,4 +1,4 @@
-"""Handlers of a person's own second factors: what there is, what it is called, what goes."""
+"""Handlers to list, rename and remove a person's own second factors."""
 
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound

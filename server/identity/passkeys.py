@@ -1,8 +1,9 @@
-"""Passkeys: the lock of somebody's own phone as a second factor (Web Authentication, level 3).
+"""Passkeys (WebAuthn level 3): a phone's screen lock as a second factor.
 
-What the phone signs is checked by the `webauthn` library, which goes by the specification's own
-steps. Here stands what those leave to a server: the question is asked of one sign-in, holds for
-minutes and for one answer, and a counter that did not move on tells of a copied key.
+The `webauthn` library verifies the signed data by the steps of the specification. This
+module does what those leave to the server: a challenge belongs to one sign-in, expires
+within minutes and is single-use, and a counter that did not advance indicates a cloned
+key.
 """
 
 from datetime import timedelta

@@ -1,7 +1,7 @@
-"""Password hashes: argon2id, never on the event loop, never many at once.
+"""Password hashing with argon2id, off the event loop and with limited concurrency.
 
-A keyboard decides which characters stand for "à" and for a space, its owner does not. So what is
-hashed is one form of the password (RFC 8265, OpaqueString).
+The keyboard, not the user, decides which code points stand for "à" or a space, so the
+password is normalised before hashing (RFC 8265, OpaqueString).
 """
 
 import asyncio
@@ -76,7 +76,7 @@ async def hash_password(password: str) -> str:
 
 
 def hash_now(password: str) -> str:
-    """For a thread that may wait a tenth of a second."""
+    """Hashes on the calling thread, which blocks for about 0.1 s."""
     return _hasher.hash(one_form(password))
 
 

@@ -1,4 +1,4 @@
-"""Handlers for getting in without one's password or phone: links, cards, resets by two people."""
+"""Handlers for account recovery: one-time links, cards and two-person resets."""
 
 from datetime import datetime, timedelta
 from typing import Any

@@ -1,4 +1,4 @@
-"""The steps of signing in, each one transaction on the database."""
+"""The steps of signing in, each one database transaction."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""What every second factor shares: who gives it, how often, and what follows when it is right."""
+"""Steps common to all second factors: the account, throttling and completion."""
 
 from dataclasses import replace
 
@@ -23,7 +23,7 @@ def account_of(call: Call) -> str:
 
 
 def tries_of(call: Call) -> list[slow.Key]:
-    """What a wrong answer counts against."""
+    """The throttle keys that a failed attempt counts against."""
     keys, account_id = call.services.keys, account_of(call)
     if call.principal.complete:
         return [slow.key(keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
@@ -36,7 +36,7 @@ def tries_of(call: Call) -> list[slow.Key]:
 
 
 async def may_add(call: Call) -> None:
-    """Whoever has no factor yet, or has just proved one. Raises Forbidden."""
+    """Raises Forbidden unless the account has no factor yet or has just stepped up."""
     if not await call.services.database.read(factors.confirmed, account_of(call)):
         return
     if not call.principal.complete:
@@ -45,7 +45,7 @@ async def may_add(call: Call) -> None:
 
 
 async def completed(call: Call, answer: Model | None = None) -> Response:
-    """The sign-in is whole: a new token, and Me unless there is something else to say."""
+    """Completes the sign-in with a new token. Responds with `answer`, or else Me."""
     token = call.services.keys.token()
     sign_in_id = call.principal.sign_in_id or ""
     await call.services.database.write(signing_in.complete, sign_in_id, token_hash(token), call.now)
@@ -54,7 +54,7 @@ async def completed(call: Call, answer: Model | None = None) -> Response:
 
 
 async def proven(call: Call) -> models.Me:
-    """The second factor was right once more, on this device."""
+    """Records a step-up on this device."""
     sign_in_id = call.principal.sign_in_id or ""
     await call.services.database.write(sign_ins.prove, sign_in_id, call.now)
     again = replace(call.principal, factor_at=call.now, stepped_up_at=call.now)

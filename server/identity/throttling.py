@@ -1,6 +1,7 @@
-"""Slows guessing per source, and per source and account; who is signed in is never shut out.
+"""Brute-force throttling per client address, and per address and account.
 
-An attempt is counted before it is checked, so that parallel guesses cannot slip through.
+A person who is signed in is never locked out. An attempt is counted before it is
+checked, so that parallel guesses cannot slip through.
 """
 
 from dataclasses import dataclass
@@ -60,7 +61,7 @@ def attempt(conn: Connection, among: list[Key], now: datetime) -> None:
 
 
 def succeeded(conn: Connection, among: list[Key], now: datetime) -> None:
-    """The try was right: its keys begin anew; a whole source only gets this one try back."""
+    """Resets the keys after a success. An address only gets this one attempt refunded."""
     for one in sorted(among, key=_hash):
         throttle.locked(conn, one.hash, now)
     throttle.forget(conn, [k.hash for k in among if k.limit is not SOURCE])

@@ -1,8 +1,9 @@
-"""Which acts hand out a way in, or more to do for whoever is in already: one row each in `WAYS`.
+"""Actions that grant credentials or privileges: one row each in `PRIVILEGE_GRANTS`.
 
-`hand_out` is what they share. The giver has proved the second factor lately, so that an unlocked
-phone alone hands out nothing; the ways in that the new one replaces end; and whom it concerns is
-told who did it. Whose account a leader may open at all is for `access.answers_for` to say.
+`prepare_grant` does what they share. The grantor must have stepped up recently, so that
+an unlocked phone alone grants nothing. Credentials that the new one replaces are
+revoked, and those concerned are notified of who did it. `may_manage_account` decides
+which accounts a leader may act on at all.
 """
 
 from collections.abc import Callable, Iterable
@@ -21,7 +22,7 @@ MEMBER, SELF, ROOM, PEER = "a member", "oneself", "the meeting room", "another i
 
 
 class Giver(Protocol):
-    """Whoever acts, as of now."""
+    """The person who grants, and the time of the action."""
 
     @property
     def account_id(self) -> str | None: ...
@@ -33,8 +34,11 @@ class Giver(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class Way:
-    """One act. Who gets the way reads `notice.given_<name>`, others who answer for them
-    `notice.others_<name>`."""
+    """One kind of grant.
+
+    The recipient gets the text `notice.given_<name>`, and others responsible for them get
+    `notice.others_<name>`.
+    """
 
     name: str
     route: str
@@ -86,7 +90,10 @@ def hand_out(
     others: Iterable[str] = (),
     **words: str,
 ) -> None:
-    """Before the new way is written. `others` are told too. Raises Forbidden."""
+    """Requires a step-up, revokes what is replaced, notifies the account and `others`.
+
+    Call it before writing the grant. Raises Forbidden.
+    """
     require_fresh(conn, giver)
     for end in way.ends:
         end(conn, account_id, giver.now)
@@ -98,7 +105,7 @@ def hand_out(
 
 
 def tell_administrators(conn: Connection, way: Way, giver: Giver, **words: str) -> None:
-    """Of what lets in no person: all of them but the one who did it."""
+    """Notifies the other administrators of a grant that is not to a person."""
     said = {"by": accounts.name_of(conn, giver.account_id), **words}
     others = set(accounts.administrator_ids(conn)) - {giver.account_id or ""}
     tell(conn, f"others_{way.name}", others, said, giver.now)

@@ -1,7 +1,7 @@
-"""Handlers of a session's documents at the cell.
+"""HTTP handlers for a session's issued documents at the cell.
 
-Leaders, chair and session secretary write and read all of them; the other members read what was
-signed for them. Who signs is named in each version.
+Leaders, the chair and the session secretary write and read all of them; the other
+members read what was signed for them. Each version names its signers.
 """
 
 from starlette.datastructures import UploadFile

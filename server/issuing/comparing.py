@@ -1,4 +1,4 @@
-"""Holds a signed document against the log: who had to sign, and what it must say."""
+"""Verifies a signed document against the session log: its signers and its text."""
 
 import json
 from collections.abc import Sequence
@@ -50,9 +50,10 @@ def in_dossier(
 
 
 def compared(record: Record, file: bytes, log: bytes, as_sealed: str = "") -> Finding:
-    """Whether what was signed is what the log gives, for those whom the log entitles.
+    """Checks that the text and the signers of a document are those that the log gives.
 
-    `as_sealed`: its hash in a report whose words are checked apart. Waits for the reading process.
+    `as_sealed` is its hash in a report whose text is checked separately. Blocks on the
+    subprocess that reads the PDF.
     """
     try:
         found = _against(record, file, entries_in(log), as_sealed)
@@ -83,7 +84,7 @@ def _against(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: s
 
 
 def reads_as_logged(name: str, file: bytes, log: bytes) -> bool:
-    """Of an unsigned PDF in a sealed report. Waits for the reading process."""
+    """Whether an unsigned PDF of a sealed report matches the log. Blocks on a subprocess."""
     try:
         entries, printed = entries_in(log), apart.read(file, bare=True)
     except Unsound:

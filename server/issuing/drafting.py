@@ -1,5 +1,8 @@
-"""Each kind of document from the log. What was decided stands fixed; between it are the places
-where the secretary writes. Pure."""
+"""Builds each kind of issued document from the session log. Pure.
+
+What the session decided is fixed text. The secretary writes in the editable places
+between those passages.
+"""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

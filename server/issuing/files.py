@@ -1,4 +1,4 @@
-"""The files of issued documents: one for a reader, or all of a session for its dossier."""
+"""Reads the files of issued documents: one for download, or all for a dossier."""
 
 from contextlib import nullcontext, suppress
 

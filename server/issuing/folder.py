@@ -1,4 +1,4 @@
-"""A session's documents at the cell as they stand: its log, drafts, versions and people."""
+"""Loads a session's issued documents at the cell: log, drafts, versions and people."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -1,5 +1,7 @@
-"""The committee checks each signed document by itself: against the log that it holds, and against
-its own trust folder."""
+"""The upper committee's own verification of each signed document that it receives.
+
+It checks the document against its own copy of the log and its own trust folder.
+"""
 
 from dataclasses import asdict
 from datetime import timedelta
@@ -27,7 +29,7 @@ AGAIN = timedelta(days=30)  # revocations become known, stamps end, disks rot
 
 
 async def judge(services: CoreServices, row: RowMapping) -> None:
-    """Writes the findings down. Raises Unavailable when the report is gone."""
+    """Verifies a document and stores the findings. Raises Unavailable without its report."""
     record, now = Record.of(row), services.clock()
     try:
         data = await services.blobs.get(record.blob())

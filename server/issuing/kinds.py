@@ -1,4 +1,4 @@
-"""Which documents a session gives rise to, and who signs each. Pure."""
+"""The kinds of document that a session issues, and who signs each. Pure."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -25,7 +25,7 @@ _NO_DECISION = (DecisionKind.RESOLUTION, DecisionKind.ELECT_PRESIDIUM, DecisionK
 
 @dataclass(frozen=True, slots=True)
 class Course:
-    """A session as far as its log goes; `facts` once it was held and has ended."""
+    """A session's folded log; `facts` is set once the session was held and has ended."""
 
     state: State
     facts: Facts | None = None
@@ -62,7 +62,7 @@ def decisions(facts: Facts) -> dict[str, VoteFacts]:
 
 
 def names_of(course: Course) -> list[str]:
-    """What can be issued now, what is owed first."""
+    """The names of the documents that can be issued now, required ones first."""
     facts, state = course.facts, course.state
     if facts is None:
         return ["summons"] if state.opened_at is None and state.stage not in ENDED else []
@@ -81,14 +81,17 @@ def names_of(course: Course) -> list[str]:
 
 
 def by_office(course: Course, name: str) -> bool:
-    """Whether it takes the cell's secretary or deputy. A congress or a group has its chair."""
+    """Whether the secretary or deputy must sign. In a congress or group the chair does."""
     own_chair = course.state.convened.kind in ("congress", "group")
     return name not in (*SEALED, *ANNEXES) and not own_chair
 
 
 def signers_of(course: Course, name: str, leaders: Collection[str]) -> tuple[Signer, ...]:
-    """In their order. For the cell signs one of `leaders` whom the roster has in office too: who
-    presided, else the secretary, else the deputy. None if there is no such person."""
+    """The signers in signing order; empty if nobody is entitled.
+
+    For the cell signs one of `leaders` who also holds office on the roster: the one who
+    presided, else the secretary, else the deputy.
+    """
     state = course.state
 
     def signer(person: str, line: str, left: bool = False) -> Signer:

@@ -1,4 +1,4 @@
-"""Versions as a screen lists them, at the cell and at the committee. Pure."""
+"""Builds the API listing of document versions, at the cell and the committee. Pure."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -45,7 +45,7 @@ def _version(version: Version, base: str, reader: str) -> IssuedVersion:
 
 
 def whole(course: Course, documents: list[IssuedDocument], now: datetime) -> IssuedDocuments:
-    """The deadline is told as long as something is owed."""
+    """The listing of all documents, with the deadline while a required one is unsigned."""
     owed = [one for one in documents if one.owed and all(v.waits_for for v in one.versions)]
     due, title = due_at(course) if owed else None, course.state.convened.title
     return IssuedDocuments(

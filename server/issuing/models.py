@@ -1,4 +1,4 @@
-"""What the screens of documents are told, and what they send."""
+"""Request and response models for issued documents."""
 
 from datetime import datetime
 from typing import Literal

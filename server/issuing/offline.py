@@ -1,4 +1,4 @@
-"""Checks a signed document with its record, without an installation or a network."""
+"""Verifies a signed document against its record, without installation or network."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -17,7 +17,7 @@ from voting.errors import VotingError
 def signatures(
     record: Record, pdf: bytes, now: datetime, trust_dir: Path | None, server_key: bool = True
 ) -> list[Finding]:
-    """Waits about a second for the checking process."""
+    """Verifies the signatures against the record. Blocks about a second on a subprocess."""
     if not record.is_of(pdf):
         return [Finding("broken", say("issuing.found.other_file"))]
     try:
@@ -52,7 +52,7 @@ def _back_dated(record: Record, valid: Sequence[Signed]) -> list[Finding]:
 def findings(
     sealed: bytes, pdf: bytes, now: datetime, trust_dir: Path | None = None
 ) -> list[Finding]:
-    """Each sentence names the document. The record's seal is the caller's to check."""
+    """Findings that each name the document. The caller verifies the record's signature."""
     try:
         record = Record.of({"sealed": sealed})
         found = signatures(record, pdf, now, trust_dir)

@@ -1,4 +1,7 @@
-"""How a reported session's signatures stand as a whole, for the officer's verdict and board."""
+"""The signing status of a reported session: missing, overdue or faulty documents.
+
+The officer's verdict and board show it.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -24,7 +27,7 @@ class Owed:
 
 
 def owed_by(course: Course) -> Owed | None:
-    """Nothing is owed of a session held under a version that could not sign."""
+    """The documents that must be signed; none if the session's release could not sign."""
     due, state = due_at(course), course.state
     if due is None:
         return None
@@ -41,7 +44,7 @@ def missing(owed: Owed, rows: Rows) -> list[str]:
 
 
 def overdue(owed: Owed | None, rows: Rows, now: datetime) -> list[Finding]:
-    """A note: what is here is intact all the same."""
+    """A note on overdue documents. It is no fault: what has arrived is still intact."""
     if owed is None or now <= owed.due or not (names := missing(owed, rows)):
         return []
     titles = ", ".join(map(title_of, names)).lower()
@@ -49,7 +52,7 @@ def overdue(owed: Owed | None, rows: Rows, now: datetime) -> list[Finding]:
 
 
 def faults(rows: Rows) -> Iterator[Finding]:
-    """Of the newest version of each: a correction answers what was wrong with the one before."""
+    """The faults of each document's newest version, which supersedes the earlier ones."""
     for name, row in {row["name"]: row for row in rows}.items():
         for one in row["findings"]:
             if one["level"] in ("broken", "unchecked"):
@@ -58,7 +61,7 @@ def faults(rows: Rows) -> Iterator[Finding]:
 
 
 def sum_up(conn: Connection, peer_id: str, session_id: str) -> None:
-    """One word for the board, which is read too often to go through the documents."""
+    """Stores a one-word status for the board, which is read too often to compute it."""
     if kept := store.owed(conn, session_id):
         rows = store.versions(conn, peer_id, session_id)
         levels = {one.level for one in faults(rows)}

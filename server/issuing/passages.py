@@ -1,4 +1,4 @@
-"""What the log gives to the documents, as paragraphs and tables that nobody rewrites. Pure."""
+"""The fixed paragraphs and tables that issued documents take from the log. Pure."""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,4 @@
-"""Handlers at the committee: signed documents come in, and officers read them."""
+"""HTTP handlers at the committee: receive signed documents, show them to officers."""
 
 from collections.abc import Sequence
 from datetime import datetime

@@ -1,4 +1,7 @@
-"""What goes with a version wherever it goes: how it came of the log, under the cell's seal."""
+"""The signed metadata record that accompanies each version of an issued document.
+
+It states how the version was derived from the log. The cell's installation signs it.
+"""
 
 import hashlib
 from collections.abc import Iterable, Mapping
@@ -50,7 +53,7 @@ class Record(Model):
         return f"{self.name}-v{self.version}.{form}"
 
     def blob(self, form: str = "pdf") -> str:
-        """Named by content: nothing is ever written over."""
+        """The content-addressed blob name, so nothing is ever overwritten."""
         digest = self.sha256 if form == "pdf" else self.unsigned_sha256
         return f"issued/{self.session}-{digest}.{form}"
 
@@ -88,8 +91,10 @@ def of_unsigned(pdf: bytes) -> dict[str, Any]:
 
 
 def told(signatures: Iterable[Signed], server_key: bool = True) -> list[Finding]:
-    """Each as a sentence; a note where it rests on the cell's own server. Where the rules allow
-    no `server_key`, one made with it does not show who signed."""
+    """A finding for each signature; only a note if it relies on the cell's own server.
+
+    If the rules allow no `server_key`, a signature made with one does not prove who signed.
+    """
     found = []
     for one in signatures:
         words = (

@@ -1,4 +1,7 @@
-"""Tells people what waits for them: when their turn comes, and again until it is done."""
+"""Reminders to write or sign a document.
+
+A person is notified when their turn comes, and again at intervals until it is done.
+"""
 
 from collections import defaultdict
 from datetime import timedelta
@@ -28,7 +31,7 @@ def waiting(folder: Folder) -> dict[str, list[str]]:
 
 
 async def remind(services: CoreServices, folder: Folder) -> None:
-    """One notice for each, in the place of the last; none for who has nothing left to do."""
+    """Replaces each person's reminder, and removes it if they have nothing left to do."""
     state, now, due = folder.course.state, services.clock(), due_at(folder.course)
     ids = {one: sha256_of(f"sign/{state.session}/{one}".encode())[:40] for one in folder.accounts}
     params = {"session": state.convened.title, "link": f"/phien/{state.session}/van-ban"}

@@ -1,4 +1,4 @@
-"""The signer's part: whose turn it is, and a version that grows by a signature or a time stamp."""
+"""Adds a signature or a time stamp to a document version, and checks signing order."""
 
 from contextlib import suppress
 from dataclasses import asdict
@@ -55,7 +55,7 @@ def require_turn(folder: Folder, version: Version, person: str) -> Signer:
 async def sign(
     services: CoreServices, actor: Actor, folder: Folder, version: Version, by: Key | Token | bytes
 ) -> None:
-    """With a key, or by taking the file as it was signed elsewhere. Raises Refused."""
+    """Signs with a key, or accepts a file that was signed elsewhere. Raises Refused."""
     record, pdf = version.record, await stored(services, version.blobs["pdf"])
     if not record.is_of(pdf):
         raise Unavailable("issued_missing")
@@ -85,8 +85,10 @@ async def sign(
 
 
 async def renew(services: CoreServices, row: RowMapping) -> bool:
-    """A new time stamp over a file whose last one is about to end. False when none can be had
-    that lasts longer."""
+    """Adds a time stamp to a file whose last one is about to expire.
+
+    Returns False if no longer-lived time stamp is available.
+    """
     now = services.clock()
     record, expected, stamping = _prepared(services, Record.of(row), now)
     if not stamping.url:

@@ -1,5 +1,8 @@
-"""The worker's part: signed documents follow their report, are checked where they arrive, and get
-new time stamps before the old ones end."""
+"""Background jobs for issued documents.
+
+They send reminders, send signed documents after their report, verify received
+documents, and renew time stamps before they expire.
+"""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -58,7 +61,10 @@ class Tending:
         return {"send_at": again, "attempts": row["attempts"] + 1, "error": error}
 
     async def look(self) -> None:
-        """One document at a time: each takes a second of a processor."""
+        """Verifies the next due received document, or renews a time stamp of our own.
+
+        It handles one document per call, because each takes a second of CPU time.
+        """
         services, now = self.services, self.services.clock()
         row = await services.database.read(store.to_look_at, now)
         if row is None:

@@ -1,7 +1,8 @@
-"""Whether printed pages say what a document says, however they are set. Pure.
+"""Compares the visible text of PDF pages with a document, ignoring layout. Pure.
 
-A document is rows from top to bottom, each of cells from left to right: a paragraph is a row of
-one cell. Sizes, margins, spaces and the breaks of lines and pages do not count.
+A document is treated as rows from top to bottom, each with cells from left to right; a
+paragraph is a row of one cell. Sizes, margins, spaces, line breaks and page breaks are
+ignored.
 """
 
 import math

@@ -1,4 +1,4 @@
-"""The secretary's part: writing a draft, and fixing it as a version that is never changed."""
+"""Saves the secretary's draft of a document and freezes it as an immutable version."""
 
 from dataclasses import replace
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""What minutes and report say of a session's kind, and of the work that follows from it."""
+"""Passages of minutes and report on the session's kind, tasks, petitions and score."""
 
 from collections.abc import Iterable
 from datetime import date

@@ -1,6 +1,6 @@
-"""The kind of a session and the work that follows from it, as plain data for documents and screens.
+"""A session's kind, tasks, petitions and score as plain data.
 
-Dates are ISO dates.
+Documents and views are built from it. Dates are ISO dates.
 """
 
 from collections.abc import Iterator

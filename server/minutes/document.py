@@ -1,4 +1,7 @@
-"""A document as paragraphs and tables, before it is HTML or PDF; and how Vietnamese dates read."""
+"""The format-independent document model: paragraphs and tables, before HTML or PDF.
+
+It also formats dates and times in Vietnamese.
+"""
 
 import re
 from dataclasses import dataclass

@@ -1,6 +1,6 @@
-"""What happened, as plain data: the projection of the log that minutes and report are written from.
+"""The projection of the log from which minutes and report are written, as plain data.
 
-It takes the log up to the session's end and nothing else, so that the same log gives the same
+It uses the log up to the session's end and nothing else, so the same log gives the same
 documents at any time and on any machine. Names and numbers come from here only.
 """
 
@@ -198,7 +198,7 @@ ENDS = (e.Closed, e.Adjourned, e.Abandoned)
 
 @dataclass(frozen=True, slots=True)
 class Told:
-    """What the documents of an ended session are written from."""
+    """The folded log of an ended session, from which its documents are written."""
 
     ended: Facts
     read: Facts | None  # as the minutes were read that the cell agreed to, if sealed in those words
@@ -206,7 +206,7 @@ class Told:
 
 
 def told_by(session: str, log: Sequence[Logged]) -> Told:
-    """Raises NotEnded; also for a session that never opened."""
+    """Folds the log. Raises NotEnded if the session has not ended or never opened."""
     if not log:
         raise NotEnded("an empty log")
     state = begin(session, log[0])
@@ -230,7 +230,7 @@ def told_by(session: str, log: Sequence[Logged]) -> Told:
 
 
 def told_on(told: Told, later: Iterable[Logged]) -> Told:
-    """The same with the lines that followed, without folding a long log again."""
+    """Applies later entries to a folded log, to avoid folding a long log again."""
     state = reduce(apply, later, told.whole)
     return Told(replace(told.ended, numbers=state.numbers), told.read, state)
 

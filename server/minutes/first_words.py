@@ -1,6 +1,7 @@
-"""The minutes as the first version read them out: its sessions (`law: 0`) are judged by them.
+"""The frozen wording of the minutes in the first version, for sessions with `law: 0`.
 
-Never changed: it must write the same text, letter by letter, that those cells agreed to.
+Those sessions are judged by this text. Never change it: it must reproduce, letter by
+letter, the text that those cells agreed to.
 """
 
 from collections.abc import Iterable

@@ -1,7 +1,7 @@
-"""The minutes (biên bản) from the facts: fields as 42-HD/BTCTW and 05-HD/VPTW ask for.
+"""Builds the minutes (biên bản) with the fields of 42-HD/BTCTW and 05-HD/VPTW.
 
-What is read out is what is sealed: the course of the session, to which the close adds its own
-facts and nothing else.
+The text that is read out is the text in the sealed report: the course of the session,
+to which closing adds its own facts and nothing else.
 """
 
 import hashlib

@@ -1,4 +1,4 @@
-"""Numbers of documents as 05-HD/VPTW writes them: Số 05-NQ/CB, padded below ten."""
+"""Document numbers in the format of 05-HD/VPTW: Số 05-NQ/CB, zero-padded below ten."""
 
 from collections.abc import Sequence
 from datetime import datetime

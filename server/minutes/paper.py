@@ -1,4 +1,4 @@
-"""A vote on paper, and whom a decision is about: as plain data, and in the words of documents."""
+"""Data and document text for paper ballots and for decisions about named people."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""What became of one motion, as plain data."""
+"""The outcome of one motion, as plain data."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

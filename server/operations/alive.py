@@ -1,4 +1,4 @@
-"""Lets others see that a process without a port lives and reaches the database."""
+"""Heartbeats: show that a process without a port runs and reaches the database."""
 
 import threading
 from collections.abc import Iterator

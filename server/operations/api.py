@@ -1,4 +1,4 @@
-"""Handlers that operators and their machines call."""
+"""Handlers for operators and monitoring: health, readiness, metrics and alarms."""
 
 from contextlib import suppress
 

@@ -1,4 +1,4 @@
-"""Reads a backup: what it lists, and each file wherever it lies."""
+"""Reads a backup archive: its listing, and each file from the tar or the pool."""
 
 import json
 import os
@@ -22,7 +22,10 @@ KEYS = "keys.age"
 
 
 class BackupFailed(Exception):
-    """A sentence for the operator. The target was left as it was."""
+    """A backup or restore failed and left its target unchanged.
+
+    The message is for the operator.
+    """
 
 
 class Unreadable(BackupFailed):
@@ -61,7 +64,7 @@ class Archive:
 
 @contextmanager
 def opened(source: Path) -> Iterator[Archive]:
-    """Raises Unreadable, also from what is read of it later."""
+    """Opens a backup. Raises BackupUnreadable, also for later reads in the block."""
     try:
         with tarfile.open(source) as tar:
             yield Archive(tar, source)
@@ -70,8 +73,10 @@ def opened(source: Path) -> Iterator[Archive]:
 
 
 def listed_in(source: Path) -> dict[str, str]:
-    """Names and digests of what a backup holds, also one of a later version than this program:
-    those are there after the way back from an upgrade. Raises Unreadable, OSError."""
+    """The file names and digests in a backup. Raises BackupUnreadable or OSError.
+
+    It also reads backups of a later version, which exist after an upgrade was rolled back.
+    """
     try:
         with tarfile.open(source) as tar:
             return dict(json.load(member(tar, LIST))["files"])

@@ -1,8 +1,9 @@
-"""`chibo backup` and `chibo restore`: one archive, consistent also while a session runs.
+"""Backup and restore (`chibo backup`, `chibo restore`).
 
-Order matters. The database is copied first, in one transaction; files are written before the rows
-that name them, so every file that the copy names is still there to be copied after it. Keys are
-left out, or go in encrypted under a passphrase, because a copy of the database with its keys is
+A backup is one archive, consistent even while a session runs. Order matters: the
+database is copied first, in one transaction. Files are written before the rows that
+name them, so every file that the copy names can still be copied afterwards. Keys are
+left out or encrypted with a passphrase, because a copy of the database with its keys is
 the installation itself.
 """
 

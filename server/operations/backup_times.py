@@ -1,4 +1,4 @@
-"""When the next scheduled backup is due, which old ones stay, and what came of the last."""
+"""Backup schedule and retention, and the outcome of the last attempt."""
 
 import asyncio
 from collections.abc import Iterable
@@ -35,8 +35,11 @@ def due(now: datetime, at: time, last: Backups | None) -> bool:
 
 
 def staying(made: Iterable[datetime], days: int) -> set[datetime]:
-    """The last of each of so many days, of 5 weeks and of 12 months; days without any do not
-    count, so that a server which stood still for a year loses nothing."""
+    """The backups to keep: the last of each of `days` days, 5 weeks and 12 months.
+
+    Periods without a backup do not count, so a server that was off for a year loses
+    nothing.
+    """
     times = sorted(made)
     found: set[datetime] = set()
     for count, period in ((days, "%Y-%j"), (WEEKS, "%G-%V"), (MONTHS, "%Y-%m")):
@@ -57,7 +60,7 @@ def kept_backups(conn: Connection) -> Backups:
 
 
 def keep_outcome(conn: Connection, problem: str, now: datetime) -> None:
-    """Of an attempt that began at `now`."""
+    """Stores the outcome of the attempt that began at `now`."""
     good_at = kept_backups(conn).good_at if problem else now
     said = {
         "good_at": good_at.isoformat() if good_at else None,
@@ -68,7 +71,10 @@ def keep_outcome(conn: Connection, problem: str, now: datetime) -> None:
 
 
 async def back_up_when_due(services: CoreServices) -> None:
-    """In a process of its own, which can be ended at any time and leaves its memory with it."""
+    """Runs a backup that is due in a child process.
+
+    The child can be stopped at any time, and its memory is freed when it exits.
+    """
     now, at = services.clock(), services.config.upkeep.backup_at
     last = await services.database.read(kept_backups)
     if not due(now, at, last):

@@ -1,4 +1,4 @@
-"""Scheduled backups: made, restored into a scratch place, and the old ones thinned."""
+"""Scheduled backups: creates one, verifies it by a test restore, prunes old ones."""
 
 import fcntl
 import fnmatch
@@ -45,7 +45,7 @@ def back_up(config: Config, now: datetime) -> str:
 
 
 def note_by_hand(config: Config, now: datetime) -> None:
-    """Somebody's own schedule counts too: no alarm that there are no backups."""
+    """Records a manual backup, so that an operator's own schedule raises no alarm."""
     with closing(Database(config.database_url)) as database:
         database.write_now(_note, now)
 

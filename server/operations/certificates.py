@@ -1,4 +1,4 @@
-"""The certificates that people meet, and what is wrong with each: one list for all who ask."""
+"""Checks the TLS certificates that browsers are served: one list for all callers."""
 
 import ssl
 from collections.abc import Iterator
@@ -21,7 +21,7 @@ ANY_TIME = 0x200000  # X509_V_FLAG_NO_CHECK_TIME: ends are judged by our own clo
 
 @dataclass(frozen=True, slots=True)
 class Met:
-    """Files of one certificate; the key of a proxy's is not ours to read."""
+    """The files of one certificate. `key` is None for a proxy's, which we do not read."""
 
     cert: Path
     key: Path | None
@@ -40,7 +40,7 @@ def met(config: Config) -> list[Met]:
 
 @dataclass(frozen=True, slots=True)
 class Examined:
-    """What stays as it is until the files change, or what this machine trusts."""
+    """The result of an inspection, valid until the files or the trust store change."""
 
     one: Met
     chain: tuple[x509.Certificate, ...] = ()
@@ -66,7 +66,7 @@ class Examined:
 
 
 def examine(one: Met) -> Examined:
-    """Reads the files as a server does that starts. Never raises."""
+    """Loads the files as a starting server would. Never raises."""
     try:
         chain = tuple(certificate.read_chain(one.cert.read_bytes()))
         key = one.key.read_bytes() if one.key else None
@@ -86,7 +86,7 @@ def examine(one: Met) -> Examined:
 
 
 def _issuer_known(cert: Path, key: Path) -> bool:
-    """Whether this machine, greeted with the certificate, knows who issued it."""
+    """Whether this machine trusts the issuer, tested by a TLS handshake in memory."""
     ours, theirs = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), ssl.create_default_context()
     ours.load_cert_chain(cert, key)
     theirs.check_hostname = False

@@ -1,4 +1,4 @@
-"""What is wrong with an installation, from what was seen of it. Pure."""
+"""Alarm rules: derives the alarms from an installation's health status. Pure."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -31,7 +31,7 @@ BACKUP_LATE = timedelta(hours=36)  # one is due every day
 
 @dataclass(frozen=True, slots=True)
 class Backups:
-    """What is known of them."""
+    """The last good backup, and the outcome of the last attempt."""
 
     good_at: datetime | None = None  # when the last good one was made
     problem: str = ""  # of the last attempt
@@ -40,7 +40,7 @@ class Backups:
 
 @dataclass(frozen=True, slots=True)
 class Condition:
-    """One look at the installation. Words are those of `/readyz`."""
+    """The result of one health check. The status values are those of `/readyz`."""
 
     app: str = "ok"  # ok, away
     database: str = "ok"  # ok, away, full, old schema
@@ -109,7 +109,7 @@ def _stopped(seen: Condition, now: datetime) -> list[Alarm]:
 
 
 def _soon(seen: Condition, now: datetime) -> list[Alarm]:
-    """What goes on working, and will not for ever."""
+    """The alarms that are not urgent: sessions can still be held."""
     found = []
     low = [free for free in seen.disks.values() if DISK_FLOOR <= free < DISK_LOW]
     if low:

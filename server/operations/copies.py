@@ -1,6 +1,7 @@
-"""A restored installation is a copy, and asks before it acts as the original.
+"""Split-brain protection: a restored installation must be told to take over.
 
-Two that live would both lead the running session and both write to the committee, with one key.
+If the original and the copy both ran, both would lead the running session and both
+would write to the committee with the same key.
 """
 
 from contextlib import closing
@@ -17,16 +18,16 @@ from server.texts import say
 
 
 class StillACopy(Exception):
-    """Says what to make sure of, and what to run then."""
+    """The copy has not taken over. The message says what to check and what to run."""
 
 
 def mark_copy(conn: Connection, made_at: datetime) -> None:
-    """Of a backup that was made then."""
+    """Marks the database as restored from a backup made at `made_at`."""
     upkeep.put(conn, "copy", {}, made_at)
 
 
 def require_original(conn: Connection, config: Config) -> None:
-    """Raises StillACopy. A demo has nobody to confuse."""
+    """Raises StillACopy for a restored copy that has not taken over, except in a demo."""
     found = None if config.demo else upkeep.get(conn, "copy")
     if found:
         raise StillACopy(say("copy.asks", made=hour_vi(found[1])))

@@ -1,4 +1,4 @@
-"""The database as a file: copied while it is in use, tried, and put into its place again."""
+"""Database dumps: copies a live database to a file, verifies and restores it."""
 
 import os
 import re
@@ -21,7 +21,7 @@ _VERSION = re.compile(r"FROM stdin;\n(\w+)\n")
 
 
 class ProgramFailed(BackupFailed):
-    """One of PostgreSQL's; with its own words."""
+    """A PostgreSQL client program failed. The message includes its output."""
 
 
 def copy_database(config: Config, work: Path) -> Path:
@@ -66,7 +66,7 @@ def version_of(copy: Path) -> str:
 
 
 def put_back(database: Database, copy: Path) -> None:
-    """Makes a database in use what it was when it was copied."""
+    """Restores a database that is in use to the state of the copy."""
     if not database.sqlite:
         command = shlex.join(["pg_restore", *_where(database), str(copy)])
         raise BackupFailed(say("upgrade.by_hand", command=command))

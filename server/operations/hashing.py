@@ -1,4 +1,4 @@
-"""Reads a file through, so that hours of recording never stand in memory."""
+"""Streaming SHA-256, so that a long recording is never held in memory."""
 
 import hashlib
 from typing import IO

@@ -1,4 +1,4 @@
-"""Looks at an installation: what it asks, reads and measures to know its condition."""
+"""Health checks: probes the database, media engine, storage, disks and certificates."""
 
 import asyncio
 import time
@@ -43,7 +43,7 @@ _tls = cache(tls_context)
 
 @dataclass(slots=True)
 class Senses:
-    """What one process remembers between two looks."""
+    """The state that one process keeps between health checks."""
 
     storage: tuple[datetime, str] | None = None  # when the blob store was tried, and how
     recorder_seen: datetime | None = None  # when a recorder last asked this process
@@ -55,23 +55,23 @@ class Senses:
     certificates: tuple[datetime, list[int], list[Examined]] | None = None  # at which file times
 
     def hear(self, recorder: str, problem: str, now: datetime) -> None:
-        """What a recorder says of its disk each time that it asks."""
+        """Records the disk status that a recorder reports with each poll."""
         said = {**self.disks_refuse, recorder: (now, problem)}
         lately = {name: one for name, one in said.items() if now - one[0] < RECORDER_SILENCE}
         self.disks_refuse = {name: one for name, one in lately.items() if one[1]}
 
     def hear_of_overload(self, ago: str, now: datetime) -> None:
-        """`ago` as engine and recorder say it: seconds, or nothing."""
+        """Records an overload. `ago` is seconds or empty, as engine and recorder send it."""
         if ago.isascii() and ago.isdigit() and len(ago) < 9:
             at = now - timedelta(seconds=int(ago))
             self.overloaded_at = max(at, self.overloaded_at or at)
 
     def recorder_problem(self) -> str:
-        """Of any that lives: the sessions that fall to it cannot be recorded."""
+        """The disk problem of any live recorder, whose sessions cannot be recorded."""
         return next((problem for _, problem in self.disks_refuse.values()), "")
 
     def step(self, now: datetime, steady: float) -> None:
-        """Notices when the clock on the wall went another way than the steady one."""
+        """Detects a step of the wall clock against the monotonic clock."""
         if self.clocks is not None:
             before, then = self.clocks
             by = (now - before).total_seconds() - (steady - then)
@@ -82,7 +82,7 @@ class Senses:
 
 
 async def look(services: CoreServices, senses: Senses, now: datetime) -> Condition:
-    """The condition as this process sees it. Never raises, and takes seconds at most."""
+    """The health status as this process sees it. Never raises; takes seconds at most."""
     config = services.config
     cell = config.installation_kind == "cell"
     senses.listening_since = senses.listening_since or now
@@ -128,7 +128,7 @@ async def look(services: CoreServices, senses: Senses, now: datetime) -> Conditi
 
 @dataclass(frozen=True, slots=True)
 class _Kept:
-    """What the database knows; this is what is assumed while it does not answer."""
+    """Health data from the database. The defaults apply while it is unreachable."""
 
     worker: str = "unknown"
     recorder_at: datetime | None = None
@@ -181,8 +181,10 @@ async def _database(services: CoreServices) -> str:
 
 
 async def _storage(services: CoreServices, senses: Senses, now: datetime) -> str:
-    """Papers and reports need it; a session goes on without. Looked at now and then, not always:
-    looking writes a file."""
+    """Probes the blob store, which attachments and reports need but a session does not.
+
+    The result is cached, because the probe writes a file.
+    """
     if senses.storage and now - senses.storage[0] < STORAGE_EVERY:
         return senses.storage[1]
     word = "ok"

@@ -1,9 +1,9 @@
-"""`chibo replace-lost-keys`: an installation whose key files are gone for good comes back.
+"""Recovery from the permanent loss of the key files (`chibo replace-lost-keys`).
 
-It keeps its id, its people and its records. What only the old files opened is gone with them, every
-second factor; and a password alone must not be enough to make a new one. So everybody begins as
-when they were first entered: the administrator by the one-time link that `chibo serve` then prints,
-the others by invitation.
+The installation keeps its id, its people and its records. Whatever only the old keys
+could decrypt is lost, which includes every second factor, and a password alone must not
+be enough to enrol a new one. So everybody enrols again: the administrator by the
+one-time link that `chibo serve` then prints, the others by invitation.
 """
 
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""What Prometheus may ask: counts and times per route template, never per person."""
+"""Prometheus metrics: counts and times per route template, never per person."""
 
 from datetime import datetime
 
@@ -10,9 +10,9 @@ Said = dict[str, tuple[str, float]]
 
 
 def gauges(seen: Condition, now: datetime) -> Said:
-    """The installation's condition by metric: what it says, and its value. Pure.
+    """The health status as gauges: help text and value by metric name. Pure.
 
-    What is not known has no line rather than a wrong one.
+    An unknown value is omitted.
     """
     alarms = {alarm.code: alarm for alarm in alarms_of(seen, now)}
     found: Said = {

@@ -1,4 +1,4 @@
-"""What the administrator's page is told of the installation's upkeep."""
+"""Response models for the alarms on the administrator's page."""
 
 from server.http.model import Model
 

@@ -1,7 +1,7 @@
-"""The passphrase of the keys in a backup.
+"""Passphrase encryption of the keys in a backup.
 
-It is kept on paper and typed again years later, in another editor on another keyboard: what counts
-is its letters, not how a file holds them.
+The passphrase is kept on paper and typed again years later, in another editor on
+another keyboard. So only its letters count, not their encoding in the file.
 """
 
 from contextlib import suppress

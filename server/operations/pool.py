@@ -1,6 +1,7 @@
-"""Files that the backups of one installation share: each content once, named by its SHA-256.
+"""Content-addressed file pool that deduplicates an installation's backups.
 
-What was recorded or sealed never changes, so that years of it are copied once and not every night.
+Each content is stored once, named by its SHA-256. Recordings and signed reports never
+change, so years of them are copied once and not every night.
 """
 
 import os
@@ -12,7 +13,7 @@ from server.operations.hashing import CHUNK, Hashing
 
 
 class Pool:
-    """`known` are the digests of the last backup by name."""
+    """The pool in one folder. `known` maps the last backup's file names to digests."""
 
     def __init__(self, folder: Path, known: Mapping[str, str] | None = None) -> None:
         self.folder, self._known = folder, known or {}

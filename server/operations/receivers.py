@@ -1,4 +1,7 @@
-"""Where alarms go: addresses that the administrator set, and nowhere else."""
+"""Alert receivers: the webhook and e-mail addresses that the administrator set.
+
+Alerts are sent nowhere else.
+"""
 
 import asyncio
 from collections.abc import Sequence
@@ -19,7 +22,10 @@ TIMEOUT = 10.0  # seconds
 
 
 class Receiver(Protocol):
-    """Told apart by `name`, which is kept with what it was told; `kind` may stand in logs."""
+    """A destination for alerts.
+
+    `name` is the key of its stored alert state. `kind` is safe to log.
+    """
 
     name: str
     kind: str
@@ -39,7 +45,7 @@ def receivers(config: Config) -> list[Receiver]:
 
 
 def message(config: Config, found: Sequence[News], standing: Sequence[Alarm]) -> tuple[str, str]:
-    """Subject and text of one message; `standing` is all that is wrong now, news or not."""
+    """The subject and text of an alert. `standing` is every active alarm, new or not."""
     kinds = {one.what for one in found} | ({"stands"} if standing else set())
     kind = next(kind for kind in ("began", "stands", "over") if kind in kinds)
     parts = []

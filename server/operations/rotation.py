@@ -1,4 +1,4 @@
-"""`chibo rotate-key`: this installation begins to sign with a new key."""
+"""Rotation of the installation's signing key (`chibo rotate-key`)."""
 
 from contextlib import closing
 from datetime import datetime
@@ -14,7 +14,7 @@ from voting.signing import from_base64url
 
 
 class RotationRefused(Exception):
-    """Now is not the time; the message says what to do first."""
+    """The key cannot be changed now. The message says what to do first."""
 
 
 def rotate_key(config: Config, now: datetime) -> str:

@@ -1,4 +1,4 @@
-"""Settings of what keeps an installation well for years: alarms, certificates, backups."""
+"""Settings for operations: alerts, certificates and backups."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -14,7 +14,7 @@ from server.texts import say
 
 @dataclass(frozen=True, slots=True)
 class CertificateFiles:
-    """`media`: people meet it at the media engine's address."""
+    """The files of a certificate. `media`: it is served at the media engine's address."""
 
     cert: Path
     key: Path | None = None

@@ -1,7 +1,7 @@
-"""When somebody is told of an alarm: once when it begins, once a day, once when it is over. Pure.
+"""Alerting policy: notify when an alarm begins, once a day, and when it ends. Pure.
 
-What was told is kept for each receiver by itself, so that one that does not answer is tried again
-and the others are left in peace.
+The state is kept per receiver, so that one that fails is retried and the others get no
+duplicates.
 """
 
 from collections.abc import Iterable, Mapping
@@ -31,7 +31,7 @@ HIDES = {
 
 @dataclass(frozen=True, slots=True)
 class Told:
-    """Of one alarm: since when it stands, when it was last told, since when it is gone."""
+    """One alarm's state for a receiver: when it began, was last sent, and cleared."""
 
     since: datetime
     told_at: datetime | None = None
@@ -40,7 +40,7 @@ class Told:
 
 @dataclass(frozen=True, slots=True)
 class News:
-    """`alarm` is None for one that is over."""
+    """One notification about an alarm. `alarm` is None when it has ended."""
 
     code: str
     what: Literal["began", "stands", "over"]
@@ -51,9 +51,10 @@ class News:
 def news(
     told: Mapping[str, Told], alarms: Iterable[Alarm], now: datetime
 ) -> tuple[list[News], dict[str, Told]]:
-    """What is to be told now, and what counts as told once it has been.
+    """The notifications that are due, and the state to store once they are sent.
 
-    Times count in either direction: one noted by a clock that was ahead silences nothing.
+    Time differences are absolute, so a timestamp from a clock that was ahead suppresses
+    nothing.
     """
     found: list[News] = []
     after: dict[str, Told] = {}
@@ -81,6 +82,6 @@ def news(
 
 
 def unheard(before: Mapping[str, Told], after: Mapping[str, Told]) -> dict[str, Told]:
-    """What counts as told when the news did not arrive: as before, and since when each stands."""
+    """The state after a failed send: as before, plus the start times of new alarms."""
     new = {code: Told(one.since) for code, one in after.items() if code not in before}
     return {**before, **new}

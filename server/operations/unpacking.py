@@ -1,4 +1,4 @@
-"""Where a restore may write, and how one that fails takes back what it wrote, and no more."""
+"""File writing for a restore, with rollback of only what a failed restore wrote."""
 
 from contextlib import suppress
 from pathlib import Path
@@ -17,7 +17,11 @@ def is_empty(folder: Path) -> bool:
 
 
 class Unpacking:
-    """Papers, recordings and keys may have folders outside `data`, which is empty."""
+    """Writes the restored files, and removes them if the block fails.
+
+    `data` is empty at the start. Attachments, recordings and keys may have folders outside
+    it.
+    """
 
     def __init__(self, data: Path) -> None:
         self._data = data

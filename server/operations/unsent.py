@@ -1,4 +1,7 @@
-"""Which receivers of alarms could not be told, and since when: another place must say so then."""
+"""Records which alert receivers could not be reached, and since when.
+
+The failure must then be reported elsewhere.
+"""
 
 from collections.abc import Mapping
 from datetime import datetime

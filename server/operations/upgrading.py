@@ -1,4 +1,4 @@
-"""Brings the database to this program's version, and back to the one before."""
+"""Upgrades the database to this program's version, and rolls an upgrade back."""
 
 import tempfile
 from contextlib import closing
@@ -26,9 +26,9 @@ def require_quiet(database: Database) -> None:
 
 
 def bring_up_to_date(config: Config, database: Database, *, at_once: bool = False) -> str:
-    """What was done and how to undo it, as a sentence; empty if there was nothing to do.
+    """Upgrades the database. Returns what was done and how to undo it, or "".
 
-    Not while a session is held, unless `at_once`: should it go wrong, thirty people wait.
+    Refuses during a session unless `at_once`: a failure would keep its members waiting.
     """
     with alone(database):  # from the first look on, lest the copy be of what another has upgraded
         found = database.write_now(current)
@@ -50,9 +50,9 @@ def _require(database: Database, found: str, session: str) -> None:
 
 
 def go_back(config: Config, *, at_once: bool = False) -> str:
-    """Puts the database back as it was before the last upgrade; what came since stays in a file.
+    """Restores the database from before the last upgrade. Newer data is kept in a file.
 
-    Not when a session was held since, unless `at_once`: this server would know of it no more.
+    Refuses if a session was held since, unless `at_once`: the server would lose it.
     """
     sqlite = config.database_url.startswith("sqlite:")
     kept = _former(config) / (SQLITE if sqlite else POSTGRES)

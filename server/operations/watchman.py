@@ -1,7 +1,7 @@
-"""Looks at the installation now and then, and tells whoever runs it before people notice.
+"""Monitor: checks health periodically and alerts operators before users notice.
 
-One runs in the application and one in the worker, so that either is missed by the other; a lease
-decides which of them speaks.
+One runs in the application and one in the worker, so that each detects the other's
+failure. A lease decides which of them sends alerts.
 """
 
 import asyncio
@@ -28,9 +28,12 @@ log = structlog.get_logger()
 
 
 class Watchman:
-    """`others` sees what the process cannot see of itself, e.g. whether the application answers.
+    """Runs the health checks and sends the alerts.
 
-    `speaks` says who tells while the database cannot decide it: never both."""
+    `others` adds what the process cannot check of itself, e.g. whether the application
+    answers. `speaks` says whether this one alerts while the database cannot decide it; only
+    one of the two may.
+    """
 
     def __init__(
         self,
@@ -72,7 +75,7 @@ class Watchman:
                 log.exception("watchman_failed")
 
     async def turn(self, now: datetime) -> None:
-        """One look, and what is to be told of it."""
+        """Runs one health check and sends the due alerts, if this monitor has the lease."""
         await self._take_turn(now)
         if not self._speaks or not self.receivers:
             return
@@ -103,7 +106,7 @@ class Watchman:
         return leases.take(conn, "watchman", self._holder, LEASE, config.seat)
 
     async def tell(self, alarms: list[Alarm], now: datetime) -> None:
-        """Each receiver by itself; one that fails is told at a later turn."""
+        """Sends the due alerts to each receiver. A failed one is retried in a later run."""
         told = await self._known()
         for receiver in self.receivers:
             before = told.get(receiver.name, {})

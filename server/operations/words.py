@@ -1,4 +1,4 @@
-"""Alarms as people read them: on the administrator's page, in e-mails, at a webhook."""
+"""Alarm texts for the administrator's page, e-mails and webhooks."""
 
 from datetime import datetime
 from typing import Any
@@ -20,12 +20,12 @@ def shown(alarm: Alarm) -> AlarmShown:
 
 
 def in_short(code: str) -> str:
-    """An alarm of which only the code is known, and what to do."""
+    """Describes an alarm from its code alone, with what to do."""
     return f"{say(f'alarm.{code}.name')}. {say(f'alarm.{code}.todo', problem='')}".strip()
 
 
 def size(count: int) -> str:
-    """Of bytes."""
+    """Formats a number of bytes."""
     return f"{count / 1024**3:.1f} GB".replace(".", ",")
 
 

@@ -1,4 +1,7 @@
-"""The appointment that goes with an e-mail (RFC 5545, 5546): when, and the link. No content."""
+"""The iCalendar invitation attached to an e-mail (RFC 5545, 5546).
+
+It holds the time and the link, and none of the session's content.
+"""
 
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta

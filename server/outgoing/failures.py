@@ -1,4 +1,4 @@
-"""Why a message did not go out."""
+"""The error for a message that could not be sent."""
 
 from server.texts import say
 

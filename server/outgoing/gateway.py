@@ -1,7 +1,7 @@
-"""SMS through the gateway that a body has, by a request written out in the settings.
+"""SMS through an organisation's HTTP gateway, by a request template in the settings.
 
-Number and text are put in as values: whatever they hold, they stay inside the JSON string, the form
-field or the part of the address that the template gives them.
+Number and text are escaped, so they stay inside the JSON string, form field or URL part
+where the template puts them.
 """
 
 import asyncio

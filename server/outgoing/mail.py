@@ -1,6 +1,7 @@
-"""E-mail: `send(server, addresses, subject, text)` tells several people the same.
+"""SMTP client: `send(server, addresses, subject, text)` mails several people.
 
-Blocking, so that any process can use it; in an event loop, `asyncio.to_thread(send, ...)`.
+It blocks, so that any process can use it. In an event loop, call
+`asyncio.to_thread(send, ...)`.
 """
 
 import re

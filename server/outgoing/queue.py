@@ -1,4 +1,4 @@
-"""Puts into the outbox what people are to be told, in the transaction that makes it so."""
+"""Adds notifications to the outbox, in the same transaction as the change they report."""
 
 from datetime import datetime
 from typing import Literal
@@ -18,9 +18,10 @@ def tell(
     starts_at: datetime,
     news: Literal["summons", "moved", "cancelled"],
 ) -> None:
-    """To everybody summoned, by every way: which of them somebody has is seen when it goes out.
+    """Queues a message for everybody summoned, on every channel.
 
-    What has not gone out yet is no longer so, reminders of the old hour among it, and goes.
+    Whether a person has that channel is checked at sending. Unsent messages about the
+    session are obsolete and are dropped, including reminders of the old time.
     """
     store.drop_unsent(conn, session_id)
     due: dict[str, datetime] = {news: actor.now}

@@ -1,8 +1,8 @@
-"""The worker's part: sends what the outbox holds and notes how it went.
+"""Outbox delivery in the worker: sends e-mail and SMS and records the outcome.
 
-A message is marked before it is handed over. A worker killed between sending it and noting so
-leaves it marked; it is sent once more some minutes later. So people may be told twice, and not
-never; an e-mail then has the same Message-ID, by which readers' programs show it once.
+Delivery is at least once. A message is claimed before it is sent. If the worker is
+killed before it records the outcome, the message is sent again some minutes later. A
+repeated e-mail has the same Message-ID, so mail clients show it once.
 """
 
 import asyncio
@@ -87,13 +87,13 @@ async def _hand_over(config: Config, line: MailLine | None, message: Line) -> No
 
 
 def link_to(url: str, message: Line) -> str:
-    """Through the sign-in to what there is to read; minutes before the session, to its door."""
+    """The link in a message: the session's page, its entrance or its documents to sign."""
     page = {"soon": "/vao", "sign": "/van-ban"}.get(message["kind"], "")
     return f"{url}/phien/{message['session_id']}{page}"
 
 
 def claim(conn: Connection, message_id: str, now: datetime) -> Line | None:
-    """The message, now in our hands; None when it is not to be sent, or not now."""
+    """Claims the message for sending. None if it is not to be sent, or not yet."""
     message = store.one(conn, message_id)
     pending = message is not None and message["state"] in ("waiting", "sending")
     if message is None or not pending or message["next_try_at"] > now:

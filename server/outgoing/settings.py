@@ -1,4 +1,4 @@
-"""Where this installation hands in its mail, as the environment says."""
+"""SMTP server settings from the environment, and e-mail address validation."""
 
 import re
 from dataclasses import dataclass, field

@@ -1,4 +1,4 @@
-"""When messages about a session go out. Pure."""
+"""Scheduling of messages about a session: reminders, quiet hours and retries. Pure."""
 
 from datetime import datetime, timedelta
 
@@ -38,5 +38,5 @@ def is_too_late(kind: str, starts_at: datetime, now: datetime) -> bool:
 
 
 def pause(due_at: datetime, now: datetime) -> timedelta:
-    """Until the next try of what was not taken: as long again as it has waited already."""
+    """The delay before a retry: the time waited so far, from a minute to an hour."""
     return min(max(now - due_at, timedelta(minutes=1)), timedelta(hours=1))

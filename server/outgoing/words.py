@@ -1,4 +1,4 @@
-"""What messages say: that there is something to read, when, and where. Never what it is about."""
+"""Message texts: that there is something to read, when and where, never its subject."""
 
 import unicodedata
 from datetime import datetime

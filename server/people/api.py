@@ -1,4 +1,4 @@
-"""Handlers of the people routes."""
+"""Handlers for cells, members, roles, authorisations and rulings."""
 
 from datetime import date
 from typing import Any, get_args

@@ -1,4 +1,4 @@
-"""A list of people written to a cell: all of it, or what is right of it when its sender says so."""
+"""Imports a member list into a cell: all rows or, on request, only the valid ones."""
 
 import base64
 

@@ -1,4 +1,4 @@
-"""The paper a permission or a ruling rests on: who issued it, its number, its day."""
+"""Validates the document that an authorisation or ruling cites: issuer, number, date."""
 
 from datetime import date
 from typing import Any, Protocol

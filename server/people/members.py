@@ -1,4 +1,4 @@
-"""Changes to members and roles, each one transaction: check everything, write, audit."""
+"""Changes to members and roles, each one transaction: validate, write, audit."""
 
 from collections.abc import Mapping
 from datetime import date

@@ -1,4 +1,4 @@
-"""Cells, members and roles, as their screens send and get them."""
+"""Request and response models for cells, members and roles."""
 
 from datetime import date as Day
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""Names of Việt Nam's peoples and phone numbers: one spelling to compare, one order to list."""
+"""Normalisation and sorting of names (of all Việt Nam's peoples) and phone numbers."""
 
 import re
 import unicodedata
@@ -86,7 +86,7 @@ def tidy_phone(text: str) -> str | None:
 
 
 def is_made_number(phone: str) -> bool:
-    """What somebody without a telephone of their own signs in with."""
+    """Whether this is a sign-in number generated for somebody without a telephone."""
     return re.fullmatch(r"[1-9][0-9]{5}", phone) is not None
 
 

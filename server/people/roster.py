@@ -1,4 +1,4 @@
-"""The roster as the rules see it: standings, and the sum of the online-eligibility test."""
+"""The roster as the rules see it: members' standings and the eligibility test."""
 
 from collections import Counter
 from collections.abc import Iterable

@@ -1,4 +1,4 @@
-"""The rules in force on a day, each with its source, how sure we are, and what a body ruled."""
+"""The rules in force on a day, each with its source, certainty and rulings."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -83,7 +83,7 @@ def plain(value: RuleValue) -> str:
 
 
 def meant(rule: Rule, text: str) -> RuleValue:
-    """The value that `plain` writes so, for that rule. Raises ValueError when there is none."""
+    """The inverse of `serialise_value` for that rule. Raises ValueError."""
     match rule.value:
         case _ if text == plain(rule.value):
             return rule.value

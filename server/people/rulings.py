@@ -1,4 +1,4 @@
-"""A body rules on a rule, or takes a ruling back: one transaction each, audited and told."""
+"""Enters and withdraws rulings on rules: one transaction each, audited and notified."""
 
 from datetime import date
 from typing import Any

@@ -1,4 +1,4 @@
-"""Handlers of the officer's pages, and for cells that hand their recordings over."""
+"""HTTP handlers for the officer's pages and for cells that transfer recordings."""
 
 from starlette.requests import Request
 from starlette.responses import Response
@@ -109,7 +109,7 @@ async def show_copy(call: Call) -> RecordingCopy:
 
 
 async def ask_for_all(call: Call) -> RecordingCopy:
-    """What the rules leave at the cell comes too, as soon as the cell asks."""
+    """Request the files that the rules leave at the cell; they come after its next poll."""
     await taking.ask_for_all(call.services, await dossiers.received(call))
     return await show_copy(call)
 

@@ -1,7 +1,8 @@
-"""When each line of a session was here: only what came while it was held bears witness to it. Pure.
+"""Classifies log entries by when they reached the upper committee. Pure.
 
-Whoever has the cell's server can write anew what nobody else has seen yet. So a line counts as seen
-in the session only if this committee had it soon after its time.
+Whoever controls the cell's server can rewrite entries that nobody else has seen. An
+entry therefore counts as witnessed during the session only if this committee had it
+soon after its timestamp.
 """
 
 from bisect import bisect_left
@@ -27,7 +28,7 @@ MOST_SPANS = 5  # named one by one
 
 @dataclass(frozen=True, slots=True)
 class Arrivals:
-    """The lines up to the session's end, by how they came."""
+    """The log entries up to the session's end, grouped by how promptly they arrived."""
 
     live: Sequence[Line]  # during the session
     closing: Sequence[Line]  # right after its end, and written right before it
@@ -49,8 +50,12 @@ def sort_lines(
     ours: Iterable[PublicKey],
     received_at: datetime,
 ) -> Arrivals:
-    """`told` has the lines that came by themselves, the others came with the report. `ours` are our
-    keys, whose countersignatures in the log say too by when we had a line."""
+    """Classify each log entry by its arrival time.
+
+    `told` has the arrival times of entries sent live; the others came with the report.
+    `ours` are our keys: our countersignatures in the log also prove by when we had an
+    entry.
+    """
     times = _times(log, told, ours)
     opened = next((line.time for line in log if line.type == "opened"), log[0].time)
     end = next((line for line in log if line.type in ENDS), log[-1])

@@ -1,8 +1,8 @@
-"""A session beside the others that this committee has of the same cell: what only both together
-show. Pure.
+"""Consistency checks of a session against the same cell's other sessions. Pure.
 
-Whoever has the cell's server may keep a session back and hold another in its place, leave somebody
-off the roster for one vote, or give two papers one number. Each log by itself is whole.
+Whoever controls the cell's server could withhold a session and hold another in its
+place, leave somebody off the roster for one vote, or give two documents the same
+number. Each log would still be valid on its own.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -91,7 +91,7 @@ def _register(log: Iterable[Line]) -> dict[tuple[int, str], int]:
 def _numbers(
     then: Mapping[tuple[int, str], int], now: Mapping[tuple[int, str], int], told: Mapping[str, Any]
 ) -> Iterator[Finding]:
-    """A register goes on by one. Two sessions that end together may get theirs crosswise."""
+    """Check that document numbers rise by one. Sessions that end together may swap theirs."""
     found: dict[str, list[str]] = {"again": [], "back": [], "missing": []}
     for (year, kind), number in now.items():
         last = then.get((year, kind))

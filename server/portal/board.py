@@ -1,5 +1,8 @@
-"""The upper committee's board: one tile for each cell, the most urgent first, and each session that
-waits for an officer. Pure."""
+"""Builds the upper committee's dashboard. Pure.
+
+It has one tile per cell, most urgent first, and lists each session that waits for an
+officer.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,6 +1,7 @@
-"""The tasks that a session brings back, against those that earlier reports left open. Pure.
+"""Checks a session's carried-over tasks against those earlier reports left open. Pure.
 
-They stand in the log's first line on the word of the cell's server, and weigh most in the score.
+The cell's server writes them into the first log entry without proof, and they weigh
+most in the score.
 """
 
 from collections.abc import Iterator, Sequence

@@ -1,4 +1,4 @@
-"""The files of cells' recordings that lie in this committee's own store, each under its hash."""
+"""The committee's replicas of cells' recording files, stored by content hash."""
 
 import asyncio
 import hashlib
@@ -25,7 +25,7 @@ async def require_room(services: CoreServices, data: bytes) -> None:
 
 
 async def keep(services: CoreServices, row: RowMapping, file: File, data: bytes) -> None:
-    """`data` is what the file's hash says. Raises Unavailable when there is no room for it."""
+    """Store a file whose hash was checked. Raises Unavailable if space is short."""
     await require_room(services, data)
     await services.blobs.put(_blob(row["session_id"], file.sha256), data)
     key, now = (row["peer_id"], row["session_id"]), services.clock()
@@ -36,8 +36,11 @@ async def keep(services: CoreServices, row: RowMapping, file: File, data: bytes)
 
 
 async def kept(services: CoreServices, row: RowMapping, name: str, sha256: str) -> bytes | None:
-    """The file as it was recorded, if it is here. One that was damaged since is forgotten, so that
-    it is asked for again. Raises Unavailable while the store is away."""
+    """Return the verified replica of a file, or None if there is none.
+
+    A damaged replica is marked as lost, so that it is requested again. Raises Unavailable
+    while the store is down.
+    """
     key = row["peer_id"], row["session_id"], name
     known = await services.database.read(store.row, *key)
     if known is None or known["kept_at"] is None or known["sha256"] != sha256:

@@ -1,6 +1,6 @@
-"""Do minutes and report say what the log says? Both are made anew from it and compared. Pure.
+"""Checks minutes and report against the log by rendering them again. Pure.
 
-The seal only says that the cell's server wrote them.
+The package's signature proves only that the cell's server wrote them.
 """
 
 import json
@@ -48,7 +48,7 @@ def findings(package: Package, log: Sequence[Line]) -> Iterator[Finding]:
 
 
 def _read_otherwise(log: Sequence[Line]) -> Iterator[Finding]:
-    """Conclusions of a closed session that its people were not read."""
+    """Find conclusions of a closed session that were missing from the minutes read out."""
     ending = [line for line in log if line.type in ("minutes-read", "closed")]
     if len(ending) < 2 or ending[-1].type != "closed":
         return

@@ -1,4 +1,4 @@
-"""One session's dossier at the upper committee: what was received, and how it stands."""
+"""Loads a session's dossier at the upper committee, with its review state."""
 
 import json
 from typing import Any
@@ -26,8 +26,10 @@ from server.texts import say
 
 
 async def received(call: Call) -> RowMapping:
-    """The inbox row of the session in the path; the look at it is on record from here on. Raises
-    NotFound."""
+    """Return the inbox row of the session in the path, and log the access.
+
+    Raises NotFound.
+    """
     row = await call.services.database.read(store.received, call.path["session_id"])
     if row is None:
         raise NotFound

@@ -1,4 +1,4 @@
-"""What this committee gets of a recording from the cell's server, hashes itself and keeps."""
+"""Fetches, hashes and stores evidence of a recording from the cell's server."""
 
 import asyncio
 import hashlib
@@ -41,9 +41,10 @@ ODD = (ValueError, KeyError, TypeError, AttributeError, AssertionError, Overflow
 
 @dataclass(frozen=True, slots=True)
 class Budget:
-    """How long a person waits for files to be checked, and how much may come meanwhile.
+    """Limits of time and bytes for verifying files while a user waits.
 
-    What was checked longer than `again` ago is looked at anew: a cell can lose it any day.
+    Files last verified more than `again` ago are verified again, since a cell can lose them
+    at any time.
     """
 
     seconds: float
@@ -81,8 +82,10 @@ async def keep_manifest(services: CoreServices, row: RowMapping, data: bytes) ->
 
 
 class Keeper:
-    """Asks for the manifest of each recording soon after its report has come: what is altered
-    later differs from that copy, and can be named."""
+    """Fetches each recording's manifest soon after its report has arrived.
+
+    A later alteration then differs from this copy and can be pinpointed.
+    """
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
@@ -142,7 +145,7 @@ async def gathered(services: CoreServices, row: RowMapping, answer: Answer) -> R
 
 
 async def last_head(services: CoreServices, row: RowMapping) -> tuple[str, datetime | None]:
-    """The end of the recorder's manifest, as the cell told it, and when; empty before."""
+    """Return the manifest's final hash as the cell reported it, and when, if it has."""
     key = row["peer_id"], row["session_id"]
     followed = await services.database.read(submission.followed_row, *key)
     last = (followed["status"] if followed else {}).get("recorded") or {}
@@ -168,8 +171,10 @@ async def fetch_files(
     received: Received,
     budget: Budget,
 ) -> bool:
-    """Hashes segments that have not been yet, or not lately: our own copies, else what the cell
-    gives; False if nothing is known anew."""
+    """Hash segments not verified recently, from our replicas or else from the cell.
+
+    Returns False if nothing new was learnt.
+    """
     copy = believed(log, received)
     manifest = read_manifest(copy.lines) if copy else 0
     if isinstance(manifest, int):

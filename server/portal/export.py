@@ -1,6 +1,7 @@
-"""What this committee has of a session, in one ZIP file for `chibo verify` (docs/evidence.md).
+"""Exports what the committee holds of a session as a ZIP file for `chibo verify`.
 
-Its log is the report's, and signed for by the report's seal: the cell's server need not be there.
+The log comes from the report and is covered by its signature, so the cell's server is
+not needed.
 """
 
 import asyncio

@@ -1,4 +1,8 @@
-"""Who follows which cell, what others ask to see, and what a recording is opened for."""
+"""Need-to-know access control for officers.
+
+These handlers assign officers to cells, manage temporary grants for other cells, and
+record the purpose for which a recording is opened.
+"""
 
 from collections.abc import Collection
 from datetime import date, timedelta
@@ -161,7 +165,7 @@ async def decide(call: Call) -> Grants:
 
 
 async def end(call: Call) -> Grants:
-    """Before its last day: the next request of who had it is refused, also a player's."""
+    """Revoke a grant early. The holder's next request is refused, even from a player."""
     grant_id, actor = call.path["grant_id"], call.actor
 
     def write(conn: Connection) -> Grants:
@@ -175,7 +179,7 @@ async def end(call: Call) -> Grants:
 
 
 async def state_purpose(call: Call) -> Done:
-    """Stands in the record of each opening that follows, as long as one is let go on watching."""
+    """Store the purpose that is logged with each opening while viewing stays allowed."""
     values = {
         "session_id": call.path["session_id"],
         "account_id": call.principal.account_id,
@@ -187,7 +191,7 @@ async def state_purpose(call: Call) -> Done:
 
 
 async def purpose_of(call: Call) -> str:
-    """Empty when none was stated: programs that know nothing of it open all the same."""
+    """Return the stated purpose, or "": clients that state none may still open recordings."""
 
     def read(conn: Connection) -> str:
         since = call.now - watching_lasts(conn, call.now)

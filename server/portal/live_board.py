@@ -1,4 +1,4 @@
-"""The board as the database has it now, and sent whole to officers whenever it changed."""
+"""Loads the officer's dashboard and pushes it over a WebSocket whenever it changes."""
 
 import asyncio
 import contextlib

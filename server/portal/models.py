@@ -1,4 +1,4 @@
-"""Who follows which cell, who may see others' for a time, and what reading was unusual."""
+"""API models for officers' assignments, temporary grants and stated purposes."""
 
 from datetime import date, datetime
 

@@ -1,4 +1,4 @@
-"""The board as one officer may see it. Pure."""
+"""Filters the dashboard down to what one officer may see. Pure."""
 
 from collections.abc import Collection, Mapping
 

@@ -1,4 +1,4 @@
-"""A recording as our own copy of its manifest and the received log tell it."""
+"""Cached index of a recording, from our copy of its manifest and the received log."""
 
 import json
 from collections import OrderedDict

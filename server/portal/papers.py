@@ -1,4 +1,4 @@
-"""Handlers at the committee: a session's papers come in, and officers take them."""
+"""Committee handlers that receive a session's attachments and serve them to officers."""
 
 from typing import Literal
 
@@ -45,7 +45,7 @@ async def list_held(call: Call) -> PapersHeld:
 
 
 async def take_paper(call: Call) -> Done:
-    """Only one whose hash stands in the reported log. It is kept, and never opened here."""
+    """Store an attachment whose hash is in the reported log. It is never parsed here."""
     services, of = call.services, (call.principal.peer_id or "", call.path["session_id"])
     report = await services.database.read(submission.inbox_row, *of)
     if report is None:

@@ -1,4 +1,4 @@
-"""The permit that a log rests on, against those that this committee sent down. Pure."""
+"""Checks the permit cited in a log against those this committee issued. Pure."""
 
 from collections.abc import Iterator, Sequence
 

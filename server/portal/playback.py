@@ -1,7 +1,7 @@
-"""Officers play what was handed over to this committee, and the rest from the cell through us.
+"""Playback for officers: serves the committee's replicas and proxies the rest.
 
-Whom they hear is named by our own copy of the manifest, and no file is passed on that is not what
-the manifest says.
+Speakers are named from our own copy of the manifest, and no file that contradicts the
+manifest is served.
 """
 
 import asyncio
@@ -39,11 +39,11 @@ MEDIA = ("video/webm", "audio/webm", "image/jpeg")
 
 
 async def recording(call: Call, row: RowMapping) -> HandedRecording:
-    """The recording's tracks and timeline, its files under this officer's own address.
+    """Return the recording's tracks and timeline, with file URLs on this server.
 
-    Told by what we have ourselves, without the cell once all of it is here. While the cell is away
-    only what is here is listed. By the cell alone while it gives no manifest, which the verdict
-    then names.
+    It is built from our own data, and needs no cell once all files are here. While the cell
+    is unreachable only local files are listed. If the cell gives no manifest, its own
+    description is used, and the verdict says so.
     """
     services, away = call.services, False
     await keys.require_kept(services, row["session_id"])
@@ -77,7 +77,7 @@ async def _kept(services: Services, row: RowMapping) -> set[str]:
 
 
 async def _answers(services: Services, row: RowMapping) -> bool:
-    """Whether the cell is there, by the first line of an answer that is not read."""
+    """Probe whether the cell is reachable, without reading the response body."""
     to, path = To(row["peer_id"], row["url"]), path_of(row["session_id"], MANIFEST)
     try:
         async with (
@@ -117,7 +117,7 @@ def _of_these(found: HandedRecording, ours: Opened, here: Collection[str]) -> Ha
 
 
 def relocated(found: Recording, base: str) -> Recording:
-    """The same with every address under `base`: only the last part of theirs is believed."""
+    """Move every URL under `base`; only the last path segment of the cell's is trusted."""
 
     def own(url: str) -> str:
         return f"{base}/{quote(url.rpartition('/')[2], safe='')}"
@@ -150,7 +150,7 @@ async def recording_file(call: Call, row: RowMapping) -> Response:
 
 
 async def _passed_on(call: Call, row: RowMapping, record: Record | None) -> Response:
-    """What we have no hash of, from the cell as it arrives."""
+    """Stream a file from the cell, where we have no hash of its plaintext."""
     assert isinstance(call.request, Request)
     file = quote(call.path["file"], safe="")
     path = f"/api/peer/sessions/{row['session_id']}/recording/{file}"

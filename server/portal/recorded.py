@@ -1,7 +1,7 @@
-"""A cell's recording as this committee received it, against the log that it witnessed. Pure.
+"""Verifies a cell's recording against the log that this committee witnessed. Pure.
 
-The cell's server is not believed: what it gives is compared with the heads of the recorder's
-manifest in the log, and with what it gave before.
+The cell's server is not trusted. What it serves is compared with the manifest hashes in
+the log and with what it served before.
 """
 
 from collections import defaultdict
@@ -44,8 +44,11 @@ class Copy:
 
 @dataclass(frozen=True, slots=True)
 class Received:
-    """`files` has every SHA-256 that came for each name, and when it last did; empty for a file
-    that was not there."""
+    """All that the committee knows about a recording.
+
+    `files` maps each name to every SHA-256 received for it and when it last came; the hash
+    is empty if the cell did not have the file.
+    """
 
     answer: Answer = "unasked"
     copies: Sequence[Copy] = ()  # the oldest first
@@ -61,8 +64,12 @@ class Received:
 
 
 def believed(log: Sequence[Line], received: Received) -> Copy | None:
-    """The first copy that has every head which the log names, as far as a later one continues it;
-    the first of all when none has. What follows the last head is not the recorder's account."""
+    """Choose the copy of the manifest to trust.
+
+    That is the first copy containing every hash that the log names, extended by later
+    copies that continue it; failing that, the oldest copy. Records after the final hash are
+    dropped, since the recorder did not vouch for them.
+    """
     heads = {head for _, head in logged_heads(log)}
     if received.last_head:
         heads.add(received.last_head)
@@ -82,8 +89,11 @@ def believed(log: Sequence[Line], received: Received) -> Copy | None:
 
 
 def to_fetch(manifest: Manifest, received: Received, before: datetime) -> list[Record]:
-    """Segments of which no file has come yet: voices first, because they say the most; then those
-    that the cell did not have, for its disk may be back; then what was last checked `before`."""
+    """Return the segments to verify, in order of priority.
+
+    First come those never fetched, audio ahead of video since it matters most; then those
+    the cell lacked, as its disk may be back; then those last verified by `before`.
+    """
 
     def turn(record: Record) -> tuple[int, float]:
         came = _of(received, record)
@@ -105,7 +115,7 @@ def _of(received: Received, record: Record) -> Mapping[str, datetime]:
 
 
 def holds(received: Received, record: Record) -> bool:
-    """Whether it is here as the recorder made it, whatever the cell still has."""
+    """Return whether we have a replica of the segment with the recorded hash."""
     kept = received.held.get(short_name(record))
     return kept is not None and kept[0] == record["sha256"]
 

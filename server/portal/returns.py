@@ -1,5 +1,4 @@
-"""Does a corrected report answer what this committee really wrote when it returned the one before?
-Pure."""
+"""Checks a corrected report against what this committee wrote when returning it. Pure."""
 
 from collections.abc import Iterator, Mapping, Sequence
 

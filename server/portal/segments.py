@@ -1,4 +1,4 @@
-"""One segment at the committee: its own copy, or the cell's if that is the recorder's."""
+"""Loads one verified segment at the committee, from its replica or from the cell."""
 
 from urllib.parse import quote
 
@@ -45,7 +45,10 @@ async def _fetched(services: CoreServices, row: RowMapping, record: Record) -> b
 
 
 async def opened_by_cell(services: CoreServices, row: RowMapping, record: Record) -> bytes:
-    """A sealed one in the clear, while its key has not come. Raises as `checked`."""
+    """Fetch an encrypted segment's plaintext from the cell, while we lack its key.
+
+    Raises Unavailable, NotFound or Conflict.
+    """
     name = quote(segment_name(record["track"], record["index"]), safe="")
     path = f"/api/peer/sessions/{row['session_id']}/recording/{name}"
     data = await _asked(services, row, record, path)

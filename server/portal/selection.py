@@ -1,7 +1,8 @@
-"""Which files of a recording the upper committee wants to have itself. Pure.
+"""Selects the files of a recording that the upper committee replicates. Pure.
 
-All sound, every screen, and the picture of whoever presides or has the floor while they do; or
-everything, where the committee's body has ruled so (`recording.handed_over_whole`).
+These are all audio, every shared screen, and the camera of whoever presides or has the
+floor while they do. The committee's body can rule that everything is transferred
+(`recording.handed_over_whole`).
 """
 
 from collections.abc import Iterator, Sequence
@@ -18,7 +19,7 @@ _GONE = ("floor-ended", "left", "removed", "check-in-struck")
 
 
 class Shown(NamedTuple):
-    """Somebody who is to be seen, or the room they are in. In milliseconds since 1970."""
+    """An interval in which a person's camera, or the room's, is wanted; in epoch ms."""
 
     person: str
     begin: int
@@ -26,7 +27,7 @@ class Shown(NamedTuple):
 
 
 def shown(log: Sequence[Line]) -> list[Shown]:
-    """As long as the log goes on; whoever presides at its last line does so for ever."""
+    """Return who presided or had the floor when. The last intervals have no end."""
     found, since = list[Shown](), dict[str, int]()
     for at, people in _on_stage(log):
         for person in since.keys() - people:
@@ -55,7 +56,7 @@ def _on_stage(log: Sequence[Line]) -> Iterator[tuple[int, set[str]]]:
 
 
 def chosen(segments: Sequence[Record], seen: Sequence[Shown], everything: bool) -> list[Record]:
-    """In the order in which they are wanted: what is said, what was shown, then who was seen."""
+    """Return the wanted segments in order of priority: audio, screens, then cameras."""
 
     def turn(record: Record) -> tuple[int, int]:
         camera = 1 if record["source"] != "camera" else 2

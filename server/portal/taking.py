@@ -1,6 +1,6 @@
-"""A cell hands its recording over: we say what we want of it, and keep what is as it was recorded.
+"""Receiving side of recording transfer: requests files and stores those that verify.
 
-The cell comes to us, because few cells can be reached from outside.
+The cell opens the connection, because few cells are reachable from outside.
 """
 
 import zlib
@@ -60,9 +60,9 @@ def _next(conn: Connection, peer_id: str, session_id: str, before: datetime) -> 
 async def take(
     services: Services, peer_id: str, session_id: str, name: str, data: bytes, now: datetime
 ) -> None:
-    """A file that we want, or nothing when the cell has it no more; again, it changes nothing.
+    """Accept a requested file; empty `data` means the cell no longer has it. Idempotent.
 
-    Raises Conflict for another file than the recorder's, which the verdict then names.
+    Raises Conflict if the file differs from the recorded one; the verdict then reports it.
     """
     row, key = await reported(services, peer_id, session_id), (peer_id, session_id, name)
     known = await services.database.read(store.row, *key)

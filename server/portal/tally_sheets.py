@@ -1,4 +1,4 @@
-"""For the officer's eyes: each photographed tally sheet beside the figures that were announced."""
+"""Shows officers each photographed tally sheet next to the announced figures."""
 
 import base64
 

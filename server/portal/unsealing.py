@@ -1,6 +1,7 @@
-"""Does our copy of a sealed recording open, and to what the manifest says?
+"""Checks that a sample of our encrypted replicas decrypts to the manifest's hashes.
 
-The hash of a sealed file holds whatever is in it, and whichever key the cell has handed over.
+The hash of a ciphertext proves nothing about its content, or about the key that the
+cell deposited.
 """
 
 from collections.abc import Sequence
@@ -60,7 +61,7 @@ def _sealed(log: Sequence[Line], received: Received) -> list[Record]:
 
 
 def _sample(services: CoreServices, here: Sequence[Record]) -> list[Record]:
-    """The same at each asking, and none that the cell can foresee."""
+    """Draw a sample that is the same on every call and that the cell cannot predict."""
     drawn = sorted(here, key=lambda one: services.keys.mac("unsealing", one["sha256"].encode()))
     voices = [one for one in drawn if one["kind"] == "audio"]
     return voices[:VOICES] + [one for one in drawn if one["kind"] != "audio"][:PICTURES]

@@ -1,4 +1,4 @@
-"""Is a received report what was sealed, and does it agree with what we witnessed ourselves?"""
+"""Verifies a received report: its signature, and its agreement with what we witnessed."""
 
 import io
 import zipfile

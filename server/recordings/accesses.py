@@ -1,7 +1,7 @@
-"""Every look at a session's dossier and recording, and who judged it: written down before it
-happens.
+"""Access log of a session's dossier and recording, including review decisions.
 
-Each session has a chain of its own, as the log has: a line holds the hash of the line before it.
+Each access is logged before it happens. Every session has its own hash chain, like its
+event log: an entry holds the hash of the previous one.
 """
 
 import asyncio
@@ -43,9 +43,11 @@ async def record(
     together: Callable[[Connection], bool] = _nothing,
     **more: str,
 ) -> bool:
-    """Writes that the caller does this to the session in the path, and `together` with it, or
-    neither when that is False. `more`: what it is `about`, its `purpose`. Raises Unavailable when
-    it cannot be written."""
+    """Log the caller's access to the session in the path.
+
+    `together` runs in the same transaction; if it returns False, nothing is logged. `more`
+    may give `about` and `purpose`. Raises Unavailable if the entry cannot be written.
+    """
 
     def write(conn: Connection) -> bool:
         if not together(conn):
@@ -59,8 +61,11 @@ async def record(
 async def record_across(
     call: Call, act: Literal["searched", "tabled"], about: str, shown: Iterable[str] = ()
 ) -> None:
-    """A look across sessions: in the reader's own chain, and in that of each session whose words
-    it has `shown`. Raises Unavailable when it cannot be written."""
+    """Log a search or a spreadsheet export that spans sessions.
+
+    It goes into the reader's own chain and into that of each session in `shown`. Raises
+    Unavailable if it cannot be written.
+    """
 
     def write(conn: Connection) -> bool:
         for chain in (f"{OF_READER}{call.principal.account_id}", *sorted(shown)):
@@ -94,7 +99,7 @@ async def _written(call: Call, write: Callable[[Connection], bool]) -> bool:
 
 
 async def record_sitting(call: Call, act: Act, **more: str) -> None:
-    """One line for a sitting, however often it asks: players ask for hundreds of files."""
+    """Log an access once per stretch of activity, since players request hundreds of files."""
     here = call.services.config.instance
     key = (here, call.path["session_id"], call.principal.sign_in_id, act, *more.values())
     now = time.monotonic()
@@ -113,7 +118,7 @@ def _hash(line: Mapping[str, Any]) -> str:
 
 
 def shown(rows: Sequence[Mapping[str, Any]]) -> ReadingRecord:
-    """The lines as people read them, and whether each still follows the one before."""
+    """Return the entries for display, and whether their hash chain is intact."""
     prev, intact, lines = FIRST_PREV, True, []
     for seq, row in enumerate(rows, 1):
         intact = intact and (row["seq"], row["prev"], row["hash"]) == (seq, prev, _hash(row))

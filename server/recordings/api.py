@@ -1,4 +1,4 @@
-"""Handlers of the recordings routes."""
+"""HTTP handlers for the recorder, and for playback and verification at the cell."""
 
 import asyncio
 import json
@@ -83,7 +83,7 @@ async def take_checkpoint(call: Call) -> Done:
 
 
 async def finish(call: Call) -> Done:
-    """The recorder has closed its files. Told again, it changes nothing."""
+    """Record that the recorder has closed its files. Idempotent."""
     posted = await _signed(call)
     told: m.RecordingFinished = call.body
     values = told.model_dump(exclude={"session_id"})

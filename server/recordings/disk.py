@@ -1,5 +1,7 @@
-"""A recording's folder on the cell's disk, read through its manifest only, so that no path is ever
-a stranger's."""
+"""Access to a recording's folder on the cell's disk.
+
+Files are resolved only through the manifest, which prevents path traversal.
+"""
 
 import re
 from collections.abc import Mapping

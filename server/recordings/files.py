@@ -1,4 +1,4 @@
-"""The cell's recordings as they are given out."""
+"""Serves the cell's recordings: timeline, segments, raw evidence and thumbnail."""
 
 from collections.abc import Container
 
@@ -61,7 +61,7 @@ async def open_evidence(services: Services, session_id: str, file: str) -> Respo
 
 
 async def thumbnail_of(reader: Reader, among: Container[tuple[str, int]]) -> Response:
-    """Drawn at each asking and kept nowhere; only of a recording that has ended."""
+    """Render a thumbnail of an ended recording on each request; it is never stored."""
     found = moment(reader.timeline, among) if reader.timeline.ended else None
     if found is None:
         raise NotFound()

@@ -1,4 +1,4 @@
-"""Answers with media that was opened in memory, and never lies on a disk in the clear."""
+"""HTTP range responses for media decrypted in memory, so no plaintext reaches a disk."""
 
 from starlette.datastructures import Headers
 from starlette.responses import Response

@@ -1,4 +1,4 @@
-"""What the recorder posts and what players get."""
+"""API models for the recorder, playback, access logs and verification results."""
 
 from datetime import datetime
 from typing import Any, Literal
@@ -41,8 +41,11 @@ class RecordingGap(Model):
 
 
 class ToldGap(RecordingGap):
-    """A gap is told until it is acknowledged, so it may come twice: `id` counts a recording's
-    gaps from 1. Without a track it means that everything was missing."""
+    """A gap as the recorder reports it.
+
+    It is resent until acknowledged, so it may arrive twice; `id` numbers a recording's gaps
+    from 1. Without a track, all tracks were missing.
+    """
 
     id: int
     track_sid: str
@@ -140,7 +143,7 @@ class Reading(AccessLine):
 
 
 class ReadingRecord(Model):
-    """Every look at a dossier and its recording, told as an AccessRecord."""
+    """The access log of a dossier and its recording, with every kind of access."""
 
     lines: list[Reading]
     intact: bool
@@ -188,7 +191,7 @@ class SessionAccess(Model):
 
 
 class Verdict(Model):
-    """Word first, then each check as a sentence."""
+    """The overall result of a verification, and each check as a sentence."""
 
     intact: bool
     erased: bool = False  # nothing is wrong, but with content destroyed not all can be recomputed

@@ -1,4 +1,7 @@
-"""What reading of the last month was unusual, for the administrators of both sides."""
+"""HTTP handlers that report last month's unusual access and searches.
+
+Unusual access is shown to the administrators of both cell and committee.
+"""
 
 import json
 from contextlib import suppress

@@ -1,4 +1,4 @@
-"""To what each running session is being sealed."""
+"""Cache of the public key to which each running session is encrypted."""
 
 from collections.abc import Collection
 
@@ -7,7 +7,10 @@ from server.vault.keys import recipient_for
 
 
 class Recipients:
-    """A recorder asks every second and heeds its first answer: the key is opened once for it."""
+    """Unwraps a session's key once per recorder.
+
+    A recorder polls every second but uses only the first answer.
+    """
 
     def __init__(self) -> None:
         self._told: dict[str, tuple[str, str]] = {}  # by session: which recorder, what

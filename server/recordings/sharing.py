@@ -1,7 +1,8 @@
-"""Which recorder records which session: leases that they take as they ask, shared out evenly.
+"""Assigns sessions to recorders evenly, through leases taken as they poll.
 
-A recording never changes hands while its recorder lives. One that is silent loses its sessions to
-the others, who go on in the same folder, which they must all reach.
+A recording never moves while its recorder is alive. When a recorder stops polling, the
+others take over its sessions and continue in the same folder, which all of them must be
+able to reach.
 """
 
 import re
@@ -24,7 +25,10 @@ async def share(database: Database, running: Collection[str], recorder: str) -> 
 def portion(
     running: Collection[str], held: Mapping[str, str], living: Collection[str], recorder: str
 ) -> list[str]:
-    """What it holds already, its dead predecessor's too, and of the free its fair part."""
+    """Return the sessions that a recorder should record.
+
+    They are its own, its dead predecessor's, and its share of the unassigned ones.
+    """
     mine = [s for s in running if _same_seat(held.get(s, ""), recorder)]
     free = [s for s in running if s not in held]
     recorders = {recorder, *(other for other in living if not _same_seat(other, recorder))}

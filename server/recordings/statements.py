@@ -1,4 +1,4 @@
-"""The recorder's signed statements: is it the enrolled recorder's key, over exactly these bytes."""
+"""Verifies the recorder's signed statements: enrolled key, exact bytes and freshness."""
 
 import json
 from dataclasses import dataclass

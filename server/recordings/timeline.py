@@ -1,4 +1,4 @@
-"""What a player shows: the recorder's files and the log's marks on one clock. Pure."""
+"""Builds the player's timeline: media files and log markers on one clock. Pure."""
 
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
@@ -114,8 +114,10 @@ def marks(state: State, clock: Clock) -> Iterable[TimelineMark]:
 
 
 def spoken(timeline: Timeline, state: State, clock: Clock) -> Iterable[TimelineMark]:
-    """Who was heard, given the floor or not. The recorder writes a speech in parts, which are one
-    here, and so is what a breath divides."""
+    """Yield a marker for each stretch of speech, with or without the floor.
+
+    The recorder logs speech in parts; those separated by only a short pause are merged.
+    """
     spans: dict[str, list[list[int]]] = {}
     for speech in timeline.speech:
         person = person_of(speech.participant)

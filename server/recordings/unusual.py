@@ -1,4 +1,4 @@
-"""Reading that administrators should know of: many dossiers in a short time, or at night. Pure."""
+"""Detects unusual access: many dossiers in a short time, or access at night. Pure."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -11,7 +11,7 @@ from server.session.log.times import VIETNAM
 
 @dataclass(frozen=True, slots=True)
 class Look:
-    """One line of an access record."""
+    """One entry of an access log."""
 
     at: datetime
     account_id: str

@@ -1,4 +1,4 @@
-"""Is what this installation keeps of a session still what it was? Each check is one sentence."""
+"""Integrity check of a session as this installation stores it; one sentence per check."""
 
 import asyncio
 import hashlib

@@ -1,7 +1,7 @@
-"""The addendum (phần bổ sung) to a report that the upper committee returned.
+"""Builds the addendum (phần bổ sung) to a report that the upper committee returned.
 
-It stands beside what was sealed and changes nothing of it: each correction names the version it
-makes and the SHA-256 of the one it corrects.
+The addendum accompanies the sealed report and changes nothing in it. Each correction
+names the version that it creates and the SHA-256 of the version that it corrects.
 """
 
 from collections.abc import Iterable, Sequence

@@ -1,4 +1,4 @@
-"""Handlers of the reports routes."""
+"""HTTP handlers for reading minutes and reports and for exporting a session."""
 
 from pathlib import Path
 

@@ -1,11 +1,13 @@
-"""The sealed report: what is in it, what is signed, and the one ZIP file that is sent.
+"""The sealed report: builds, signs, packs and verifies the ZIP file that is sent.
 
-The package holds `manifest.json`, `signature.json` and the files the manifest names: `minutes` and
-`report` as .json, .html and .pdf, `minutes-read.txt` when minutes were read out, and `log.jsonl`,
-the session's log up to the event that ended it. A report that was returned and corrected also
-holds `addendum`, and its log goes on to the correction. The report's SHA-256 is that of the
-manifest's RFC 8785 bytes, and the seal is the installation's ECDSA signature over those bytes.
-Rendering the same log again gives the same manifest.
+The package holds `manifest.json`, `signature.json` and the files that the manifest
+names: `minutes` and `report` as .json, .html and .pdf, `minutes-read.txt` when minutes
+were read out, and `log.jsonl`, the session's log up to the event that ended it. A
+report that was returned and corrected also holds `addendum`, and its log continues to
+the correction.
+
+The report's SHA-256 is that of the manifest's RFC 8785 bytes, and the installation
+signs those bytes with ECDSA. Rendering the same log again gives the same manifest.
 """
 
 import hashlib
@@ -217,7 +219,7 @@ def packed(package: Package, spki: bytes, rotations: Sequence[Rotation] = ()) ->
 
 
 def unpacked(data: bytes) -> Package:
-    """Reads a package, believing nothing in it. Raises PackageUnusable; check the seal next."""
+    """Parses an untrusted package. Raises PackageUnusable; verify the signature next."""
     _require_short_list(data)
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as file:
@@ -258,7 +260,10 @@ def _require_short_list(data: bytes) -> None:
 
 
 def check(package: Package, keys: Iterable[PublicKey]) -> PublicKey:
-    """Whose seal of these it is; each file is the one named. Raises PackageUnusable."""
+    """Verifies the signature and each file's hash, and returns the key that signed.
+
+    Raises PackageUnusable.
+    """
     key = next((key for key in keys if key.key_id == package.key_id), None)
     if key is None or not key.verify(package.manifest, package.signature):
         raise PackageUnusable("seal")

@@ -1,4 +1,4 @@
-"""A document as DOCX, for those who carry on in Word: the PDF's text, laid out by named styles."""
+"""Renders a document as DOCX for editing in Word: the PDF's text, with named styles."""
 
 import io
 from collections.abc import Iterable

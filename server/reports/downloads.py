@@ -1,4 +1,7 @@
-"""What it takes to download an export or a dossier, at the cell and at the committee."""
+"""Access checks and audit logging for downloads of exports and dossiers.
+
+The cell and the upper committee both use them.
+"""
 
 from server.http.authorise import stepped_up
 from server.http.call import Call
@@ -8,7 +11,7 @@ from server.texts import say
 
 
 async def wants_recording(call: Call) -> bool:
-    """`?recording=1` takes what playing it takes. Raises Forbidden."""
+    """Whether `?recording=1` is set, which needs step-up like playback. Raises Forbidden."""
     if call.request.query_params.get("recording") != "1":
         return False
     await stepped_up(call.services, call.principal, call.now)
@@ -16,7 +19,10 @@ async def wants_recording(call: Call) -> bool:
 
 
 async def record_download(call: Call) -> bool:
-    """Whether the recording goes along: whoever takes it has opened it. Raises Refused."""
+    """Writes the audit entry and returns whether the recording is included.
+
+    Downloading the recording counts as opening it. Raises Refused.
+    """
     if not await wants_recording(call):
         await accesses.record(call, "exported")
         return False

@@ -1,4 +1,4 @@
-"""The export of a session: all that `chibo verify` needs, in one ZIP file (docs/evidence.md)."""
+"""Exports a session as one ZIP file with everything that `chibo verify` needs."""
 
 import asyncio
 import tempfile

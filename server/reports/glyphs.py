@@ -1,4 +1,4 @@
-"""Text as the documents' face can print it: whatever people type, there must be a document."""
+"""Replaces characters that the documents' font lacks, so that any input renders."""
 
 import unicodedata
 from functools import cache

@@ -1,4 +1,7 @@
-"""A document as one HTML page without script, pictures or links; every text in it is escaped."""
+"""Renders a document as one HTML page without scripts, images or links.
+
+All text in it is escaped.
+"""
 
 from html import escape
 

@@ -1,4 +1,4 @@
-"""A document as PDF/A by typst, with the fonts that lie beside this file."""
+"""Renders a document as PDF/A with typst and the bundled fonts."""
 
 from dataclasses import asdict
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""The report to the upper committee (báo cáo) from the facts; there is no official form for it."""
+"""Builds the report (báo cáo) to the upper committee; it has no official form."""
 
 from collections.abc import Iterable
 

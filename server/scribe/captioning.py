@@ -1,4 +1,4 @@
-"""Captions from the recorder's open journals: what is not recorded is never heard here."""
+"""Live captioning from the recorder's open journals, so only recorded audio is used."""
 
 import secrets
 from collections.abc import Callable, Sequence
@@ -63,7 +63,7 @@ class _Microphone:
         return loud
 
     def remember(self, sound: Samples) -> None:
-        """A word begins before it is loud."""
+        """Buffer the latest quiet audio, since a word starts before it is loud."""
         self._before = np.concatenate([self._before, sound])[-EDGE:]
 
     def hear(self, sound: Samples, model: Callable[[], Embedded]) -> tuple[_Line, list[str]]:
@@ -75,7 +75,7 @@ class _Microphone:
 
 
 class Captioning:
-    """Of one session. `lines` are the newest; their text only grows."""
+    """Captions one session. `lines` holds the latest captions, whose text only grows."""
 
     def __init__(self, directory: Path, model: Callable[[], Embedded]) -> None:
         self._journals, self._model = JournalTail(directory), model
@@ -83,7 +83,10 @@ class Captioning:
         self.lines: dict[str, HeardLine] = {}
 
     def go_on(self, now_ns: int) -> bool:
-        """Whether there is something new to show. Raises Unusable or OSError."""
+        """Process new audio and return whether the captions changed.
+
+        Raises ModelUnavailable or OSError.
+        """
         before = dict(self.lines)
         for head, units in self._journals.read_new():
             fresh = [one for one in units if now_ns - one.arrival_ns < TOO_LATE_NS]

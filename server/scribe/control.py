@@ -1,4 +1,4 @@
-"""The scribe's one line: to the application."""
+"""The transcription service's HTTP client for the application."""
 
 from collections.abc import Sequence
 
@@ -26,7 +26,7 @@ class AppAway(Exception):
 
 
 class Application:
-    """All raise AppAway."""
+    """Calls the application's transcription routes. All methods raise AppRequestFailed."""
 
     def __init__(self, url: str, key: str) -> None:
         self._http = httpx.Client(

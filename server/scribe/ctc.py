@@ -1,4 +1,4 @@
-"""From a CTC model's scores to the likeliest text, favouring known names and titles. Pure."""
+"""CTC beam search decoder, biased towards known names and titles (hotwords). Pure."""
 
 import math
 from collections.abc import Iterable, Sequence
@@ -29,7 +29,10 @@ class _Path:
 
 
 def likeliest(scores: Scores, pieces: Sequence[str], phrases: Iterable[str]) -> list[Syllable]:
-    """A phrase wins only where the sound nearly says it: it is never put in for nothing."""
+    """Decode scores into the most likely syllables.
+
+    A phrase wins only where the audio nearly matches it; it is never simply inserted.
+    """
     pairs = {pair for phrase in phrases for pair in pairwise(syllables(phrase))}
 
     def worth(path: _Path) -> float:

@@ -1,4 +1,4 @@
-"""The models: loaded when somebody first speaks, given back when no session needs them."""
+"""Loads speech recognition models on first use, and unloads them when idle."""
 
 import threading
 from typing import TYPE_CHECKING
@@ -11,7 +11,7 @@ if TYPE_CHECKING:
 
 
 class Ears:
-    """Both raise Unusable."""
+    """Loads and caches the recognisers. Loading raises ModelUnavailable."""
 
     def __init__(self, settings: WordsSettings) -> None:
         self._settings, self._loading = settings, threading.Lock()

@@ -1,4 +1,4 @@
-"""Reads data that a 64-bit ELF library exports, without loading it: none of its code runs."""
+"""Reads exported data from a 64-bit ELF library without running any of its code."""
 
 import mmap
 import struct

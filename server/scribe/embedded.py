@@ -1,6 +1,7 @@
-"""The Vietnamese model in the `viet-asr` wheel, driven by a loop of our own.
+"""Streaming speech recognition with the Vietnamese model in the `viet-asr` wheel.
 
-The wheel's own binding skips 7 % of the sound and forgets the beginning of a long speech.
+It has its own inference loop, because the wheel's binding skips 7 % of the audio and
+forgets the beginning of a long speech.
 """
 
 import hashlib
@@ -93,7 +94,7 @@ class Stream:
         return np.concatenate(found)
 
     def more(self, sound: Samples) -> list[str]:
-        """The syllables that are whole now. None is ever taken back."""
+        """Feed audio and return the newly completed syllables, which are never revised."""
         whole = []
         for piece in self.scores(sound).argmax(1).tolist():
             text = "" if piece in (BLANK, self._last) else self._embedded.pieces[piece]
@@ -105,5 +106,5 @@ class Stream:
         return [one.lower() for one in whole if one]
 
     def rest(self) -> list[str]:
-        """What was still on its way through the model when the sound ended."""
+        """Flush the model and return the syllables still pending at the end of the audio."""
         return self.more(np.concatenate([_QUIET, _QUIET]))

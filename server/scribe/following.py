@@ -1,4 +1,4 @@
-"""One recording as its manifest grows, and how far each microphone of it has been heard."""
+"""Transcribes one recording as its manifest grows, tracking progress per microphone."""
 
 import json
 from functools import partial
@@ -13,7 +13,7 @@ from server.words.wire import START, Place, ScribeJob, TrackText
 
 
 class Following:
-    """Nothing here must outlive the process: the application knows where the kept text ends."""
+    """Holds no durable state: the application knows where each track's stored text ends."""
 
     def __init__(self, directory: Path, application: Application, ears: Ears) -> None:
         self._manifest, self._application, self._ears = directory / manifest.NAME, application, ears
@@ -24,9 +24,9 @@ class Following:
         self._waiting: set[str] = set()
 
     def go_on(self, job: ScribeJob) -> bool:
-        """With the track that is furthest behind; False when all is heard that is there.
+        """Transcribe a batch of the track that is furthest behind; False if none is ready.
 
-        Raises AppAway, Unusable or OSError, and is then where it was.
+        Raises AppRequestFailed, ModelUnavailable or OSError without losing its position.
         """
         self._read_on(job)
         ready = [

@@ -1,4 +1,4 @@
-"""The recognisers that settings name: a folder for sherpa-onnx, or the body's own server."""
+"""Optional speech recognisers: a sherpa-onnx model folder, or the body's own server."""
 
 import asyncio
 import math
@@ -59,8 +59,11 @@ class Sherpa:
 
 
 def tried(folder: Path) -> Sherpa:
-    """Raises Unusable. A model of another kind makes sherpa-onnx end the process, captions and
-    all, so another process tries it first."""
+    """Load a sherpa-onnx model after testing it in a subprocess. Raises ModelUnavailable.
+
+    A model of the wrong kind makes sherpa-onnx exit the process, which would also stop
+    captions.
+    """
     stamps = frozenset((file, file.stat().st_ctime_ns) for file in folder.iterdir())
     if refusal := _refusal(folder, stamps):
         raise Unusable(f"sherpa-onnx does not take {folder.name}: {refusal}")
@@ -76,7 +79,7 @@ def _refusal(folder: Path, _stamps: object) -> str:
 
 
 class Remote:
-    """Whatever speaks `/v1/audio/transcriptions`. It says nothing of how sure it is."""
+    """Client for a `/v1/audio/transcriptions` server. It gives no confidence scores."""
 
     def __init__(self, server: Server) -> None:
         self._server, self.name = server, server.model

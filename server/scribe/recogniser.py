@@ -1,4 +1,4 @@
-"""What every recogniser is given and gives."""
+"""The speech recogniser interface, with helpers for audio levels and tokens."""
 
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple, Protocol
@@ -34,13 +34,13 @@ def level(sound: Samples) -> float:
 
 
 def levelled(sound: Samples, usual: float) -> Samples:
-    """Of a speaker whose level is `usual`, as loud as speech should be."""
+    """Scale the audio of a speaker whose RMS level is `usual` to the target speech level."""
     gain = min(MOST_GAIN, SPEECH_LEVEL / max(usual, 1.0))
     return np.asarray(np.clip(sound * gain, -32767, 32767), np.float32)
 
 
 def joined(pieces: Iterable[tuple[str, float]]) -> list[Syllable]:
-    """Pieces with their probabilities: a syllable is as sure as its weakest."""
+    """Join tokens into syllables. A syllable's confidence is that of its weakest token."""
     found: list[tuple[str, float]] = []
     for piece, sure in pieces:
         if piece.startswith(BEGINS) or not found:

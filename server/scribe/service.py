@@ -1,7 +1,7 @@
-"""The scribe's process: one thread asks for jobs, one writes transcripts, one captions.
+"""The transcription service: one thread each for polling, transcripts and captions.
 
-It keeps nothing, so that it may be ended at any moment. Without a session it loads no model, and
-not even what computes with one.
+It is stateless, so it can be stopped at any time. Without a session it loads neither a
+model nor the inference libraries.
 """
 
 import threading
@@ -50,7 +50,10 @@ class _Trouble(NamedTuple):
 
 
 class Scribe:
-    """`ask`, `write` and `caption` each do a little, and give the seconds until their next turn."""
+    """Runs the loops `poll_jobs`, `transcribe` and `caption`.
+
+    Each call does a little work and returns the seconds until it should run again.
+    """
 
     def __init__(
         self, recordings: Path, application: Application, ears: Ears, busy: Callable[[], bool]
@@ -138,7 +141,7 @@ class Scribe:
 
     @contextmanager
     def _trying(self, work: str, session: str) -> Iterator[None]:
-        """One session's trouble holds up no other, and is logged once."""
+        """Catch and count a session's failure so that it blocks no other; log it once."""
         try:
             yield
         except Exception as error:

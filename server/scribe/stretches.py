@@ -1,6 +1,6 @@
-"""Where in a microphone's sound somebody may speak, and where to cut between utterances. Pure.
+"""Voice activity detection (VAD): finds speech and splits it into utterances. Pure.
 
-It errs towards listening: noise gives no text, but what is passed over here is lost.
+It errs towards speech, since noise yields no text but skipped speech is lost.
 """
 
 from collections.abc import Iterator
@@ -18,7 +18,7 @@ BELOW_SPEECH = 0.02  # of the loudest: the breath and the rustle of who speaks
 
 
 def stretches(sound: Samples) -> list[tuple[int, int]]:
-    """From which sample to which; they do not overlap."""
+    """Return the non-overlapping sample ranges that may contain speech."""
     frames = sound[: len(sound) // FRAME * FRAME].reshape(-1, FRAME)
     if len(frames) < SHORTEST:
         return []
@@ -36,7 +36,7 @@ def stretches(sound: Samples) -> list[tuple[int, int]]:
 
 
 def _cut(levels: Samples, start: int, end: int) -> Iterator[tuple[int, int]]:
-    """Who never pauses is cut where they are quietest."""
+    """Split overlong speech at its quietest points."""
     while end - start > LONGEST:
         earliest = start + LONGEST // 3
         quietest = earliest + int(levels[earliest : start + LONGEST - PAUSE].argmin())

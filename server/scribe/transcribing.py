@@ -1,4 +1,4 @@
-"""A track's finished segments become utterances, a minute at most at a time."""
+"""Transcribes a track's finished segments in batches of at most a minute."""
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
@@ -36,7 +36,7 @@ def step(
     load: Callable[[Record], bytes],
     recogniser: Callable[[], Recogniser],
 ) -> Step:
-    """Goes on from `place` in one track. Neither a file nor the model is asked for without need."""
+    """Transcribe one track from `place` on, loading audio and the model only if needed."""
     left = [one for one in segments if one["index"] >= place[0]]
     wanted = [one for one in left if _worth_hearing(one, job.spans)]
     if not wanted:

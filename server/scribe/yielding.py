@@ -1,4 +1,4 @@
-"""Media and votes come first: when the scribe waits."""
+"""CPU load check that pauses transcription, so that media and votes have priority."""
 
 import os
 import time

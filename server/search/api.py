@@ -1,4 +1,4 @@
-"""The one search, for officers and for a cell's own people."""
+"""HTTP handler of the full-text search, for officers and for a cell's own members."""
 
 from server.http.call import Call
 from server.http.errors import BadInput
@@ -12,7 +12,7 @@ PAGE = 20
 
 
 async def search(call: Call) -> SearchHits:
-    """Nothing is shown before the search stands in the record of each session that it shows."""
+    """Searches, and writes an audit entry for each session shown before it responds."""
     body: SearchBody = call.body
     phrases = wanted(body.text)
     if not phrases:

@@ -1,11 +1,12 @@
-"""Words as the index knows them. Pure.
+"""Tokenisation and diacritic folding for the full-text index and its queries. Pure.
 
-A word typed without marks finds all its forms, đ among those of d; typed with marks it finds that
-form alone, wherever the tone was put (hoà, hòa) and with either i (kỷ, kỉ). A number is a word by
-itself, without its zeros in front and the stops between its thousands.
+A word typed without diacritics matches all its forms, with đ among those of d. Typed
+with diacritics it matches that form alone, wherever the tone mark was put (hoà, hòa)
+and with either i (kỷ, kỉ). A number is a token by itself, without leading zeros and
+thousands separators.
 
-Terms are ASCII letters and digits, so that every database parts them alike whatever its locale,
-and nothing typed is ever query syntax.
+Terms are ASCII letters and digits, so that every database tokenises them alike in any
+locale, and user input is never query syntax.
 """
 
 import re
@@ -59,7 +60,7 @@ def indexed(text: str) -> str:
 
 
 def wanted(typed: str) -> list[Phrase]:
-    """What a passage must all have: each word, and what stands in quotes in that order."""
+    """The phrases that a passage must all contain: single words and quoted sequences."""
     found: list[Phrase] = [(written,) for _, written in _all_terms(typed)]
     for quoted in _QUOTES.split(typed)[1::2]:
         found.append(tuple(bare for bare, _ in _all_terms(quoted)))

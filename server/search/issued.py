@@ -1,4 +1,4 @@
-"""What secretaries wrote into issued documents, as passages."""
+"""Indexes the text that secretaries wrote into issued documents."""
 
 from server.issuing.kinds import FOR_MEMBERS, title_of
 from server.issuing.record import Record

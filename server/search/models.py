@@ -1,4 +1,4 @@
-"""A search, and what it found."""
+"""Request and response models of the search."""
 
 from datetime import datetime
 

@@ -1,4 +1,4 @@
-"""What can be found: a few sentences of a session, with their moment."""
+"""The unit of the search index: a few sentences of a session, with their time."""
 
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""The passages of an ended session's log. Pure."""
+"""Extracts the searchable passages from an ended session's log. Pure."""
 
 from collections.abc import Iterator, Sequence
 

@@ -1,4 +1,4 @@
-"""Whether the nightly backup will find what it needs, as the user that makes it."""
+"""Checks that the nightly backup has what it needs, as the user that runs it."""
 
 import os
 import shlex

@@ -1,4 +1,4 @@
-"""What is wrong with a certificate, before any browser has to say it."""
+"""Validates a TLS certificate, to find faults before a browser does."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -53,7 +53,7 @@ def faults(certificate: x509.Certificate, host: str, now: datetime) -> Iterator[
 
 
 def words(certificate: x509.Certificate, host: str) -> dict[str, str]:
-    """What the sentences about its faults name."""
+    """The parameters for the messages about a certificate's faults."""
     return {"host": host, "names": names_of(certificate), "until": last_day(certificate)}
 
 

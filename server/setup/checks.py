@@ -1,4 +1,7 @@
-"""What `chibo setup` and `chibo check` look at: a sentence each, a fault's with the next step."""
+"""The checks of `chibo setup` and `chibo check`.
+
+Each gives one sentence, and a fault includes the next step.
+"""
 
 import asyncio
 import ssl
@@ -36,7 +39,7 @@ OF_MACHINE = ("disk_full", "disk_low", "certificate_")
 
 
 def of_machine(config: Config) -> Iterator[Finding]:
-    """Before the server runs, and while it does."""
+    """The checks that apply both before the server starts and while it runs."""
     yield _name(config)
     user = machine.service_user(config.data_dir)
     for one in met(config):
@@ -133,7 +136,7 @@ def _lasts(free: int) -> str:
 
 
 def of_ports(plan: Plan) -> Iterator[Finding]:
-    """Only while the server does not run: its own ports are taken then."""
+    """Checks that the ports are free. Call it only while the server is stopped."""
     for why, sentence in port_troubles([plan]).items():
         if why not in FORBIDDEN or not machine.has_service():  # which may open them
             yield Finding(FAULT, sentence)

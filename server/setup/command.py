@@ -1,4 +1,4 @@
-"""`chibo setup` and `chibo check`."""
+"""The commands `chibo setup` and `chibo check`."""
 
 import argparse
 import os
@@ -69,7 +69,7 @@ def set_up(options: argparse.Namespace) -> int:
 
 
 def looked_at(config: Config) -> Iterator[Finding]:
-    """What needs no running server."""
+    """The checks that need no running server."""
     yield from checks.of_machine(config)
     yield from backups.of_backups(config)
     yield from messages.of_mail_server(config)
@@ -118,7 +118,7 @@ def make_folder(folder: Path, user: str, *, readable: bool = False) -> None:
 
 
 def told(findings: Iterable[Finding]) -> bool:
-    """Prints them as they come; whether none is a fault."""
+    """Prints the results as they arrive. True if none is a fault."""
     well = True
     for finding in findings:
         print(finding, flush=True)

@@ -1,7 +1,7 @@
-"""The settings file: `NAME=value` lines, as systemd reads an EnvironmentFile (systemd.exec(5)).
+"""Reads and edits the settings file, a systemd EnvironmentFile (systemd.exec(5)).
 
-Whoever edits it may use any editor on any system. What such editors add is passed over; what could
-be meant in two ways is refused with its line.
+It holds `NAME=value` lines and may be edited with any editor on any system. What
+editors add is ignored. An ambiguous line is refused with its line number.
 """
 
 import codecs

@@ -1,4 +1,4 @@
-"""One thing that `chibo setup` or `chibo check` has found, as it is printed."""
+"""The result of one check of `chibo setup` or `chibo check`, as it is printed."""
 
 from dataclasses import dataclass
 

@@ -1,7 +1,7 @@
-"""A test client that joins a room of the media server and listens whether it hears itself.
+"""Echo test: a client joins a room of the media server and receives its own audio.
 
-It is what the recorder is, and what a member's phone is: a participant among others. Two of it
-come, since nobody is sent their own sound.
+It joins as an ordinary participant, like the recorder or a member's phone. It uses two
+connections, because no participant is sent its own audio.
 """
 
 import asyncio
@@ -35,14 +35,17 @@ AUDIBLE = 30  # -dBov: an engine may keep silence to itself
 
 @dataclass(frozen=True, slots=True)
 class Heard:
-    """It works; `url` is the address that was used, `instead_of` why not the one for browsers."""
+    """A successful test.
+
+    `url` is the address used. `instead_of` says why the public one was not.
+    """
 
     url: str = ""
     instead_of: str = ""
 
 
 async def until_heard(config: Config) -> None:
-    """Tries until it works; prints that, and before it each new reason why it does not."""
+    """Retries the test until it succeeds. Prints each new failure, then the success."""
     said = ""
     while True:
         try:

@@ -1,4 +1,4 @@
-"""What setup and checks ask of this machine."""
+"""Queries about the host for setup and checks: users, permissions, DNS and clock."""
 
 import ctypes
 import os
@@ -90,7 +90,7 @@ def leads_here(addresses: list[str]) -> bool:
 
 
 def clock_is_kept() -> bool:
-    """Whether something sets this machine's clock by others'. Unknown outside Linux: yes."""
+    """Whether the clock is synchronised, e.g. by NTP. Assumed outside Linux."""
     if not sys.platform.startswith("linux"):
         return True
     request = ctypes.create_string_buffer(1024)  # larger than struct timex; zeros only ask

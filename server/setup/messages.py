@@ -1,4 +1,4 @@
-"""Whether messages can go out, by the same senders that summonses and alarms use."""
+"""Checks that messages can be sent, with the senders that summonses and alerts use."""
 
 from collections.abc import Iterator
 from functools import partial

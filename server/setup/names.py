@@ -1,5 +1,4 @@
-"""The names of all settings. `docs/settings.md` says what each is for; a test holds the two and the
-source together."""
+"""The names of all settings. A test keeps them in step with the docs and the source."""
 
 from difflib import get_close_matches
 

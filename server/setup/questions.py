@@ -1,6 +1,7 @@
-"""What `chibo setup` asks, in this order. Each answer is checked as it is given.
+"""The questions of `chibo setup`, in order. Each answer is validated at once.
 
-Settings go in and come out as in the file; nothing is written here.
+Settings are passed in and out in the form of the settings file. Nothing is written
+here.
 """
 
 import os

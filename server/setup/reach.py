@@ -1,4 +1,4 @@
-"""Why an address of this installation cannot be used, in one sentence with the next step."""
+"""Diagnoses why an address of this installation is unreachable, with the next step."""
 
 import errno
 import socket

@@ -1,4 +1,4 @@
-"""What the installation's database knows and `/readyz` does not say, or cannot while it is down."""
+"""Reads status from the database that `/readyz` omits, or cannot give while down."""
 
 import os
 from contextlib import closing
@@ -23,7 +23,10 @@ class Remembered:
 
 
 def remembered(config: Config) -> Remembered:
-    """Nothing where the database is not there yet, too old or away. Makes and changes nothing."""
+    """The stored status; empty if the database is missing, too old or unreachable.
+
+    Creates and changes nothing.
+    """
     try:
         return within(ANSWERS, partial(_read, config))
     except Exception:  # the start says which of these it is

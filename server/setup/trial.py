@@ -1,4 +1,7 @@
-"""`chibo check --send`: one test message to each who is named. Nothing is noted or repeated."""
+"""Test messages (`chibo check --send`): one to each recipient named.
+
+They are neither recorded nor retried.
+"""
 
 import ssl
 from collections.abc import Iterable, Iterator

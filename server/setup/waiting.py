@@ -1,4 +1,4 @@
-"""Waits that end, also where a name server, a mail server or a disk never lets go."""
+"""Timeouts that hold even when a DNS server, a mail server or a disk blocks forever."""
 
 import asyncio
 import threading
@@ -11,7 +11,7 @@ T = TypeVar("T")
 
 
 class _LeftBehind(ThreadPoolExecutor):
-    """Threads that nobody waits for; a pool's would keep the command from ending."""
+    """An executor of daemon threads. A normal pool would keep the command from exiting."""
 
     def submit(self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
         future: Future[T] = Future()
@@ -33,7 +33,7 @@ def within(seconds: float, work: Callable[[], T]) -> T:
 
 
 def awaited(seconds: float, work: Awaitable[T]) -> T:
-    """Likewise, also where it waits for a thread."""
+    """Like `run_with_timeout` for an awaitable, even one that waits for a thread."""
 
     async def run() -> T:
         asyncio.get_running_loop().set_default_executor(_LeftBehind())

@@ -1,5 +1,8 @@
-"""Signs and checks in a process of its own: neither an uploaded file nor a token's library can
-take a running session down. All raise Unsound, and wait: call them through `in_turn`."""
+"""Runs PDF signing and verification in a subprocess.
+
+Thus neither an uploaded file nor a PKCS#11 library can crash a running session. All
+functions block and may raise SignatureFault: call them through `signing_queue`.
+"""
 
 import json
 import os

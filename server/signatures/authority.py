@@ -1,7 +1,10 @@
-"""The installation's own certificate authority, for people without a token and sites without a
-time-stamping service. Its keys follow from the master key, so there is nothing more to back up.
+"""The installation's own certificate authority (CA) and time-stamping key.
 
-Whoever runs the server holds it: what rests on it is always shown as not independent.
+It serves people without a token and sites without a time-stamping service. Its keys are
+derived from the master key, so there is nothing more to back up.
+
+Whoever runs the server controls it, so whatever relies on it is always shown as not
+independent.
 """
 
 from datetime import UTC, datetime, timedelta
@@ -27,7 +30,7 @@ class Authority:
 
     @property
     def certificate(self) -> bytes:
-        """The same bytes each time."""
+        """The root certificate; its bytes are deterministic."""
         return self._certify(self._name, self._key, 1, ALWAYS, x509.BasicConstraints(True, 0))
 
     def personal(self, name: str, now: datetime) -> Key:

@@ -1,5 +1,9 @@
-"""Checks a signed file: unchanged, by the right people in their order, each with a certificate
-that was good when a time stamp saw the signature, and each stamp renewed before it ran out."""
+"""Validates the signatures of a PDF.
+
+The file must be unchanged and signed by the right people in the right order. Each
+certificate must have been valid when the signature was time-stamped, and each time
+stamp must have been renewed before it expired.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""What signs: a key in memory, or one that stays in a PKCS#11 token."""
+"""PDF signers for a key in memory and for a key in a PKCS#11 token."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,4 +1,4 @@
-"""A person's key on the server, which only their password opens."""
+"""A person's signing key on the server, encrypted with their password."""
 
 import secrets
 from contextlib import suppress
@@ -23,8 +23,11 @@ NONCE = bytes(12)
 
 
 async def key_of(services: CoreServices, actor: Actor, name: str, password: str) -> Key:
-    """`password` was found to be theirs. A key that it does not open, because it was changed or
-    reset, gives way to a new one, as does one that ends or bears another name."""
+    """Decrypts the person's key, or creates one. The caller has verified `password`.
+
+    The key is replaced if the password does not decrypt it (after a change or reset), if it
+    is about to expire, or if it bears another name.
+    """
     account_id, keys = actor.account_id or "", services.keys
     row, context = await services.database.read(store.key_of, account_id), f"signing/{account_id}"
     if row is not None and _serves(row["certificate"], name, actor.now):

@@ -1,4 +1,4 @@
-"""Where on the last page each person signs, and the mark that shows there."""
+"""The position and appearance of each visible signature on a PDF's last page."""
 
 from datetime import datetime
 

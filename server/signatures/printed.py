@@ -1,8 +1,8 @@
-"""The text that a PDF shows to the eye, and where.
+"""Extracts the visible text of a PDF, with its positions.
 
-What a PDF says its text is proves nothing: letters may be white, covered, or drawn by a face whose
-3 looks like an 8, and words may be a picture. So each letter is drawn again at its place in our own
-face, and the page must look like that drawing.
+A PDF's text layer proves nothing: letters may be white, covered, or set in a font whose
+3 looks like an 8, and words may be an image. So each letter is rendered again at its
+position in our own font, and the page must match that rendering.
 """
 
 import ctypes

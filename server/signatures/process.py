@@ -1,4 +1,8 @@
-"""The signing process: one task from its input, one line of JSON and the file to its output."""
+"""Entry point of the signing subprocess.
+
+It reads one task from standard input, and writes one line of JSON and the file to
+standard output.
+"""
 
 import asyncio
 import json

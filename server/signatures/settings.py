@@ -1,4 +1,4 @@
-"""Whose certificates count here, who tells the time, and where tokens are found."""
+"""Settings for signing: trust folder, time-stamping authority and PKCS#11 library."""
 
 import re
 from collections.abc import Mapping

@@ -1,5 +1,8 @@
-"""Adds a signature to a file, and makes it last (PAdES B-LTA). However it was made, here or by
-the signer's own program, it passes the same checks."""
+"""Signs a PDF and adds the data for long-term validation (PAdES B-LTA).
+
+A signature passes the same checks whether it was made here or by the signer's own
+program.
+"""
 
 import secrets
 from io import BytesIO
@@ -51,8 +54,10 @@ async def sign(
 
 
 async def preserve(pdf: bytes, expected: Expected, stamping: Stamping, turn: int | None) -> Checked:
-    """Puts in what a later check needs, and a time stamp over all of it. The signature of that
-    `turn` is the new one and must be good now; without one, the stamp is renewed. Raises Unsound.
+    """Embeds the validation data and adds a time stamp over the whole file.
+
+    The signature at index `turn` is the new one and must be valid now; with None, only the
+    time stamp is renewed. Raises SignatureFault.
     """
     trust, stamper, paths = Trust(expected), Stamper(stamping, expected.now), []
     trust.lists.append(crl.CertificateList.load(stamping.revocations))

@@ -1,4 +1,4 @@
-"""Time stamps by RFC 3161: from the authority of the settings, or by the installation itself."""
+"""RFC 3161 time stamps, from the configured authority (TSA) or from the installation."""
 
 import asyncio
 import secrets

@@ -1,4 +1,4 @@
-"""What is asked of the signing process and what it answers. Certificates and keys are DER."""
+"""Request and result types of the signing subprocess. Certificates and keys are DER."""
 
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -21,7 +21,7 @@ UNDECIDED = (
 
 
 class Unsound(Exception):
-    """Why a file is not signed, or not believed; the sentence is `signatures.fault.<code>`."""
+    """Why signing or validation failed; the message is `signatures.fault.<code>`."""
 
     def __init__(self, code: str, **params: str) -> None:
         super().__init__(code)
@@ -42,7 +42,10 @@ class Signer:
 
 @dataclass(frozen=True, slots=True)
 class Expected:
-    """What a file is held against: its first `unsigned_size` bytes are the document as issued."""
+    """What a file is validated against.
+
+    Its first `unsigned_size` bytes are the document as issued.
+    """
 
     unsigned_size: int
     signers: tuple[Signer, ...]
@@ -65,7 +68,7 @@ class Token:
 
 @dataclass(frozen=True, slots=True)
 class Stamping:
-    """By the authority at `url`, or else with our own key."""
+    """The source of time stamps: the authority at `url`, or else our own key."""
 
     url: str = field(repr=False)
     key: Key

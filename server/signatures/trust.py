@@ -1,6 +1,7 @@
-"""Whether a certificate was good at a moment, by the trust folder and by what the file carries.
+"""Certificate path validation and revocation checks at a given time.
 
-Nothing is ever fetched: addresses in a certificate are a stranger's words.
+They use only the trust folder and the data embedded in the file. Nothing is ever
+fetched, because URLs in a certificate are untrusted input.
 """
 
 import re
@@ -43,8 +44,10 @@ class Trust:
     async def path(
         self, certificate: x509.Certificate, at: datetime, listed: bool = True
     ) -> tuple[ValidationPath, bool]:
-        """Its way to a root, and whether that is one of the folder's. `listed`: there must be a
-        revocation list of that time. Raises Unsound."""
+        """The certificate's path to a root, and whether that root is in the trust folder.
+
+        With `listed`, a revocation list for that time is required. Raises SignatureFault.
+        """
         name, issuer = name_of(certificate.subject), name_of(certificate.issuer)
         for roots in (self._roots, self._own):
             try:

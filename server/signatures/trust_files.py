@@ -1,4 +1,7 @@
-"""Reads the trust folder, in the forms in which authorities publish and Windows saves them."""
+"""Reads the certificates and revocation lists (CRLs) in the trust folder.
+
+It accepts the formats in which authorities publish them and Windows saves them.
+"""
 
 import base64
 import codecs

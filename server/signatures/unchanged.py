@@ -1,7 +1,7 @@
-"""Whether all that was appended to a document is signatures, and none of them hides its text.
+"""Checks that a PDF's incremental updates add only signatures that hide no text.
 
-pyHanko judges what follows a signature. What comes with the first one is covered by it, and so
-valid in its eyes even if it is another page.
+pyHanko checks what follows a signature. Changes that come with the first signature are
+covered by it, so pyHanko accepts them even if they are another page.
 """
 
 from collections.abc import Collection

@@ -1,4 +1,4 @@
-"""Who a caller is, and how they stand to a cell, a session, a member."""
+"""Queries for authorisation: a caller's sign-in, roles and relation to a resource."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -59,7 +59,7 @@ _SHUTTING_OUT = (
 
 @dataclass(frozen=True, slots=True)
 class Standing:
-    """How an account stands to one session."""
+    """An account's relation to one session."""
 
     cell_id: str
     stage: str
@@ -107,16 +107,22 @@ def cell_of_member(conn: Connection, member_id: str) -> str | None:
 
 
 def keeps_account(conn: Connection, member_id: str) -> bool:
-    """Whether this member's cell answers for their account: they stay in it, and it was the first
-    of those they are in to enter them. Any cell may enter anybody whose name and phone it knows."""
+    """Whether this member's cell manages their account.
+
+    That is the first of their current cells to have added them: any cell may add anybody
+    whose name and phone it knows.
+    """
     of = conn.execute(select(member.c.account_id).where(member.c.id == member_id)).scalar()
     first = _keeping(conn, of) if of is not None else None
     return first is not None and first.id == member_id
 
 
 def answers_for(conn: Connection, giver: str, account_id: str) -> bool:
-    """Whether a leader alone may open or rename this account: it is their own, or one that their
-    cell keeps and that holds nothing they could not do themselves."""
+    """Whether a leader alone may give access to this account or rename it.
+
+    It must be their own, or one that their cell manages and that has no role beyond their
+    own rights.
+    """
     if giver == account_id:
         return True
     kept = _keeping(conn, account_id)
@@ -155,7 +161,7 @@ def removed_from(conn: Connection, session_ids: Iterable[str], account_id: str) 
 
 
 def shut_out(conn: Connection, session_id: str, person: str) -> str:
-    """Why this person may not come in: removed, which stays, or barred by their standing."""
+    """The refusal code if the person was removed (final) or is barred, else ""."""
     told = conn.execute(_SHUTTING_OUT, {"session": session_id})
     about = {kind: body for kind, body in told if f'"person":"{person}"' in body}
     if REMOVED in about:

@@ -1,4 +1,4 @@
-"""Lines of the access records: added to, never changed."""
+"""Queries for the access log, which is append-only."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -12,7 +12,7 @@ from server.store.tables import account
 
 
 class Taken(Exception):
-    """Another process wrote the same line at the same time."""
+    """Another process wrote the same entry concurrently."""
 
 
 def last(conn: Connection, session_id: str) -> Line | None:

@@ -1,4 +1,4 @@
-"""Accounts, one-time links, resets by two people, and notices to a person."""
+"""Queries for accounts, one-time links, two-person resets and notices."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime

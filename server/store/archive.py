@@ -1,4 +1,4 @@
-"""The sessions an installation keeps, its own and those received, and what was done to them."""
+"""Queries for the archive: own and received sessions, fixity checks and filings."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress

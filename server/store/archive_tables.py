@@ -1,4 +1,4 @@
-"""The tables of where a session's papers were carried, and of how what is kept was last found."""
+"""Tables of the archive: filings, fixity checks, stored files and disposals."""
 
 from sqlalchemy import JSON, Boolean, Column, Integer, Table
 

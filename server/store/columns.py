@@ -1,4 +1,4 @@
-"""What the tables are written in: names of constraints, times with a zone, the usual columns."""
+"""Building blocks for tables: constraint names, UTC times and common columns."""
 
 from datetime import UTC, datetime
 from typing import Any

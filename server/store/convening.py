@@ -1,4 +1,4 @@
-"""Drafts, agenda, documents, read marks and summons."""
+"""Queries for convening: drafts, agenda, documents, read marks and summonses."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
@@ -23,7 +23,7 @@ def session_by_id(conn: Connection, session_id: str) -> Line | None:
 
 
 def lock_hours(conn: Connection) -> None:
-    """Others who take an hour wait for this transaction, and then see it. SQLite has one writer."""
+    """Serialises scheduling until this transaction ends. SQLite has only one writer."""
     if conn.dialect.name == "postgresql":
         conn.execute(select(func.pg_advisory_xact_lock(func.hashtext("hours"))))
 

@@ -1,4 +1,4 @@
-"""What there is how many of, for the metrics page."""
+"""Counting queries for the metrics."""
 
 from datetime import datetime
 

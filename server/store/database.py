@@ -1,4 +1,7 @@
-"""One database, SQLite or PostgreSQL: short synchronous transactions run off the event loop."""
+"""Database access for SQLite and PostgreSQL.
+
+Transactions are short and synchronous, and run in threads off the event loop.
+"""
 
 import asyncio
 import sqlite3
@@ -57,8 +60,11 @@ class Database:
     async def read_in_turn(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
     ) -> T:
-        """`read` for what hundreds begin in the same second. They queue here, so that work which
-        has begun, and the recorder's statements, do not wait behind all of them at every step."""
+        """Like `read`, with limited concurrency, for reads that hundreds start at once.
+
+        They queue here, so that work in progress and the recorder's statements do not wait
+        behind all of them at every step.
+        """
         async with self._turns:
             return await self.read(f, *args, **kwargs)
 
@@ -78,16 +84,17 @@ class Database:
     def write_now(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
     ) -> T:
-        """`write` for a thread that may wait."""
+        """Like `write`, but blocks the calling thread."""
         with self.telling(writing=True), self._writing.begin() as conn:
             return f(conn, *args, **kwargs)
 
     @contextmanager
     def telling(self, writing: bool) -> Iterator[None]:
-        """Turns a database that is away, or a full disk, into Unavailable, and keeps `trouble`; and
-        what PostgreSQL cannot hold, such as text with a NUL, into BadInput.
+        """Translates database errors into refusals, and updates `trouble`.
 
-        Reading may go on while nothing can be written, so a reading clears only its own fault.
+        An unreachable database or a full disk raises Unavailable. A value that cannot be
+        stored, such as text with a NUL on PostgreSQL, raises BadInput. Reads may succeed while
+        writes fail, so a read does not clear a full disk.
         """
         try:
             yield
@@ -112,7 +119,7 @@ class Database:
 
 
 def trouble_of(error: Exception) -> str | None:
-    """The refusal's code if the fault is the database's and may pass; None for one of ours."""
+    """The refusal code for a transient database error, or None for a bug of ours."""
     original = getattr(error, "orig", None)
     if isinstance(original, sqlite3.Error):
         name = getattr(original, "sqlite_errorname", "")

@@ -1,7 +1,7 @@
-"""The tables of the desk: figures and passages of ended sessions, and dispatches.
+"""Tables for session summaries, search passages, petitions and dispatches.
 
-Figures and passages are derived from logs and can be made again. The full-text index over
-`passage.words` is each database's own, and stands in the migration alone.
+Summaries and passages are derived from logs and can be rebuilt. The full-text index on
+`passage.words` is specific to each database and is defined only in the migration.
 """
 
 from sqlalchemy import JSON, Boolean, Column, Index, Integer, Table

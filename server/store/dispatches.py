@@ -1,4 +1,4 @@
-"""Dispatches and their replies, as signed: added to, never changed."""
+"""Queries for signed dispatches and their replies, which are append-only."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime

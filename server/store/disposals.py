@@ -1,4 +1,4 @@
-"""Holds on a session's papers and lesser documents, and their destruction."""
+"""Queries for holds on, and destruction of, attachments and lesser documents."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress

@@ -1,4 +1,4 @@
-"""The append-only log of each session, and the head kept beside it."""
+"""The event store: each session's append-only log and its head."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
@@ -15,7 +15,7 @@ _HEAD = select(session.c.head_seq, session.c.head_hash).where(session.c.id == bi
 
 
 class HeadMoved(Exception):
-    """Somebody appended first: read on, decide again."""
+    """Another writer appended first. Read the new entries and decide again."""
 
 
 def head(conn: Connection, session_id: str) -> tuple[int, str] | None:

@@ -1,4 +1,4 @@
-"""Second factors and their counters; a code is used by moving the counter past it, once."""
+"""Queries for second factors. Advancing its counter makes a code single-use."""
 
 from collections.abc import Sequence
 from datetime import datetime

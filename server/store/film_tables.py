@@ -1,4 +1,4 @@
-"""The table of films that were asked for."""
+"""The table of requested video exports."""
 
 from sqlalchemy import JSON, Column, Integer, Table
 

@@ -1,4 +1,4 @@
-"""How far each film is."""
+"""Queries for the progress of video exports."""
 
 from collections.abc import Mapping
 from contextlib import suppress

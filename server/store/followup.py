@@ -1,4 +1,7 @@
-"""What follows from sessions is read from their logs and summaries; it has no table of its own."""
+"""Queries for the follow-up of sessions.
+
+It is read from their logs and summaries and has no table of its own.
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""The upper committee's own copies of recordings: which files it wants, and which it has."""
+"""Queries for the upper committee's copies of recordings: files wanted and stored."""
 
 from collections.abc import Collection, Sequence
 from contextlib import suppress

@@ -1,4 +1,4 @@
-"""The cell's recordings on their way to the upper committee: where each stands."""
+"""Queries for the transfer of the cell's recordings to the upper committee."""
 
 from collections.abc import Collection, Sequence
 from datetime import datetime
@@ -49,7 +49,7 @@ def due(conn: Connection, now: datetime) -> RowMapping | None:
 
 
 def offered(conn: Connection, session_id: str, files: int, size: int, now: datetime) -> None:
-    """So much is left; nothing: it is handed over."""
+    """Records the files and bytes that remain. With none left, the transfer is done."""
     left = {"files_left": files, "bytes_left": size, "changed_at": now}
     _change(
         conn, session_id, **left, **({} if files else {"state": "done", "attempts": 0, "error": ""})
@@ -57,7 +57,7 @@ def offered(conn: Connection, session_id: str, files: int, size: int, now: datet
 
 
 def went_on(conn: Connection, session_id: str) -> None:
-    """A file was taken: what was in the way is gone."""
+    """Records that a file was accepted, which clears the last error."""
     _change(conn, session_id, attempts=0, error="")
 
 

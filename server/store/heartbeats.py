@@ -1,4 +1,4 @@
-"""Which processes are alive: each renews a lease of its own."""
+"""Process heartbeats: each running process renews a lease of its own."""
 
 from datetime import datetime, timedelta
 

@@ -1,4 +1,4 @@
-"""What a committee holds of a cell's reports, and what the cell has its signature for."""
+"""Queries to reconcile the reports a committee holds with the receipts a cell has."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any

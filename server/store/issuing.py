@@ -1,4 +1,4 @@
-"""Drafts, issued versions, personal keys and reminders to sign."""
+"""Queries for issued documents: drafts, versions, personal keys and reminders."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime

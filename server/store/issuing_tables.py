@@ -1,4 +1,4 @@
-"""The tables of documents that cells issue and sign, and of files that arrive in pieces."""
+"""Tables of documents that cells issue and sign, and of files received in chunks."""
 
 from sqlalchemy import JSON, Column, Index, Integer, LargeBinary, Table
 

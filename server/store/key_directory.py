@@ -1,4 +1,4 @@
-"""Device keys as the cells told them: added to, never changed."""
+"""Queries for the device keys that cells reported, which are append-only."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any

@@ -1,4 +1,4 @@
-"""Which process does a thing: leases that run out by the database's clock, not by ours."""
+"""Leases for leader election. They expire by the database's clock, not a process's."""
 
 from datetime import timedelta
 
@@ -10,10 +10,11 @@ from server.store.tables import job_lease
 
 
 def take(conn: Connection, name: str, holder: str, seconds: int, seat: str = "") -> bool:
-    """Takes or renews a lease; False while another process holds it.
+    """Acquires or renews a lease. False while another process holds it.
 
-    `seat` is a word that at most one living process has, since a supervisor starts its successor
-    there only when it is dead. A holder `<seat>/…` is therefore oneself or gone.
+    `seat` is a supervisor's slot id. At most one live process has it, because a successor
+    starts only after its predecessor died. So a holder `<seat>/…` is this process or a dead
+    one.
     """
     now = database_now(conn)
     expires_at = now + timedelta(seconds=seconds)
@@ -49,7 +50,7 @@ def held(conn: Connection, prefix: str, lasting: int = 0) -> dict[str, str]:
 
 
 def is_held(conn: Connection, name: str) -> bool:
-    """Whether some process does that thing now."""
+    """Whether any process holds the lease now."""
     now = database_now(conn)
     query = select(job_lease.c.name).where(job_lease.c.name == name, job_lease.c.expires_at > now)
     return conn.execute(query).first() is not None

@@ -1,4 +1,4 @@
-"""The outbox of messages to people."""
+"""Queries for the outbox of e-mail and SMS."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -49,7 +49,7 @@ def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
 
 
 def put_off(conn: Connection, way: str, now: datetime, until: datetime, error: str) -> None:
-    """All that is due by this way: nothing goes out by it for the moment."""
+    """Postpones every message that is due on this channel."""
     conn.execute(update(message).where(*_due(way, now)).values(next_try_at=until, error=error))
 
 
@@ -102,7 +102,7 @@ def went_to(conn: Connection, like: Line, email: str) -> bool:
 
 
 def hour_told(conn: Connection, like: Line) -> datetime | None:
-    """The session's hour as this person was last told it by this way."""
+    """The start time that this person was last sent on this channel."""
     query = select(message.c.starts_at).where(
         *(message.c[name] == like[name] for name in ("session_id", "member_id", "way")),
         message.c.state == "sent",

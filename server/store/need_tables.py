@@ -1,4 +1,4 @@
-"""The tables of who at the upper committee follows which cell, and who else may see it."""
+"""Tables for need to know: officers' assignments to cells, grants and purposes."""
 
 from sqlalchemy import Column, Date, Table
 

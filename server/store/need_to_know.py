@@ -1,4 +1,4 @@
-"""Which officer follows which cell, and what was asked for and granted beside that."""
+"""Queries for need to know: officers' assignments, access requests and grants."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
@@ -84,7 +84,10 @@ def sight(conn: Connection, account_id: str, today: date) -> Sight:
 
 
 def within(seen: Sight, table: Table) -> ColumnElement[bool]:
-    """`Sight.sees` as a condition on a table that names installation, cell and session."""
+    """`AccessScope.covers_session` as an SQL condition.
+
+    The table must have columns for installation, cell and session.
+    """
     closed = ["/".join(cell) for cell in seen.assigned if not seen.whole(cell)]
     cell = table.c.peer_id.concat("/").concat(table.c.cell_id)
     return cell.not_in(closed) | table.c.session_id.in_(seen.sessions)

@@ -1,4 +1,4 @@
-"""Nonces of signed requests from other installations."""
+"""Replay protection: the nonces of signed requests from other installations."""
 
 from datetime import datetime
 

@@ -1,4 +1,4 @@
-"""Word from other instances, over PostgreSQL, that a session's log has grown."""
+"""PostgreSQL LISTEN/NOTIFY between instances, for appends to a session's log."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
@@ -13,11 +13,11 @@ QUIET = 5.0  # seconds without a word, after which the line is tried: it may hav
 
 
 class NotHeard(Exception):
-    """The database took the wish to listen and tells nothing: a pooler, or a dead line."""
+    """LISTEN succeeded but nothing arrives: a connection pooler, or a dead connection."""
 
 
 def tell(conn: Connection, session_id: str, seq: int) -> None:
-    """Goes out when the transaction commits. SQLite has one instance and nobody to tell."""
+    """Notifies the listeners at commit. Does nothing on SQLite, which has one instance."""
     if conn.dialect.name == "postgresql":
         conn.execute(select(func.pg_notify(CHANNEL, f"{seq} {session_id}")))
 
@@ -25,13 +25,13 @@ def tell(conn: Connection, session_id: str, seq: int) -> None:
 async def grown(
     database: Database, listening: Callable[[], Awaitable[None]]
 ) -> AsyncIterator[tuple[str, int]]:
-    """Session and last seq after each growth, by whichever instance; never ends by itself.
+    """Yields the session id and last seq after each append by any instance, forever.
 
-    `listening` is awaited whenever the line has proved good: what grew before is to be read then.
-    Raises psycopg.Error when the connection is lost; NotHeard when a firewall has dropped it
-    without a word, or behind a pooler that gives each transaction another connection (PgBouncer's
-    transaction mode takes LISTEN and forgets it).
-    On SQLite it waits for ever.
+    `listening` is awaited whenever the connection has proved to work; earlier appends must
+    be read then. Raises psycopg.Error when the connection is lost. Raises ListenFailed when
+    a firewall dropped it silently, or behind a pooler that gives each transaction another
+    connection (PgBouncer's transaction mode accepts LISTEN and forgets it). On SQLite it
+    waits forever.
     """
     if database.sqlite:
         await asyncio.Event().wait()

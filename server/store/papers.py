@@ -1,4 +1,4 @@
-"""The papers of reported sessions: those that a cell has, and those that a committee received."""
+"""Queries for the attachments of reported sessions, at a cell and at a committee."""
 
 from collections.abc import Sequence
 from contextlib import suppress

@@ -1,4 +1,4 @@
-"""Pieces of files that other installations send."""
+"""Queries for the chunks of files that other installations upload."""
 
 from datetime import datetime
 
@@ -15,7 +15,7 @@ def places(conn: Connection, peer_id: str, sha256: str) -> list[int]:
 def put(
     conn: Connection, peer_id: str, sha256: str, place: int, data: bytes, now: datetime, most: int
 ) -> None:
-    """When that sender has `most` pieces here, its oldest file makes room."""
+    """Stores a chunk. If the sender has `most` chunks here, its oldest file is evicted."""
     theirs = select(piece.c.sha256).filter_by(peer_id=peer_id).order_by(piece.c.received_at)
     held = conn.execute(theirs).scalars().all()
     if len(held) >= most:

@@ -1,4 +1,4 @@
-"""The search index: FTS5 on SQLite, a text search vector on PostgreSQL."""
+"""The full-text search index: FTS5 on SQLite, a text search vector on PostgreSQL."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

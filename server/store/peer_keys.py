@@ -1,4 +1,4 @@
-"""The keys of other installations: the one that counts, those before it, and one proposed."""
+"""Queries for other installations' keys: current, former and proposed."""
 
 from collections.abc import Sequence
 from datetime import datetime

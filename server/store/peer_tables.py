@@ -1,4 +1,4 @@
-"""The tables of what passes between installations: keys, deliveries, what the committee follows."""
+"""Tables for exchanges between installations: keys, deliveries, followed sessions."""
 
 from sqlalchemy import (
     JSON,

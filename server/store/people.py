@@ -1,4 +1,4 @@
-"""Cells, members, roles, authorisations and the audit trail."""
+"""Queries for cells, members, roles, authorisations and the audit log."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime

@@ -1,6 +1,7 @@
-"""Leases of members' devices: renewed by the live socket, run out in the database's own time.
+"""Presence: leases of members' devices, and reminders for their owners.
 
-And what such a device is to tell its owner now."""
+The live socket renews a lease, and it expires by the database's clock.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -35,7 +36,11 @@ _REMINDED = select(reminder).where(reminder.c.session_id == bindparam("session")
 
 @dataclass(frozen=True, slots=True)
 class Lease:
-    """A device heard `age` ago. Line good, fair, poor or none; switches as the device tells."""
+    """A device last heard from `age` ago.
+
+    `line` is the connection quality: good, fair, poor or none. `microphone` and `camera`
+    are as the device reports them.
+    """
 
     session: str
     person: str

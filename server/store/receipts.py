@@ -1,5 +1,8 @@
-"""How receipts are named. A restored committee cannot know which numbers it gave after its
-backup, so from then on they bear the minute of the restore."""
+"""Receipt numbers.
+
+A committee restored from a backup cannot know which numbers it issued after that
+backup, so from then on its numbers include the minute of the restore.
+"""
 
 from datetime import datetime
 

@@ -1,4 +1,4 @@
-"""What this committee received of the cells' recordings itself: added to, never taken back."""
+"""Queries for the recording files that this committee received (append-only)."""
 
 from collections.abc import Sequence
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""Where each recording stands: begun with the first checkpoint, finished once."""
+"""Queries for a recording's state: begun at the first checkpoint, finished once."""
 
 from datetime import datetime
 

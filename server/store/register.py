@@ -1,4 +1,4 @@
-"""The register of document numbers of each cell, named by the year in which it was begun."""
+"""Each cell's register of document numbers, identified by the year it began."""
 
 from collections.abc import Sequence
 

@@ -1,4 +1,4 @@
-"""Sessions that the worker looks after, and the files rendered of each."""
+"""Queries for the worker: sessions to report or witness, and their rendered files."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""What bodies decided about rules: written once, taken back by another line, never changed."""
+"""Queries for rulings on rules. They are immutable: a withdrawal is another row."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date

@@ -1,4 +1,4 @@
-"""The schema's version: bring a database up to date, or refuse to work on an old one."""
+"""Schema migrations: upgrades a database, or refuses one of another version."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -41,7 +41,7 @@ def require_current(conn: Connection) -> None:
 
 @contextmanager
 def alone(database: Database) -> Iterator[None]:
-    """Other machines that would change the schema wait meanwhile. SQLite serves only one."""
+    """Holds the lock that serialises migrations between machines. SQLite needs none."""
     if database.sqlite:
         yield
         return

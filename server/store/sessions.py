@@ -1,4 +1,4 @@
-"""What the running session reads and keeps beside its log: device keys, pairing, checkpoints."""
+"""Queries for running sessions besides the log: device keys, pairing, checkpoints."""
 
 from collections.abc import Sequence
 from datetime import datetime

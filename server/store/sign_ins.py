@@ -1,4 +1,4 @@
-"""Sign-ins: one row per browser, its bearer token kept only as a hash."""
+"""Queries for sign-ins: one row per browser, with only the hash of its token."""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -57,13 +57,13 @@ def prove(conn: Connection, sign_in_id: str, now: datetime) -> None:
 
 
 def ask(conn: Connection, sign_in_id: str, challenge: str, until: datetime) -> None:
-    """A question for a passkey; it takes the place of an older one."""
+    """Stores a passkey challenge, replacing an earlier one."""
     values = {"challenge": challenge, "challenge_until": until}
     conn.execute(update(sign_in).where(sign_in.c.id == sign_in_id).values(**values))
 
 
 def asked(conn: Connection, sign_in_id: str, now: datetime) -> str | None:
-    """The question that waits for its answer: it can be answered once, also in a race."""
+    """Returns the pending challenge and consumes it: it is single-use, even in a race."""
     waits = (sign_in.c.id == sign_in_id) & (sign_in.c.challenge_until > now)
     challenge = conn.execute(select(sign_in.c.challenge).where(waits)).scalar()
     taken = conn.execute(

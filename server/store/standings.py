@@ -1,4 +1,4 @@
-"""What the permission of an open socket rests on, of many sign-ins in three queries."""
+"""Permission snapshots for open sockets, read for many sign-ins in three queries."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -13,10 +13,10 @@ Mark = tuple[object, ...]
 
 
 def marks(conn: Connection, sign_in_ids: Iterable[str], now: datetime) -> dict[str, Mark]:
-    """For each sign-in that lives: its token, its proofs, the account's roles and memberships.
+    """A snapshot of each active sign-in: token, factor times, roles and memberships.
 
-    Two marks that are alike mean that nothing was granted or taken between them; of what is
-    revoked, expired or disabled there is none.
+    Two equal snapshots mean that nothing was granted or revoked between them. A revoked,
+    expired or disabled sign-in has none.
     """
     ids, found = sorted(sign_in_ids), dict[str, Mark]()
     for start in range(0, len(ids), TOGETHER):

@@ -1,4 +1,4 @@
-"""The hash of each file in the blob store, and how the file was last found."""
+"""Queries for the blob inventory: each file's hash and its last fixity check."""
 
 from collections.abc import Collection, Sequence
 from contextlib import suppress

@@ -1,4 +1,4 @@
-"""Other installations: who they are, what is to be sent to them, what was heard from them."""
+"""Queries for other installations: peers, the outbox and what was received."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
@@ -37,7 +37,7 @@ A_YEAR = timedelta(days=365)
 
 
 class Taken(Exception):
-    """Another process wrote the same at the same time."""
+    """Another process wrote the same row concurrently."""
 
 
 # Each other installation, and the codes by which they come.

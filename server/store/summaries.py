@@ -1,4 +1,4 @@
-"""The figures kept of each ended session, and which sessions have none yet."""
+"""Queries for the summary figures of ended sessions, and sessions that lack them."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime

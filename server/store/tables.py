@@ -1,6 +1,7 @@
-"""The tables of an installation, those of its dealings with others apart (`peer_tables`).
+"""The main tables of an installation.
 
-Columns named `*_at` are UTC; ids are opaque text.
+Those for exchanges with other installations are defined separately. Columns named
+`*_at` are UTC; ids are opaque text.
 """
 
 from sqlalchemy import (

@@ -1,4 +1,7 @@
-"""Failed guesses per key, where a key is the hash of a source, or of a source and an account."""
+"""Queries for brute-force throttling: failed attempts per key.
+
+A key is the hash of a client address, or of an address and an account.
+"""
 
 from datetime import datetime
 

@@ -1,4 +1,4 @@
-"""Each session's sealed transcript and captions, and how far they have come."""
+"""Queries for each session's encrypted transcript and captions, and their progress."""
 
 from collections.abc import Sequence
 from contextlib import suppress

@@ -1,4 +1,4 @@
-"""What an installation remembers of its own upkeep, by name."""
+"""A key-value store for the installation's operational state."""
 
 from datetime import datetime
 from typing import Any
@@ -30,7 +30,7 @@ def get(conn: Connection, name: str) -> tuple[Any, datetime] | None:
 
 
 def note(conn: Connection, name: str, stands: bool, now: datetime) -> None:
-    """Something that stands or not; it keeps the time at which it began."""
+    """Sets or clears a flag. A flag that stays set keeps its start time."""
     if not stands:
         forget(conn, name)
     elif get(conn, name) is None:

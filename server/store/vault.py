@@ -1,4 +1,4 @@
-"""How each recording is kept: what the committee has, what was uploaded, holds, destruction."""
+"""Queries for recording retention: key escrow, uploads, holds and destruction."""
 
 import json
 from collections.abc import Collection, Sequence

@@ -1,4 +1,4 @@
-"""The table of how each recording is kept, at a cell's installation and at a committee's."""
+"""The table of recording retention, at a cell's installation and at a committee's."""
 
 from sqlalchemy import JSON, Column, Integer, Table
 

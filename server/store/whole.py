@@ -1,4 +1,4 @@
-"""Whether a database is whole: its pages, its references, and the chain of every session's log."""
+"""Database integrity check: pages, foreign keys and each session's hash chain."""
 
 from sqlalchemy import Connection, select
 from sqlalchemy.exc import DatabaseError

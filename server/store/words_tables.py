@@ -1,4 +1,4 @@
-"""The tables of what was said. Every letter of it lies sealed under the session's key."""
+"""Tables of transcripts and captions. All text is encrypted with the session's key."""
 
 from sqlalchemy import JSON, Column, Integer, LargeBinary, Table
 

@@ -1,4 +1,4 @@
-"""Handlers between installations, and of the page where an administrator enrols them."""
+"""HTTP handlers for the peer API and for the administrator's peer enrolment page."""
 
 import contextlib
 import secrets
@@ -199,7 +199,7 @@ def _sender(call: Call) -> str:
 
 
 async def take_note(call: Call) -> Done:
-    """An event of the worker; only the application appends to a log."""
+    """Append an event for the worker; only the application writes to a session's log."""
     note = call.body
     try:
         await call.services.session.note_system(note.session_id, note.type, note.data, call.now)
@@ -229,8 +229,7 @@ RELEASED_ACTS = ("opened", "played", "accepted", "returned")
 
 
 async def peer_access(call: Call) -> AccessRecord:
-    """Who of our officers opened the recording of a session that this installation reported, as the
-    released version reads it."""
+    """Return the access log in the released version's format, with fewer kinds of access."""
     record = await peer_readings(call)
     lines = [
         AccessLine(at=line.at, name=line.name, act=line.act)
@@ -241,7 +240,7 @@ async def peer_access(call: Call) -> AccessRecord:
 
 
 async def peer_readings(call: Call) -> ReadingRecord:
-    """Every look of our officers at a session that this installation reported."""
+    """Return our access log for a session that the calling installation reported."""
     read, session_id = call.services.database.read, call.path["session_id"]
     if await read(store.inbox_row, _sender(call), session_id) is None:
         raise NotFound
@@ -249,8 +248,11 @@ async def peer_readings(call: Call) -> ReadingRecord:
 
 
 async def show_access(call: Call) -> SessionAccess:
-    """For the members of the session: who of their leaders looked, and who of the committee as it
-    tells it now. Leaders also see how far the recording has come there."""
+    """Show a session's members the access logs of the cell and of the upper committee.
+
+    The committee's log is fetched on each request. Leaders also see the progress of the
+    recording's transfer.
+    """
     services, session_id = call.services, call.path["session_id"]
     ours = access_record(await services.database.read(accesses.lines, session_id))
     committee = await services.database.read(store.committee)
@@ -261,7 +263,10 @@ async def show_access(call: Call) -> SessionAccess:
 
 
 async def _committees_readings(call: Call, committee: RowMapping) -> ReadingRecord | None:
-    """None while it does not answer. The released version tells less, under the other address."""
+    """Fetch the committee's access log; None if it does not answer.
+
+    The released version serves a shorter log under another path, which is tried second.
+    """
     to = To(committee["id"], committee["url"])
     async with PeerClient(call.services.keys, call.services.clock) as client:
         for name in ("readings", "access"):
@@ -282,7 +287,7 @@ def _handover(row: RowMapping) -> Handover:
 
 
 async def _require_committee(call: Call) -> None:
-    """Other installations that may send here may still not look in here."""
+    """Refuse any peer but an upper committee: cells may send to us, but not read."""
     row = await call.services.database.read(store.peer_by_id, _sender(call))
     if row is None or row["kind"] != "committee":
         raise NotFound

@@ -1,4 +1,7 @@
-"""How the worker asks the application to append to a log: over HTTP, with the worker's key."""
+"""HTTP client with which the worker asks the application to append to a session's log.
+
+Requests are authenticated with the worker's key.
+"""
 
 import httpx
 
@@ -18,7 +21,7 @@ from signaling.client.localhost import tls_context
 
 
 class AppAway(Exception):
-    """The application did not take the note; nothing was written."""
+    """The application did not accept the event; nothing was written."""
 
 
 class AppClient:
@@ -50,7 +53,7 @@ class AppClient:
             raise AppAway(f"status {answer.status_code}")
 
     async def answers(self) -> bool:
-        """Whether the application is there at all."""
+        """Return whether the application passes its health check."""
         try:
             return (await self.http.get("/healthz", timeout=5)).is_success
         except httpx.HTTPError:

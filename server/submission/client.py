@@ -1,4 +1,4 @@
-"""Calls to other installations over HTTP, signed; and what can go wrong with them."""
+"""HTTP client for signed requests to other installations (peers), and its errors."""
 
 import asyncio
 import json
@@ -28,14 +28,14 @@ M = TypeVar("M", bound=Model)
 
 @dataclass(frozen=True, slots=True)
 class To:
-    """Where a request goes, and for whom it is signed: nobody else can use it."""
+    """A peer's URL and id. Requests are signed for that id, so no other peer accepts them."""
 
     installation: str
     url: str
 
 
 class PeerAway(Exception):
-    """Not reached, or not able to answer now: try again later. `code` is its refusal, if any."""
+    """The peer is unreachable or failing; retry later. `code` is its error code, if any."""
 
     def __init__(self, reason: str, code: str = "") -> None:
         super().__init__(reason)
@@ -43,7 +43,7 @@ class PeerAway(Exception):
 
 
 class PeerRefused(Exception):
-    """The other side understood and said no; sending the same again would change nothing."""
+    """The peer rejected the request; retrying it unchanged would not help."""
 
     def __init__(self, status: int, code: str, params: Mapping[str, Any]) -> None:
         super().__init__(f"{status} {code}")
@@ -71,7 +71,10 @@ class PeerClient:
         return await self.post(to, path, data, "application/json", answer)
 
     async def push(self, to: To, path: str, data: bytes) -> None:
-        """A file, over a line that may be slow. Raises PeerAway or PeerRefused."""
+        """Upload a file, with a timeout that grows with its size.
+
+        Raises PeerUnavailable or PeerRefused.
+        """
         signed = self._signed(to, "POST", path, data)
         headers = {"content-type": "application/octet-stream", **signed}
         patience = httpx.Timeout(SECONDS + len(data) / SLOWEST, connect=CONNECT)
@@ -79,7 +82,10 @@ class PeerClient:
         checked(response, Done)
 
     async def announce(self, to: To, body: KeyRotations) -> None:
-        """Not signed as a request, which the other side could not check: the body is."""
+        """Send our key rotations.
+
+        The body is signed, but the request is not: the peer does not know our new key yet.
+        """
         headers = {"content-type": "application/json"}
         data = body.model_dump_json().encode()
         await self._call("POST", to, "/api/peer/key", headers, data, Done)
@@ -141,7 +147,10 @@ async def exchanged(
     body: bytes | None,
     patience: httpx.Timeout = TIMEOUT,
 ) -> httpx.Response:
-    """The answer, read within bounds: the other side may have no end to it. Raises PeerAway."""
+    """Send a request and read the response within limits of size and time.
+
+    Raises PeerUnavailable.
+    """
     # Of the codings that our own side uses, a piece of the line grows a thousandfold at most.
     asked = {**headers, "accept-encoding": "gzip"}
     data = bytearray()
@@ -161,7 +170,10 @@ async def exchanged(
 
 
 def checked(response: httpx.Response, answer: type[M]) -> M:
-    """The answer as its model. Raises PeerRefused for a refusal, PeerAway for anything else."""
+    """Parse a response into its model.
+
+    Raises PeerRefused for a rejection, and PeerUnavailable for any other failure.
+    """
     if response.is_success:
         try:
             # A newer version may tell more than we know of.

@@ -1,7 +1,8 @@
-"""A committee that was restored from an old backup gets back what it has lost.
+"""Reconciliation: resends what an upper committee lost when restored from an old backup.
 
-The cell asks what it holds, and sends the rest again. With each report goes what the committee
-once signed about it, so that the hour of its receipt and the officer's decision stand as they did.
+The cell asks what the committee holds and sends the rest again. Each report goes with
+the receipt and the review that the committee once signed, so that the time of receipt
+and the officer's decision are restored too.
 """
 
 from datetime import timedelta
@@ -25,7 +26,10 @@ log = structlog.get_logger()
 
 
 class Comparing:
-    """The cell's side; one per worker."""
+    """Periodically reconciles the cell's reports and documents with the committee's copies.
+
+    There is one per worker.
+    """
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client

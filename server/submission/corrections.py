@@ -1,4 +1,4 @@
-"""A corrected report beside the one that was returned: what may differ, and what does."""
+"""Validation and diff of a corrected report against the version that was returned."""
 
 import json
 from collections.abc import Mapping
@@ -17,9 +17,9 @@ def version_of(manifest: Mapping[str, Any]) -> int:
 
 
 def require_showable(package: Package) -> None:
-    """Officers can open it: what was received and cannot be shown could only be waited for.
+    """Check that officers will be able to open the report once it is accepted for storage.
 
-    Raises ValueError, KeyError, TypeError or RecursionError, as what is odd comes to.
+    Raises ValueError, KeyError, TypeError or RecursionError for a malformed package.
     """
     if not 1 <= version_of(package.manifest) <= MOST_VERSIONS:
         raise ValueError("version")
@@ -39,9 +39,9 @@ def corrections_of(package: Package) -> list[Correction]:
 
 
 def require_correction(old: Package, new: Package) -> None:
-    """The next version of that very report, whose log goes on where the old one ended.
+    """Check that `new` is the next version of `old` and that its log extends the old one.
 
-    Raises Conflict: a returned report gives no leave to tell another history.
+    Raises Conflict: a correction may not rewrite the session's history.
     """
     manifest = new.manifest
     follows = version_of(manifest) == version_of(old.manifest) + 1

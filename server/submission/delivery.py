@@ -1,7 +1,8 @@
-"""From a session's end to the upper committee's receipt, in steps that may each be repeated.
+"""Report delivery through the outbox, from a session's end to the committee's receipt.
 
-Whatever a crash interrupts is found again in the database: files without an outbox message, a
-message without a receipt, a receipt that the log does not tell yet.
+Every step is idempotent. After a crash, unfinished work is found in the database: files
+without an outbox message, a message without a receipt, or a receipt that is not yet in
+the session's log.
 """
 
 import asyncio
@@ -45,10 +46,10 @@ class BadReceipt(Exception):
 
 
 def delay(attempts: int, random: float) -> float:
-    """Seconds until the next try after `attempts` failed ones; `random` is from 0 to 1.
+    """Return the backoff in seconds after `attempts` failures; `random` is from 0 to 1.
 
-    Doubles from one second to five minutes, give or take a quarter, so that many cells whose
-    committee comes back do not all come at once.
+    It doubles from one second to five minutes. Jitter of a quarter either way keeps cells
+    from all retrying at once when their committee comes back.
     """
     steady = min(LONGEST_DELAY, FIRST_DELAY * 2.0 ** min(attempts, 20))
     return steady * (0.75 + 0.5 * random)
@@ -68,7 +69,11 @@ def _file_blob(session_id: str, version: int, name: str) -> str:
 
 
 class Deliverer:
-    """`random` gives numbers from 0 to 1. One per worker; only the leading worker uses it."""
+    """Renders and signs reports, queues them in the outbox, and sends due messages.
+
+    There is one per worker, and only the leading worker uses it. `random` returns numbers
+    from 0 to 1.
+    """
 
     def __init__(
         self,
@@ -109,7 +114,7 @@ class Deliverer:
         return sum([await self._send(row) for row in rows])
 
     async def _number(self, session_id: str, state: State) -> None:
-        """Numbers from the register, told to the log before anything is written with them."""
+        """Assign document numbers and log them before any document is rendered with them."""
         if state.numbers or state.report_sealed or state.ended_at is None:
             return
         day = state.ended_at.astimezone(VIETNAM).date()
@@ -161,7 +166,7 @@ class Deliverer:
     async def _has(
         self, session_id: str, kind: type[ReportSealed | ReportReceived], sha256: str
     ) -> bool:
-        """Whether the log tells this of the report with that SHA-256."""
+        """Return whether the log has an event of this kind for the report with that SHA-256."""
         told = await self.services.database.read(vault.logged, session_id, kind.TYPE)
         return any(one["sha256"] == sha256 for one in told)
 

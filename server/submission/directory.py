@@ -1,7 +1,7 @@
-"""The upper committee's own directory of device keys, kept line by line as they are told.
+"""The upper committee's directory of device keys, and the check of a log against it.
 
-A cell tells each key while its session runs, so that a key enrolled later for a vote already cast,
-or another key in the delivered log, differs from what stands here.
+A cell reports each key while its session runs. A key enrolled later for a vote already
+cast, or a key swapped in the delivered log, therefore differs from the directory.
 """
 
 import hashlib
@@ -23,7 +23,7 @@ TOLD_EVENTS = (*KEY_EVENTS, FINISHED)  # whose payload goes beside their header
 
 
 class BadKeys(Exception):
-    """What was told beside the header of line `seq` is not what the header covers."""
+    """The payload sent for log entry `seq` is missing, malformed or has another hash."""
 
     def __init__(self, seq: int) -> None:
         super().__init__(f"key of line {seq}")
@@ -32,7 +32,7 @@ class BadKeys(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Told:
-    """One line of the directory: a key certified, or revoked, in that line of that log."""
+    """A device key that was certified or revoked in log entry `seq`."""
 
     seq: int
     type: str
@@ -42,7 +42,7 @@ class Told:
 
 
 def keys_told(body: RunningBody) -> list[Told]:
-    """The keys in this message: one for every such header, and each what its header covers.
+    """Return the key events of a live status message, each checked against its header.
 
     Raises BadKeys.
     """
@@ -60,7 +60,10 @@ def keys_told(body: RunningBody) -> list[Told]:
 
 
 def recording_told(body: RunningBody) -> str | None:
-    """The last head of the recording's manifest, if this message tells it. Raises BadKeys."""
+    """Return the final hash of the recording's manifest, if the message carries it.
+
+    Raises BadKeys.
+    """
     payloads = {key.seq: key for key in body.keys}
     for header in body.headers:
         if header["type"] == FINISHED and header["seq"] in payloads:
@@ -110,9 +113,10 @@ def findings(
     elsewhere: frozenset[str],
     late: Collection[int] = (),
 ) -> list[Finding]:
-    """The delivered log against the directory; `elsewhere` are key ids of other sessions' logs.
+    """Compare the device keys in the delivered log with those reported during the session.
 
-    `late` are lines that came when they could have been written anew.
+    `elsewhere` holds key ids seen in other sessions. `late` holds the numbers of entries
+    that arrived late enough to have been rewritten.
     """
     held = [
         _told(line.seq, line.type, line.data)

@@ -1,8 +1,9 @@
-"""How two installations come to trust each other's keys.
+"""Peer enrolment: how two installations exchange keys and come to trust them.
 
-One administrator makes a one-time code and reads it to the other, who types it with the address.
-Each side then holds the other's key, not trusted yet; both read their fingerprints aloud and
-confirm. Until an administrator here has confirmed, the other side can neither send nor be sent to.
+One administrator creates a one-time code and reads it to the other, who enters it with
+the address. Each side then holds the other's key, untrusted. Both administrators read
+their fingerprints aloud and confirm. Until an administrator here has confirmed, nothing
+is accepted from the peer or sent to it.
 """
 
 import base64
@@ -107,9 +108,9 @@ def checked_url(url: str) -> str:
 
 
 async def introduce(services: Services, url: str, code: str, now: datetime) -> str:
-    """Shows us to the installation at `url` and keeps what it answers, not confirmed yet.
+    """Enrol with the installation at `url` and store its answer as an unconfirmed peer.
 
-    Returns its id. Raises BadInput or Unavailable with what to do.
+    Returns the peer's id. Raises BadInput or Unavailable with advice for the user.
     """
     address = checked_url(url) + "/api/peer/enrol"
     hello = our_hello(services, code)
@@ -132,9 +133,10 @@ async def introduce(services: Services, url: str, code: str, now: datetime) -> s
 async def keep(
     services: Services, card: PeerHello | PeerCard, key: PublicKey, now: datetime
 ) -> None:
-    """Another key of a confirmed peer is put before the administrator, who sees both.
+    """Store a peer. A new key of a confirmed peer is proposed to the administrator.
 
-    Raises Conflict when its address is another, BadInput when the key is already somebody's.
+    Raises Conflict if that peer's address or kind differs, and BadInput if the key is
+    already known.
     """
     values = {
         "id": card.id,
@@ -158,8 +160,11 @@ def _keep(conn: Connection, services: Services, values: dict[str, Any], key: Pub
 
 
 def confirm(conn: Connection, actor: Actor, peer_id: str, seen: str) -> None:
-    """From now on that installation can send and be sent to: if it has the key that was `seen`,
-    for whoever brings our next code may say to be the same. Raises NotFound, Conflict."""
+    """Trust the peer, provided that its key has the fingerprint the administrator saw.
+
+    The comparison is needed because anyone who presents our next code can claim the same
+    id. Raises NotFound or Conflict.
+    """
     known = store.peer_by_id(conn, peer_id)
     if known is None:
         raise NotFound
@@ -208,7 +213,7 @@ def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
 
 
 async def welcome(services: Services, hello: PeerHello, now: datetime) -> PeerCard:
-    """The other side comes with our code, which this uses up whatever else it brings."""
+    """Answer a peer's enrolment request. The code is used up even if the rest is invalid."""
     if not await services.database.write(store.use_code, code_hash(hello.code), now):
         raise Forbidden("peer_code")
     key = key_of(hello, hello.code, services.keys, services.config.installation_kind)

@@ -1,4 +1,4 @@
-"""Keys as people read them to each other."""
+"""Key fingerprints in a form that people can read aloud and type."""
 
 import hashlib
 
@@ -10,5 +10,5 @@ def fingerprint(spki: bytes) -> str:
 
 
 def as_typed(text: str) -> str:
-    """What counts of a fingerprint that somebody types: not capitals, spaces or hyphens."""
+    """Normalise a typed fingerprint or code: ignore case, spaces and hyphens."""
     return "".join(c for c in text.upper() if c.isalnum())

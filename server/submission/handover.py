@@ -1,8 +1,8 @@
-"""The cell's recordings go to the upper committee, file by file, once their session is reported.
+"""Resumable transfer of a cell's recordings to the upper committee, file by file.
 
-The committee says what it wants and does not have; so whatever an interruption leaves is asked for
-at the next offer, and nothing is sent twice. While people are in a session their line is theirs:
-then nothing is sent.
+A transfer starts once the session is reported. The committee lists the files it wants
+and lacks, so an interrupted transfer resumes at the next offer and nothing is sent
+twice. Nothing is sent while a session runs, which leaves it the bandwidth.
 """
 
 import asyncio
@@ -34,7 +34,11 @@ log = structlog.get_logger()
 
 
 class HandingOver:
-    """`random` gives numbers from 0 to 1. One per worker; only the leading worker uses it."""
+    """Offers recordings to the committee and uploads the files that it requests.
+
+    There is one per worker, and only the leading worker uses it. `random` returns numbers
+    from 0 to 1.
+    """
 
     def __init__(
         self, services: CoreServices, client: PeerClient, random: Callable[[], float]
@@ -43,7 +47,7 @@ class HandingOver:
         self._ask_at = 0.0  # of the steady clock
 
     async def step(self) -> None:
-        """Hands over the next few files, if there are any and the line is free."""
+        """Upload the next batch of files, unless a session is running."""
         if await self._in_session():
             return
         await self._ask()
@@ -112,7 +116,7 @@ class HandingOver:
 
 
 async def _read(services: CoreServices, session_id: str, name: str) -> bytes:
-    """As the recorder left it; the manifest packed; nothing when it is gone."""
+    """Read a file as recorded, with the manifest gzipped; empty if the file is gone."""
     try:
         data = await as_recorded(services, session_id, name)
     except (NotFound, Conflict):

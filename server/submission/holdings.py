@@ -1,4 +1,8 @@
-"""Handlers by which a committee tells what it holds, and is handed back what it once signed."""
+"""Committee handlers for reconciliation after a restore from backup.
+
+They list what the committee holds of a cell, and take back the receipts and reviews
+that it once signed.
+"""
 
 from typing import Any
 
@@ -24,7 +28,10 @@ async def show_holdings(call: Call) -> Holdings:
 
 
 async def take_own_words(call: Call) -> Done:
-    """Believed only under our own signature, and never over a later or final decision."""
+    """Restore a receipt and review that carry our own signature.
+
+    A later or final decision is never overwritten.
+    """
     body: OwnWords = call.body
     receipt, review = body.receipt, body.review
     of = receipt.session_id, receipt.sha256

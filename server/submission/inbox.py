@@ -1,4 +1,4 @@
-"""The upper committee's side: what other installations send is checked, kept and signed for."""
+"""The upper committee's inbox: validates, stores and signs for what cells send."""
 
 import json
 from collections import Counter
@@ -56,14 +56,20 @@ async def take_schedule(
 
 
 def _require_sensible(starts_at: datetime, now: datetime) -> None:
-    """A time that cannot be reckoned with would take the board from all cells. Raises BadInput."""
+    """Reject a naive or far-off time, which would break the board for all cells.
+
+    Raises BadInput.
+    """
     if starts_at.tzinfo is None or starts_at > now + AHEAD:
         raise BadInput("peer_schedule")
 
 
 def _require_own(conn: Connection, peer_id: str, session_id: str) -> None:
-    """A session is the first installation's that told of it: what we sign for it names the session
-    alone, and officers open its dossier by that. Raises Conflict."""
+    """Check that no other installation reported this session id first.
+
+    Our signatures and the officers' dossiers identify a session by its id alone. Raises
+    Conflict.
+    """
     if store.told_by_another(conn, peer_id, session_id):
         raise Conflict("session_of_another")
 
@@ -243,7 +249,7 @@ def _opened(data: bytes, peer_id: str, keys: Sequence[PublicKey], now: datetime)
 
 
 def _signed_now(services: CoreServices, receipt: ReportReceipt) -> ReportReceipt:
-    """The same receipt by the key that we have now, which is the one the sender knows."""
+    """Sign the receipt again with our current key, which is the one the sender knows."""
     seal = services.keys.seal
     if receipt.key_id == seal.key_id:
         return receipt

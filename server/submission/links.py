@@ -1,4 +1,4 @@
-"""Whether event headers from another installation continue the chain that we have."""
+"""Hash chain validation of log headers received from another installation."""
 
 from collections.abc import Sequence
 from typing import Any

@@ -1,4 +1,4 @@
-"""What installations say to each other, and the officer's page."""
+"""API models for messages between installations and for the officer's pages."""
 
 from datetime import datetime
 from typing import Annotated, Any, Literal
@@ -204,7 +204,7 @@ class PiecesHeld(Model):
 
 
 class Holdings(Model):
-    """All that the committee has of who asks, by SHA-256; reports with their state."""
+    """What the committee holds of the caller, by SHA-256; reports come with their state."""
 
     reports: dict[str, str]
     documents: list[str]
@@ -213,13 +213,13 @@ class Holdings(Model):
 
 
 class PapersHeld(Model):
-    """The papers that who asks need not send: session and SHA-256 of each."""
+    """Attachments that the caller need not send, each as session id and SHA-256."""
 
     papers: list[tuple[str, str]]
 
 
 class OwnWords(Model):
-    """What the committee signed about a report, handed back to it."""
+    """The receipt and review that the committee signed for a report, sent back to it."""
 
     receipt: ReportReceipt
     review: ReportStatus | None

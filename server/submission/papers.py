@@ -1,7 +1,8 @@
-"""A session's papers follow its report to the upper committee.
+"""Forwards a session's attachments to the upper committee after its report.
 
-The cell asks which are there and sends the rest, so that one way serves a new report, a committee
-that was upgraded or restored, and a copy that was found damaged. No report waits for them.
+The cell asks which attachments are there and sends the rest. This one mechanism covers
+a new report, a committee that was upgraded or restored, and a copy found damaged.
+Reports never wait for attachments.
 """
 
 import hashlib
@@ -33,14 +34,18 @@ log = structlog.get_logger()
 
 
 def may_leave(paper: Mapping[Any, Any]) -> bool:
-    """Not what is about people: as declared of it or its item, or by what the item decides.
-    Nor what was attached when papers did not leave."""
+    """Return whether an attachment may be sent to the committee.
+
+    It may not if it concerns individuals, as declared for it or its agenda item or as
+    follows from the item's kind of decision. Nor may one that was attached while
+    attachments were not being forwarded.
+    """
     general = paper["decision"] in (None, DecisionKind.ORDINARY, DecisionKind.RESOLUTION)
     return general and not (paper["contents"] or paper["item_contents"] or paper["stays"])
 
 
 class Forwarding:
-    """The cell's side; one per worker."""
+    """Sends the attachments that the committee lacks. There is one per worker."""
 
     def __init__(
         self, services: CoreServices, client: PeerClient, chance: Callable[[], float]
@@ -50,7 +55,7 @@ class Forwarding:
         self._unfit: set[str] = set()  # the committee refused them: not again on its line
 
     async def when_due(self) -> None:
-        """After each receipt and now and then; while people meet, the line is theirs."""
+        """Forward after each new receipt and periodically, but not while a session runs."""
         read, clock = self.services.database.read, self.services.clock
         reports = await read(store.reports)
         if reports == self._reports and clock() < self._due:
@@ -90,7 +95,7 @@ class Forwarding:
             await self._send(to, paper)
 
     async def _send(self, to: To, paper: RowMapping) -> None:
-        """One that is lost or damaged here is for the archive's check to tell."""
+        """Send one attachment. A lost or damaged one is skipped; the fixity check reports it."""
         try:
             data = await self.services.blobs.get(file_blob(paper["id"]))
             if (await aside(hashlib.sha256, data)).hexdigest() == paper["sha256"]:

@@ -1,4 +1,7 @@
-"""Handlers that take a file in pieces. These lie in the database: any instance takes the next."""
+"""Receiving side of resumable, chunked uploads between installations.
+
+Chunks are stored in the database, so any instance can accept the next one.
+"""
 
 import hashlib
 import re
@@ -37,8 +40,11 @@ async def take_piece(call: Call) -> Done:
 
 
 async def body_of(call: Call) -> bytes:
-    """What the request carries, or the pieces that its `?parcel=` names. They stay, for the file
-    may be refused for now. Raises Conflict, and then they are to be sent anew."""
+    """Return the request body, or the joined chunks of the upload named by `?parcel=`.
+
+    The chunks are kept, because the file may be refused only temporarily. Raises Conflict
+    if they do not make up the file; they must then be sent again.
+    """
     assert isinstance(call.request, Request)
     digest, database = call.request.query_params.get("parcel"), call.services.database
     if digest is None:

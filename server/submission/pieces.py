@@ -1,5 +1,8 @@
-"""Sends a file to another installation: whole, which is fastest, and after a failure in pieces,
-of which none that has arrived goes twice."""
+"""Resumable upload of a file to another installation.
+
+The first attempt sends the whole file, which is fastest. After a failure it is sent in
+chunks, skipping those that have already arrived.
+"""
 
 import hashlib
 
@@ -13,7 +16,10 @@ KIND = "application/octet-stream"
 async def send(
     client: PeerClient, to: To, path: str, data: bytes, answer: type[M], again: bool
 ) -> M:
-    """Raises PeerAway or PeerRefused."""
+    """Upload `data` to `path`; in chunks if `again` marks this as a retry.
+
+    Raises PeerUnavailable or PeerRefused.
+    """
     digest = hashlib.sha256(data).hexdigest()
     parcel = f"/api/peer/parcels/{digest}"
     held = await _held(client, to, parcel) if again and len(data) > PIECE else None

@@ -1,4 +1,8 @@
-"""Asks the upper committee what became of each report; log and leaders are told what it signed."""
+"""Polls the upper committee for its review of each report.
+
+A signed review is appended to the session's log, and a return is notified to the cell's
+leaders.
+"""
 
 from datetime import timedelta
 

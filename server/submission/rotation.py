@@ -1,5 +1,7 @@
-"""Another installation changes its key. Signed for by the key it had, the new one is taken at once;
-unsigned it waits until an administrator has typed its fingerprint as the other side reads it out.
+"""Key rotation between installations.
+
+A peer's new key is accepted at once if its previous key signed it. Otherwise it waits
+until an administrator types its fingerprint as the other side reads it out.
 """
 
 from collections.abc import Mapping
@@ -30,9 +32,10 @@ log = structlog.get_logger()
 
 
 async def take_rotations(services: CoreServices, body: KeyRotations, now: datetime) -> None:
-    """Follows the signed changes from the key we know; told again, it changes nothing.
+    """Apply a peer's signed key rotations, starting from the key we know. Idempotent.
 
-    Raises NotSignedIn for a stranger, BadInput when they do not lead from our key to another.
+    Raises NotSignedIn for an unknown peer, and BadInput if the chain does not start from
+    that key.
     """
     row = await services.database.read(store.peer_by_id, body.installation)
     if row is None or row["confirmed_at"] is None:
@@ -75,7 +78,7 @@ def _follow(
 def propose(
     conn: Connection, services: CoreServices, row: RowMapping, key: PublicKey, now: datetime
 ) -> None:
-    """Whoever brought our one-time code says to be this installation, with another key."""
+    """Store a peer's new, unsigned key for an administrator to accept or refuse."""
     _require_unknown(conn, services.keys, key)
     peer_keys.propose(conn, row["id"], key.key_id, to_base64url(key.spki), now)
     _tell(conn, services, row, "peer_key_proposed", key, now)
@@ -164,7 +167,7 @@ def _tell(
 
 
 async def announce(services: CoreServices, client: PeerClient) -> None:
-    """Tells every installation that does not know our key yet how it followed the one they know."""
+    """Send our key rotations to every peer that does not know our current key yet."""
     keys, database = services.keys, services.database
     if not keys.rotations:
         return

@@ -1,4 +1,7 @@
-"""What the upper committee is told while a session runs: head, stage, counts, results, no names."""
+"""Builds the live status message sent to the upper committee while a session runs.
+
+It carries the log's head, the stage, counts and results, but no names.
+"""
 
 import json
 from collections.abc import Iterable, Sequence
@@ -49,10 +52,10 @@ def running_body(
     after: int,
     until: int | None = None,
 ) -> RunningBody:
-    """The message that tells the headers after line `after`, at most a batch of them.
+    """Build the message with at most one batch of the headers after entry `after`.
 
-    `headers` and `keys` are all of the log, from line 1. Its `seq` and `head` are of the last
-    header told.
+    `headers` and `keys` cover the whole log from entry 1. The message's `seq` and `head`
+    are those of the last header included.
     """
     told = _batch(headers[after : min(until or len(headers), after + BATCH)], keys)
     last = told[-1] if told else headers[after - 1]

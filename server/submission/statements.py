@@ -1,6 +1,7 @@
-"""What installations sign for each other, each as the JSON value whose RFC 8785 bytes are signed.
+"""Statements that installations sign for each other.
 
-Every value can be rebuilt from the log's events alone, so that a verifier needs only the keys.
+Each is the JSON value whose RFC 8785 bytes are signed. All can be rebuilt from the
+log's events alone, so a verifier needs only the keys.
 """
 
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""While a session runs, its head goes to the upper committee and comes back countersigned."""
+"""Sends a running session's log head to the upper committee for countersigning."""
 
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -32,7 +32,7 @@ class BadCountersignature(Exception):
 
 @dataclass(slots=True)
 class Follower:
-    """One session's log as far as it was read, and what of it the committee has."""
+    """How far a session's log has been read, and how much of it the committee has."""
 
     session: str
     state: State | None = None
@@ -46,7 +46,7 @@ class Follower:
     finished: bool = False  # ended, and countersigned at or after both; nothing is kept then
 
     def again(self, now: datetime, failed: bool) -> None:
-        """Notes how the last telling went: a committee that was only restarted is back soon."""
+        """Schedule the next send. Retries start quickly, since a restart is soon over."""
         self.failures = self.failures + 1 if failed else 0
         pause = min(EVERY, SOON * 2 ** min(self.failures - 1, 8)) if failed else EVERY
         self.due_at = now + pause
@@ -80,7 +80,7 @@ class Follower:
 
 
 class Witness:
-    """Keeps a Follower for each session that the worker tells it to send."""
+    """Sends log headers for countersigning, with one WitnessProgress per session."""
 
     def __init__(self, services: CoreServices, app: AppClient, client: PeerClient) -> None:
         self.services, self.app, self.client = services, app, client
@@ -108,8 +108,10 @@ class Witness:
         await self._note(follower, answer, from_base64url(committee["spki"]))
 
     async def hurry(self, session_id: str) -> None:
-        """Of an ended session: the end of its recording does not wait for the beat. Without it
-        the officer, who has the report by then, cannot check the last minute."""
+        """Make the end of an ended session's recording due at once, ahead of the interval.
+
+        Without it the officer, who has the report by then, cannot verify the last minute.
+        """
         follower = self.followers.get(session_id)
         state = follower.state if follower else None
         if follower and state and state.recorder.checkpoint_at and not state.recording_finished:

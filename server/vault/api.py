@@ -1,4 +1,7 @@
-"""Handlers for the keeping of recordings: of leaders, officers, administrators, and cells."""
+"""HTTP handlers for retention, key escrow and disk space of recordings.
+
+They serve leaders, officers, administrators and cells' installations.
+"""
 
 import asyncio
 
@@ -47,7 +50,7 @@ async def decide_destruction(call: Call) -> m.Keeping:
 
 
 async def show_space(call: Call) -> m.RecordingSpace:
-    """A warning and no obstacle: there is time to make room."""
+    """Warn if disk space is short. This blocks nothing, as there is time to free some."""
     config = call.services.config
     asked = bool(config.recording_url), call.now, call.path["session_id"]
     needed = await call.services.database.read(space.needed, *asked)

@@ -1,7 +1,8 @@
-"""The installation's own age key: a cell's archive key, an upper committee's audit key.
+"""The installation's own age key: a cell's archive key or a committee's audit key.
 
-The first follows from `master.key`, so that every copy of the key folder opens the recordings, also
-one that was made before they were sealed. Later ones stand in `archive.age`, the newest first.
+The first key is derived from `master.key`, so every backup of the key folder can
+decrypt the recordings, even a backup older than they are. Later keys are stored in
+`archive.age`, newest first.
 """
 
 import os
@@ -36,7 +37,7 @@ def public(identity: str) -> str:
 
 
 def renew(folder: Path, *also: str) -> None:
-    """A new key. The former ones stay behind it, because backups are wrapped to them."""
+    """Generate a new key. Former keys are kept, because backups are encrypted to them."""
     former = named_in((folder / FILE).read_bytes()) if (folder / FILE).exists() else []
     lines = [str(x25519.Identity.generate()), *former, *also]
     written = folder / f"{FILE}.new"
@@ -51,7 +52,7 @@ def renew(folder: Path, *also: str) -> None:
 
 
 def salvage(folder: Path) -> None:
-    """Before `master.key` is replaced with key files that were lost: what it opens stays open."""
+    """Save the key derived from `master.key` before lost key files force its replacement."""
     with suppress(FileNotFoundError, KeysUnusable):
         master = read_master(folder / "master.key")
         renew(folder, _first(Keyring(PrivateKey.generate(), "", master)))

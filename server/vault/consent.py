@@ -1,7 +1,8 @@
-"""The committee consents before a cell destroys its recording: by its own rules, holds and clock.
+"""The committee's countersignature on a cell's destruction of a recording.
 
-It first has the cell show files that it picks itself, and signs for every loss that it knows of, so
-that what was lost is not passed off as destroyed.
+The committee decides by its own rules, holds and clock. It first requests a sample of
+files of its own choosing, and signs for every loss it knows of, so that lost files
+cannot be passed off as destroyed.
 """
 
 import json
@@ -73,8 +74,10 @@ def _require_theirs(asked: Certificate, row: RowMapping, head: str, now: datetim
 def _wants_more(
     conn: Connection, services: CoreServices, row: RowMapping, ours: Opened, received: Received
 ) -> bool:
-    """Whether a file is still to come: by the rules, or of a sample that is the same at each asking
-    and that the cell cannot foresee."""
+    """Request the files that the rules or the sample call for; True if any is outstanding.
+
+    The sample is the same on every call, and the cell cannot predict it.
+    """
     key = row["peer_id"], row["session_id"]
     files = files_of(ours, everything=True)
     files.sort(key=lambda file: services.keys.mac("sample", file.sha256.encode()))

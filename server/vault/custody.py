@@ -1,4 +1,4 @@
-"""The committee takes a session's key and the recorder's statements into its custody."""
+"""Committee side of key escrow: stores session keys and the recorder's statements."""
 
 import gzip
 import json
@@ -35,8 +35,10 @@ def audit_key(services: CoreServices, nonce: str) -> AuditKey:
 
 
 async def take(services: CoreServices, session_id: str, told: Deposit) -> Deposited:
-    """Only adds to what is here, so that a cell takes nothing back; one that has lost the key gets
-    it again. Raises BadInput."""
+    """Store a deposit. Keys are only ever added, so a cell cannot withdraw one.
+
+    The answer carries the key, which restores it to a cell that lost it. Raises BadInput.
+    """
     try:
         encryptor(told.recipient)
         given = keys.unwrapped(services, session_id, from_base64url(told.key) if told.key else b"")
@@ -77,8 +79,11 @@ async def statements_of(
 async def _keep_statements(
     services: CoreServices, session_id: str, told: Deposit, recorder: PublicKey | None
 ) -> None:
-    """The first that come: the recording is finished by then, and later ones could only spoil
-    them. What they are worth the verifier says, against the log."""
+    """Store only the first statements that arrive.
+
+    The recording is finished by then, so later ones could only corrupt them. The verifier
+    checks them against the log.
+    """
     if not told.statements:
         return
     named = recorder and {"key_id": recorder.key_id, "spki": told.recorder}

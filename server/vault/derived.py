@@ -1,8 +1,9 @@
-"""What is made of a recording, a film or a transcript: sealed under its key, destroyed with it.
+"""Encrypted storage for files derived from a recording, such as films.
 
-A thing lies in parts, so that a range of a film is opened without the rest. Its list is written
-last: it is there whole or not at all. All raise Conflict once the recording is destroyed,
-BlobMissing for what is not there, and Unavailable.
+They are encrypted with the session's key and destroyed with the recording. A file is
+stored in chunks, so a byte range can be decrypted on its own. Its index is written
+last, which makes the write atomic. Reads and writes raise Conflict once the recording
+is destroyed, BlobMissing for a missing file, and Unavailable.
 """
 
 import asyncio

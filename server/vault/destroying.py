@@ -1,7 +1,8 @@
-"""What two people have approved is destroyed: counted, signed for, and only then deleted.
+"""Worker job that destroys a recording once two people have agreed to it.
 
-The certificate is written before the first file goes, and the key goes first; so whatever a crash
-leaves is given out no more, and is deleted at the next step.
+Files are counted and a certificate is signed before anything is deleted, and the key is
+deleted first. Whatever a crash leaves behind is no longer served, and the next run
+deletes it.
 """
 
 import asyncio
@@ -43,7 +44,7 @@ log = structlog.get_logger()
 
 
 def sealed(ring: Keyring, statement: Any) -> dict[str, Any]:
-    """A signature that can be traced to the keys which the installation had years ago."""
+    """Sign a statement and attach our key rotations, which link it to our earlier keys."""
     return {
         "spki": to_base64url(ring.seal.public.spki),
         "signature": ring.seal.sign(statement),
@@ -52,7 +53,7 @@ def sealed(ring: Keyring, statement: Any) -> dict[str, Any]:
 
 
 class Destroyer:
-    """One per worker."""
+    """Certifies and deletes approved recordings, with backoff. There is one per worker."""
 
     def __init__(self, services: CoreServices, escort: Escort) -> None:
         self.services, self.escort = services, escort
@@ -118,7 +119,7 @@ class Destroyer:
         return {"rule": rule, "asked": now.asked, "approved": now.approved}
 
     async def _with_consent(self, session_id: str, certificate: Certificate) -> Certificate:
-        """Whoever runs this server has its seal; so it takes the committee's as well."""
+        """Get the committee's countersignature; whoever runs this server has our own key."""
         database, escort = self.services.database, self.escort
         committee = await database.read(submission.committee)
         if committee is None:

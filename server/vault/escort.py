@@ -1,7 +1,8 @@
-"""The cell gives its committee the key of each reported recording, and the recorder's statements.
+"""Cell side of key escrow: deposits each reported recording's key with the committee.
 
-It does so again whenever either side has another age key. That is how a committee that was enrolled
-or upgraded later gets them, and how a side that lost its keys can read again.
+The recorder's statements go with it. The deposit is repeated whenever either side's age
+key changes. That is how a committee enrolled or upgraded later gets the keys, and how a
+side that lost its keys regains access.
 """
 
 import asyncio
@@ -32,7 +33,7 @@ log = structlog.get_logger()
 
 
 class Escort:
-    """One per worker."""
+    """Deposits session keys with the upper committee. There is one per worker."""
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
@@ -79,7 +80,10 @@ class Escort:
                 self._refused.discard(session_id)
 
     async def learn(self, committee: RowMapping) -> str:
-        """Its audit key, to which keys are wrapped from now on. Raises PeerAway or PeerRefused."""
+        """Fetch, verify and store the committee's audit key, to which keys are then wrapped.
+
+        Raises PeerUnavailable or PeerRefused.
+        """
         nonce, to = secrets.token_hex(16), To(committee["id"], committee["url"])
         told = await self.client.get(to, f"{PATH}?nonce={nonce}", AuditKey)
         _require_signed(committee, audit_statement(told.recipient, nonce), told.signature)
@@ -89,7 +93,10 @@ class Escort:
         return told.recipient
 
     async def deposit(self, committee: RowMapping, audit: str, session_id: str) -> None:
-        """Raises PeerAway, PeerRefused or Unavailable."""
+        """Deposit one session's key and statements, and merge in the key that comes back.
+
+        Raises PeerUnavailable, PeerRefused or Unavailable.
+        """
         services, between = self.services, self._between(audit)
         ours = await keys.of_segments(services, session_id)
         # A file that we can open no more may still be wrapped to the committee.
@@ -114,13 +121,19 @@ class Escort:
 
 
 def _require_signed(committee: RowMapping, statement: Mapping[str, str], signature: str) -> None:
-    """Requests are signed and answers are not: whoever sat between could name a key of theirs."""
+    """Verify the committee's signature on a statement.
+
+    Responses are otherwise unsigned, so a man in the middle could substitute a key.
+    """
     if not PublicKey.from_text(committee["spki"]).verify(statement, signature):
         raise PeerAway("not signed by the committee")
 
 
 def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
-    """Those that the log names, and the last words, which vouch for the end of the manifest."""
+    """Return the checkpoints that the log names, and the recorder's final statements.
+
+    The final ones vouch for the end of the manifest.
+    """
     named = {one["hash"] for one in vault.logged(conn, session_id, "checkpointed")}
     rows = sessions.checkpoints(conn, session_id)
     found = [

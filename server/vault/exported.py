@@ -1,7 +1,7 @@
-"""The recording's part of an export, at cell and committee.
+"""The recording's files for an export, at the cell and at the committee.
 
-An export is for people and for decades, so that what lies under the session's key goes out in the
-clear; the manifest has the hash of that too.
+An export must stay readable for decades, so segments encrypted with the session's key
+are exported as plaintext. The manifest has the plaintext's hash too.
 """
 
 import asyncio

@@ -1,4 +1,4 @@
-"""How a recording stands under the rules of retention, read, changed and put into words."""
+"""Loads, changes and describes the retention state of a recording."""
 
 import json
 from collections.abc import Iterator
@@ -31,7 +31,7 @@ def standing(conn: Connection, session_id: str, today: date) -> tuple[Standing, 
 
 
 def act(conn: Connection, session_id: str, body: KeepingBody, actor: Actor, admin: bool) -> Keeping:
-    """Writes it down, and tells everybody else who has a say. Raises Refused."""
+    """Apply a retention action, audit it and notify the others involved. Raises Refused."""
     standing(conn, session_id, actor.today)  # no row for what is no session
     vault.locked(conn, session_id)
     (now, row), account = standing(conn, session_id, actor.today), actor.account_id or ""
@@ -50,7 +50,7 @@ def deed_of(conn: Connection, actor: Actor, body: KeepingBody) -> Deed:
 def announce(
     conn: Connection, actor: Actor, row: RowMapping, what: str, subject: str, deed: Deed
 ) -> None:
-    """In the administrator's log, and to the others who have a say."""
+    """Write to the audit log, and notify the administrators and others who may decide."""
     reason = deed["reason"]
     actor.audit(conn, what, f"{subject}: {reason}" if reason else subject)
     others = {*_keepers(conn, row), *(p["id"] for p in people.holders(conn, "administrator", None))}

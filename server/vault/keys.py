@@ -1,7 +1,8 @@
-"""Each session's own key, in one small age file that the cell's and its committee's keys open.
+"""Envelope encryption of recordings: one key per session, wrapped in a small age file.
 
-At the cell it lies beside the manifest, so that it goes wherever the recording goes. A committee
-has two in its blob store: the one that the cell handed over, and one for what it makes itself.
+The cell's key and its committee's key can both unwrap it. At the cell the file is next
+to the manifest, so it moves with the recording. A committee has two in its blob store:
+the one the cell deposited, and one for files that it derives itself.
 """
 
 from collections.abc import Sequence
@@ -26,7 +27,7 @@ log = structlog.get_logger()
 
 @dataclass(frozen=True, slots=True)
 class SessionKey:
-    """The first identity seals. There are more once a key that was lost has come back."""
+    """A session's age identities. The first encrypts; others are recovered lost keys."""
 
     session_id: str
     identities: tuple[str, ...] = field(repr=False)
@@ -43,13 +44,13 @@ class SessionKey:
         return opened(data, self.identities)
 
     def wrapped(self, *recipients: str) -> bytes:
-        """An identity file for `age -i`, itself sealed to those."""
+        """Return an identity file for `age -i`, encrypted to `recipients`."""
         lines = "".join(f"{one}\n" for one in self.identities).encode()
         return encryptor(*recipients)(_heading(self.session_id) + lines)
 
 
 def opened(data: bytes, identities: Sequence[str]) -> bytes:
-    """Raises Conflict when none of them opens it, or it was altered."""
+    """Decrypt `data`. Raises Conflict if no identity fits or the data was altered."""
     try:
         return decrypt(data, *identities)
     except DecryptError:
@@ -57,8 +58,11 @@ def opened(data: bytes, identities: Sequence[str]) -> bytes:
 
 
 def unwrapped(services: CoreServices, session_id: str, data: bytes) -> SessionKey | None:
-    """None unless our key opens it and it is of that session: nobody has us open another cell's
-    key under the name of a session of their own."""
+    """Unwrap a key file; None unless our key decrypts it and it names this session.
+
+    The name check stops a cell from having us unwrap another cell's key under a session of
+    its own.
+    """
     try:
         text = opened(data, archive.identities(services))
     except Conflict:
@@ -68,8 +72,10 @@ def unwrapped(services: CoreServices, session_id: str, data: bytes) -> SessionKe
 
 
 async def session_key(services: CoreServices, session_id: str) -> SessionKey:
-    """Made at the first asking. Raises Conflict when it is destroyed or our keys do not open it,
-    or Unavailable."""
+    """Return the session's key, creating it on first use.
+
+    Raises Conflict if it was destroyed or our keys cannot unwrap it, or Unavailable.
+    """
     await require_kept(services, session_id)
     data = await stored(services, session_id)
     if not data:
@@ -84,8 +90,10 @@ async def session_key(services: CoreServices, session_id: str) -> SessionKey:
 
 
 async def recipient_for(services: CoreServices, session_id: str) -> str:
-    """To what the recorder seals. A session whose key cannot be had is still recorded, and still
-    sealed: to the archive key itself."""
+    """Return the public key to which the recorder encrypts.
+
+    If the session's key is unavailable, recording goes on, encrypted to the archive key.
+    """
     try:
         named = services.config.recording_recipient
         return named or (await session_key(services, session_id)).recipient
@@ -107,19 +115,22 @@ async def of_segments(services: CoreServices, session_id: str) -> SessionKey | N
 
 
 async def is_here(services: CoreServices, session_id: str) -> bool:
-    """The session's key, or one for all sessions that this installation was given."""
+    """Return whether we have the session's key, or a configured key for all sessions."""
     given = services.config.recording_identity_file.is_file()
     return given or await of_segments(services, session_id) is not None
 
 
 async def openers(services: CoreServices, session_id: str) -> list[str]:
-    """All that may open its segments, of which some were sealed to one key for all sessions."""
+    """Return every identity that may decrypt the session's segments.
+
+    Some segments were encrypted to a key shared by all sessions.
+    """
     key = await of_segments(services, session_id)
     return [*(key.identities if key else ()), *archive.identities(services)]
 
 
 async def stored(services: CoreServices, session_id: str, which: str = OWN) -> bytes:
-    """The file as it lies; empty when there is none."""
+    """Return the wrapped key file as stored; empty if there is none."""
     store, name = _place(services, session_id, which)
     with suppress(BlobMissing):
         return await store.get(name)
@@ -127,7 +138,7 @@ async def stored(services: CoreServices, session_id: str, which: str = OWN) -> b
 
 
 async def keep(services: CoreServices, key: SessionKey, which: str = OWN) -> None:
-    """Wraps it to the keys of today, in the place of the file that was there."""
+    """Wrap the key to the current recipients and replace the stored file."""
     store, name = _place(services, key.session_id, which)
     await store.put(name, key.wrapped(*await _readers(services)))
     if services.config.recording_url:  # its copy there is renewed too

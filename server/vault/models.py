@@ -1,4 +1,4 @@
-"""What is said about the keeping of recordings: between installations, and to people."""
+"""API models for key escrow, retention and destruction of recordings."""
 
 from datetime import date, datetime
 from typing import Any, Literal
@@ -41,7 +41,10 @@ class Deposited(Model):
 
 
 class DestructionCertificate(Model):
-    """See docs/keeping.md."""
+    """A signed statement that a recording is destroyed.
+
+    A cell's certificate also carries the committee's consent.
+    """
 
     statement: dict[str, Any]
     seal: dict[str, Any]

@@ -1,7 +1,8 @@
-"""Segments go to the store of `CHIBO_RECORDING_URL` while the session is still being recorded.
+"""Uploads segments to the `CHIBO_RECORDING_URL` store while recording goes on.
 
-The recorder writes to its folder as ever, so that no session waits for a store. Each upload is read
-back; once the recording has ended it is read back again, and only then leaves the folder.
+The recorder still writes to its local folder, so no session waits for the store. Each
+upload is read back. After the recording ends it is read back again, and only then is
+the local file deleted.
 """
 
 import asyncio
@@ -29,7 +30,7 @@ log = structlog.get_logger()
 
 
 class Mover:
-    """One per worker. How far it has come stands in the database and in the folder."""
+    """Uploads segments; its progress is in the database and the folder. One per worker."""
 
     def __init__(self, services: CoreServices) -> None:
         self.services = services
@@ -95,7 +96,7 @@ async def _segment(store: Blobs, session_id: str, path: Path, record: Record, en
 
 
 def _leave(store: Blobs, name: str, path: Path) -> None:
-    """One folder can be mounted under two names; then this is the only copy."""
+    """Delete the local file, unless the store is the same folder under another name."""
     if not (isinstance(store, LocalBlobs) and path.samefile(store.folder / name)):
         path.unlink()
 

@@ -1,4 +1,7 @@
-"""A recording in the clear, segment by segment and in memory only: alike at cell and committee."""
+"""Reads and decrypts a recording segment by segment, in memory only.
+
+It works the same at the cell and at the committee.
+"""
 
 import asyncio
 import hashlib
@@ -19,7 +22,7 @@ from server.verify.recordings import clear_name
 
 @dataclass(frozen=True, slots=True)
 class Reader:
-    """Of the manifest as it stood when this was opened."""
+    """Reads the segments that the manifest listed when the reader was opened."""
 
     timeline: Timeline
     records: Mapping[tuple[str, int], Record]  # of segments, by track and number
@@ -63,7 +66,10 @@ def is_sealed(record: Record) -> bool:
 
 
 def in_the_clear(record: Record, data: bytes, identities: Sequence[str]) -> bytes:
-    """Anybody can seal to a public key: only the hash shows whose file it is. Raises Conflict."""
+    """Check a segment's hashes and return its plaintext. Raises Conflict.
+
+    Anyone can encrypt to a public key, so only the hash proves the file's origin.
+    """
     if hashlib.sha256(data).hexdigest() != record["sha256"]:
         raise Conflict("recording_altered")
     clear = keys.opened(data, identities) if is_sealed(record) else data

@@ -1,6 +1,6 @@
-"""How long a recording is kept, and who may hold it or have it destroyed. Pure.
+"""Retention policy: how long a recording is kept, and who may hold or destroy it. Pure.
 
-Nothing is destroyed by the calendar alone: one person asks, and another approves.
+Expiry alone destroys nothing: one person must request it and another approve it.
 """
 
 from collections.abc import Mapping
@@ -23,7 +23,7 @@ Role = Literal["keeper", "administrator", "reader"]
 
 @dataclass(frozen=True, slots=True)
 class Term:
-    """No months: it is kept until the report is accepted."""
+    """A retention period. Zero months means until the session's report is accepted."""
 
     months: int
     source: str
@@ -38,7 +38,7 @@ class Term:
 
 @dataclass(frozen=True, slots=True)
 class Standing:
-    """`since` is when the term began; None while the recording has not ended."""
+    """A recording's retention state. `since` starts the period; None until recording ends."""
 
     term: Term
     since: datetime | None
@@ -54,7 +54,7 @@ class Standing:
         return months_after(self.since, self.term.months) if self.since else None
 
     def obstacle(self, today: date) -> Conflict | None:
-        """Why the rules do not let it be destroyed today."""
+        """Return why the rules forbid destruction today, or None if they allow it."""
         if self.hold:
             return Conflict("recording_held")
         if self.until and today < self.until:

@@ -1,6 +1,7 @@
-"""`chibo rotate-recording-key`: a new age key, and each session's small key file wrapped to it.
+"""`chibo rotate-recording-key`: creates a new age key and rewraps each session's key.
 
-No segment is touched, and the server may run meanwhile. Broken off, everything still opens.
+No segment is touched, and the server may keep running. If the command is interrupted,
+everything can still be decrypted.
 """
 
 import asyncio

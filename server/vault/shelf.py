@@ -1,4 +1,4 @@
-"""Where a cell's segments lie: in the recorder's folder, or in the store they were moved to."""
+"""Reads a cell's segments from the recorder's folder or the store they were moved to."""
 
 import asyncio
 import hashlib
@@ -27,10 +27,10 @@ def store_of(services: CoreServices) -> Blobs | None:
 
 
 async def as_recorded(services: CoreServices, session_id: str, name: str) -> bytes:
-    """The manifest, or a segment by the last part of its name there, sealed if it was.
+    """Read the manifest, or a segment by its base name, without decrypting it.
 
-    Raises NotFound for what is nowhere, Conflict for what was destroyed, and Unavailable while the
-    store does not say: that is no loss.
+    Raises NotFound if the file is nowhere, Conflict if it was destroyed, and Unavailable
+    while the store is down, which does not mean that it is lost.
     """
     if name != MANIFEST:
         await require_kept(services, session_id)
@@ -39,7 +39,7 @@ async def as_recorded(services: CoreServices, session_id: str, name: str) -> byt
 
 
 async def by_file(services: CoreServices, session_id: str, file: str) -> bytes:
-    """The same for who has the manifest's line, and spares us reading all of a growing one."""
+    """Read a segment by its path in the manifest, without parsing a growing manifest."""
     await require_kept(services, session_id)
     path = directory_of(services, session_id) / "segments" / Path(file).name
     return await _wherever(services, session_id, path)

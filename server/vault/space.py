@@ -1,4 +1,4 @@
-"""Whether the recorder's disk has room for the sessions to come."""
+"""Estimates the disk space that the recorder needs for upcoming sessions."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta

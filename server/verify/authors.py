@@ -1,4 +1,7 @@
-"""Who may write each kind of line. Every kind stands here: a new one is refused until it does."""
+"""The table of who may write each type of log entry.
+
+Every type must be listed: the verifier rejects a new one until it is.
+"""
 
 from collections.abc import Mapping
 

@@ -1,4 +1,4 @@
-"""A BagIt bag (RFC 8493): where it lies, and whether its files are those that it lists."""
+"""Finds BagIt bags (RFC 8493) and runs the fixity check of their files."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""The log's lines: their links, their payloads' hashes, their order in time."""
+"""Verifies the log's hash chain: links, payload hashes and order in time."""
 
 import hashlib
 import json
@@ -21,7 +21,7 @@ _COVERED = ("session", "seq", "prev", "type", "time", "actor", "payload_hash")
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One line of the log that holds. `data` is None when its content was destroyed."""
+    """A log entry whose chain link is valid. `data` is None if it was destroyed."""
 
     seq: int
     type: str
@@ -33,7 +33,7 @@ class Line:
 
 
 def read_log(lines: Sequence[bytes], findings: Findings) -> list[Line]:
-    """The lines up to the first one that does not hold, which is then named."""
+    """The entries before the first invalid one, which is reported in `findings`."""
     log: list[Line] = []
     prev, destroyed = FIRST_PREV, 0
     for number, raw in enumerate(lines, 1):

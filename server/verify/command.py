@@ -1,6 +1,7 @@
-"""`chibo verify`: recomputes a dossier or an export from itself, and names the first broken link.
+"""`chibo verify`: verifies a dossier or an export and names the first broken link.
 
-Needs no installation and no network: the standard library, `cryptography` and `voting`.
+It recomputes the evidence from its own content and needs no installation and no
+network: only the standard library, `cryptography` and `voting`.
 """
 
 import argparse

@@ -1,8 +1,8 @@
-"""What a recording itself says against the log, or against being a recording. Pure.
+"""Detects recordings that contradict the log or show signs of forgery. Pure.
 
-Whoever changes the recorder as well can make files that hold what they like. What lies in the
-verifier's hands still shows some of it: voices of people who are said to be away, one file again
-and again, a track that changes hands.
+Whoever also tampers with the recorder can make files with any content. The evidence
+still reveals some of that: voices of people logged as away, one file repeated, a track
+that changes its owner.
 """
 
 from collections import Counter, defaultdict

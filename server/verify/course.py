@@ -1,4 +1,4 @@
-"""The verifier's own reckoning of how the session went: who wrote each line, and in which order."""
+"""The verifier's independent check of procedure: each entry's author and order."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -56,8 +56,10 @@ _FOLLOWED = frozenset(
 
 
 class Course:
-    """Follows every line. Faults are sentences; after a followed line whose content was destroyed
-    it says nothing more."""
+    """Checks the author and order of every entry, and collects faults as sentences.
+
+    It stops reporting after an entry that it needs but whose content was destroyed.
+    """
 
     def __init__(self, first: Mapping[str, Any], roll: Roll) -> None:
         self.roll = roll

@@ -1,8 +1,9 @@
-"""What of a session its recording does not cover, or was not vouched for in time. Pure.
+"""Finds parts of a session that were not recorded, or not attested in time. Pure.
 
-The log tells when the session was held, who had the floor, and when the recorder told the head of
-its manifest; the manifest has segments and gaps. An interruption that the log tells is honest.
-What the log hides or contradicts is a fault; what came too late to prove anything is unchecked.
+The log states when the session was held, who had the floor, and when the recorder
+reported the head of its manifest; the manifest lists segments and gaps. An interruption
+that the log declares is honest. One that the log hides or contradicts is a fault; what
+came too late to prove anything is reported as unchecked.
 """
 
 from bisect import bisect_left, bisect_right

@@ -1,6 +1,7 @@
-"""Certificates of destruction: whether a recording is gone under a rule (docs/keeping.md).
+"""Verifies certificates of destruction: that a recording was destroyed under a rule.
 
-Only the upper committee's signature makes one count. A cell's operator has the cell's seal.
+A certificate counts only with the upper committee's signature, because a cell's
+operator holds the cell's signing key.
 """
 
 import calendar

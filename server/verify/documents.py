@@ -1,5 +1,8 @@
-"""Do the sealed minutes and report hold what the log says, word for word? How they word the rest,
-and their PDF, are for the eye: the upper committee makes them anew from the log and compares."""
+"""Checks that the sealed report's minutes and report quote the log word for word.
+
+Their other wording and their PDF files are not checked here: the upper committee
+regenerates them from the log and compares.
+"""
 
 import hashlib
 import json

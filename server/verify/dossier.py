@@ -1,6 +1,6 @@
-"""A session's dossier: its seal, its bag, all that is in it, and one of five verdicts.
+"""Verifies a session's dossier: its signature, its BagIt bag and all its contents.
 
-docs/dossier-format.md says the same in words.
+The result is one of five verdicts.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -63,7 +63,7 @@ _NO_SIGNATURES = (
 
 @dataclass(frozen=True, slots=True)
 class Means:
-    """What a verifier has beside the dossier. What it lacks the means for, it says."""
+    """The verifier's resources besides the dossier. It reports what it cannot check."""
 
     judge: Judge | None = None
     signatures: Signatures | None = None

@@ -1,4 +1,4 @@
-"""What a dossier holds beside the export, each part against the log (docs/dossier-format.md)."""
+"""Verifies each part of a dossier other than the export against the log."""
 
 import hashlib
 import io
@@ -104,7 +104,10 @@ def unzipped(data: bytes) -> Source:
 
 @dataclass
 class Enclosed:
-    """`absent` is what the seal says is not there, by part; it said so by `made`."""
+    """Checks the parts of a dossier other than the export.
+
+    `absent` holds, by part, what the signed record declared missing at the time `made`.
+    """
 
     data: Source
     evidence: Evidence

@@ -1,4 +1,4 @@
-"""An export: its log, keys, signed head, recording and report (docs/evidence.md)."""
+"""Verifies an export: its log, keys, signed head, recording and report."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass

@@ -1,4 +1,7 @@
-"""What a verification finds: each check as one Vietnamese sentence, the first broken link named."""
+"""The results of a verification: one Vietnamese sentence per check.
+
+The first broken link is named.
+"""
 
 import hashlib
 from dataclasses import dataclass, field
@@ -45,7 +48,7 @@ class Findings:
         self.found.append(Finding("unchecked", sentence))
 
     def gap(self, sentence: str, level: Level = "note") -> None:
-        """What is not there, and is not pretended to be."""
+        """Adds a finding about something that is missing and is declared as missing."""
         self.found.append(Finding(level, sentence))
         self.gaps.append(sentence)
 
@@ -57,7 +60,7 @@ class Findings:
         self.found.append(Finding("broken", sentence))
 
     def verdict(self, faults: list[str], fine: str) -> None:
-        """`fine` if there are no faults, else each of them."""
+        """Adds `fine` if there are no faults, else each fault as broken."""
         if not faults:
             self.ok(fine)
         for fault in faults:

@@ -1,6 +1,6 @@
-"""When a session was held, as its log tells it: the times that its recording is measured by. Pure.
+"""A session's timeline from its log, against which the recording is checked. Pure.
 
-Times are seconds since 1970; a span has a beginning and an end.
+Times are seconds since 1970; a span is a start and an end.
 """
 
 from bisect import bisect_right
@@ -29,7 +29,7 @@ class Turn:
 
 @dataclass(slots=True)
 class Held:
-    """Spans are sorted and apart from each other."""
+    """The times of a session. Spans are sorted and disjoint."""
 
     gathered: float  # since when the recorder is there
     opened: float

@@ -1,6 +1,6 @@
-"""A dossier's keys against the fingerprints that its reader has from elsewhere.
+"""Compares a dossier's keys with fingerprints that the reader obtained elsewhere.
 
-Only this shows a dossier that is forged whole, or one of an earlier day.
+Only this check detects a dossier that is forged as a whole, or an outdated one.
 """
 
 import re

@@ -1,5 +1,7 @@
-"""A second counting, done as by hand and sharing no line with `voting`: where the two agree,
-neither has a slip of its own."""
+"""An independent, deliberately simple vote count that shares no code with `voting`.
+
+Where the two counts agree, neither has an error of its own.
+"""
 
 from collections.abc import Mapping, Sequence
 from fractions import Fraction

@@ -1,6 +1,7 @@
-"""The verifier's own following of votes on paper: board, sums, photograph, signatures, result.
+"""The verifier's independent check of paper ballots.
 
-Whether the photograph shows those figures and the board's signatures is for people to look at.
+It covers the counting board, sums, photograph, signatures and result. People must check
+by eye that the photograph shows those figures and the board's signatures.
 """
 
 import base64
@@ -20,7 +21,7 @@ LINES = ("count-entered", "sheet-photographed", "count-confirmed", "count-announ
 
 @dataclass(slots=True)
 class Box:
-    """One vote on paper, from its opening. Each check answers with a fault, or nothing."""
+    """Checks one paper ballot from its opening. Each check returns a fault or ""."""
 
     method: PaperBallot
     motion: Motion
@@ -36,7 +37,7 @@ class Box:
     result: str = ""
 
     def look_round(self) -> None:
-        """Who is in the room now may have been given a paper."""
+        """Adds those now in the room to the voters who may have received a slip."""
         in_room = [name for name, person in self.roll.people.items() if person.in_room]
         self.voters.update(self.method.voters(self.motion.base, self.roll.present, in_room))
 

@@ -1,4 +1,4 @@
-"""The verifier's own reckoning of who was there and with which keys."""
+"""The verifier's independent check of attendance and device keys."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
@@ -34,7 +34,7 @@ class Person:
 
 
 class Roll:
-    """Follows every line that is about people. Faults are sentences."""
+    """Checks every entry about attendance, and collects faults as sentences."""
 
     def __init__(self, first: Mapping[str, Any]) -> None:
         self.installation = str(first["installation"])

@@ -1,4 +1,4 @@
-"""The recorder's signed statements, its manifest, and every file of the recording."""
+"""Verifies a recording: the recorder's signed statements, the manifest and each file."""
 
 import hashlib
 import json

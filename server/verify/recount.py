@@ -1,7 +1,7 @@
-"""`chibo recount`: every announced result of a log, counted again by `naive`.
+"""`chibo recount`: recounts every announced result of a log with the naive count.
 
-It takes the ballots and each vote's base as the log has them; whether they are genuine is what
-`chibo verify` checks.
+It takes the ballots and each vote's base from the log as they are; `chibo verify`
+checks whether they are genuine.
 """
 
 import base64

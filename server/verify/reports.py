@@ -1,4 +1,4 @@
-"""The sealed report: its signature, its files, and its figures against the recount."""
+"""Verifies the sealed report: its signature, its files, its figures against a recount."""
 
 import io
 import zipfile

@@ -1,4 +1,4 @@
-"""What a log's rules owe to a body's decision, and where they differ from those known here."""
+"""Notes which rules of a log a body has set, and which differ from those built in."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping

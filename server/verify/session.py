@@ -1,4 +1,4 @@
-"""The verifier's own fold of a session: reads every line once and says what does not add up."""
+"""The verifier's independent fold: one pass over the log that reports inconsistencies."""
 
 import hashlib
 from collections.abc import Mapping, Sequence
@@ -44,7 +44,7 @@ AFTER_END = (
 
 @dataclass(frozen=True, slots=True)
 class Account:
-    """What the log tells, recomputed: for comparing reports and recordings with it."""
+    """The session as recomputed from the log, to compare reports and recordings with."""
 
     session: str
     installation: str

@@ -1,4 +1,4 @@
-"""What each file of the evidence must hold: its fields and their types (docs/evidence.md)."""
+"""Schemas of the evidence files: their fields and types."""
 
 from collections.abc import Mapping
 from types import NoneType

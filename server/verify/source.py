@@ -1,4 +1,4 @@
-"""Where evidence comes from: a folder, an export or report in a ZIP file, or a bare log."""
+"""Readers for evidence in a folder, a ZIP file (export or report) or a bare log."""
 
 import hashlib
 import json

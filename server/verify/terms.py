@@ -1,5 +1,8 @@
-"""Whether what a keeper declares destroyed might be. Nobody countersigns that, so it is held
-against the calendar and the terms that the same dossier states (docs/archive.md)."""
+"""Checks that files declared as destroyed were past their retention period.
+
+Nobody countersigns that declaration, so it is checked against the calendar and the
+retention periods that the same dossier states.
+"""
 
 import re
 from collections.abc import Mapping
@@ -17,7 +20,7 @@ _KINDS = {
 def objection(
     absent: Mapping[str, str], metadata: Mapping[str, Any], convened: datetime, by: datetime
 ) -> str:
-    """Why that file could not lawfully be gone `by` then; empty if it could."""
+    """Why the file could not lawfully be destroyed by the time `by`; empty if it could."""
     part = absent["part"]
     kind = next((kind for kind, names in _KINDS.items() if re.fullmatch(names, part)), None)
     if kind is None:

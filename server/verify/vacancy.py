@@ -1,4 +1,7 @@
-"""The verifier's own reckoning of how long nobody entitled to the chair had been connected."""
+"""The verifier's independent check of how long a session was leaderless.
+
+A session is leaderless while nobody entitled to the chair is connected.
+"""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
@@ -14,7 +17,7 @@ BEFORE_OPENING = ("convened", "waiting")
 
 
 class Vacancy:
-    """Follows who presides; `Roll` follows who is connected."""
+    """Tracks who presides; `AttendanceChecker` tracks who is connected."""
 
     def __init__(self, first: Mapping[str, Any], roll: Roll) -> None:
         self.roll = roll

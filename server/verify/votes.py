@@ -1,4 +1,4 @@
-"""The verifier's own recount: bases, every ballot's signature and place, tallies."""
+"""The verifier's independent recount: bases, ballot signatures and order, tallies."""
 
 import hashlib
 from collections.abc import Mapping
@@ -21,7 +21,7 @@ from voting.tally import Origin, Tally, Vote, device_vote, tally
 
 @dataclass(slots=True)
 class Put:
-    """A motion as the lines read so far leave it."""
+    """The state of a motion after the entries read so far."""
 
     text_hash: str
     decision: str
@@ -56,7 +56,7 @@ class Ledger:
 
 
 class Count:
-    """Follows every line that is about votes. Faults are sentences."""
+    """Checks every entry about votes, and collects faults as sentences."""
 
     def __init__(self, rules: RuleSet, roll: Roll, session: str, heads: list[str]) -> None:
         self.rules = rules

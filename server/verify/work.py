@@ -1,4 +1,4 @@
-"""The verifier's own reckoning of tasks, petitions, corrected notes and the score."""
+"""The verifier's independent check of tasks, petitions, corrected notes and the score."""
 
 from collections import Counter
 from collections.abc import Mapping

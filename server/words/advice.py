@@ -1,4 +1,7 @@
-"""Asks the body's language model, when somebody presses for it. `guards` judges the answer."""
+"""Requests suggestions from the body's language model (LLM) when a user asks for them.
+
+Every answer is validated before it is kept.
+"""
 
 import asyncio
 import json
@@ -31,7 +34,11 @@ _asking: set[asyncio.Task[None]] = set()
 
 
 async def ask(services: CoreServices, session_id: str, body: AdviceBody, now: datetime) -> None:
-    """Returns at once. Raises Conflict when there is nobody to ask, or nothing to ask about."""
+    """Start the request in the background and return at once.
+
+    Raises Conflict if no model is configured or there is no material, and TooMany if too
+    many requests are running.
+    """
     server = services.config.words.language_model
     if server is None:
         raise Conflict("no_language_model")
@@ -58,7 +65,7 @@ async def ask(services: CoreServices, session_id: str, body: AdviceBody, now: da
 
 
 def as_of(advice: Advice, now: datetime) -> Advice:
-    """A question whose process died does not wait for ever."""
+    """Mark a request as failed once it has timed out, in case its process died."""
     lost = advice.state == "waiting" and now - advice.asked_at > PATIENCE
     return advice.model_copy(update={"state": "failed"}) if lost else advice
 
@@ -79,7 +86,7 @@ async def answered(server: Server, asked: Advice, questions: Sequence[Question])
 
 
 def about_lines(said: Sequence[SpokenLine], petitions: bool) -> Iterator[Question]:
-    """The model is told nobody's name: who spoke is ours to say."""
+    """Split utterances into prompts. Speakers' names are left out; we attribute the text."""
     parts: list[dict[int, SpokenLine]] = []
     for line in said:
         if not parts or sum(len(one.text) for one in (*parts[-1].values(), line)) > PART:

@@ -1,7 +1,8 @@
-"""Handlers for who reads or corrects a transcript.
+"""HTTP handlers for reading and correcting a transcript.
 
-It is the recording in letters: leaders and officers read it as they play that, and each look is
-written down. While the session sits, its chair and its secretary read it too, as their draft.
+Access is the same as for the recording: leaders and officers may read it, and each
+access is logged. During the session its chair and secretary may also read it, as their
+draft.
 """
 
 import asyncio
@@ -34,7 +35,7 @@ Handler = Callable[[Call], Awaitable[T]]
 
 
 def at_the_desk(handler: Handler[T]) -> Handler[T]:
-    """For whoever presides or writes the minutes now, which only the log knows."""
+    """Restrict a handler to the session's current chair and secretary, by its log."""
 
     @wraps(handler)
     async def checked(call: Call) -> T:

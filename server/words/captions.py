@@ -1,4 +1,4 @@
-"""For members in the room: what is being said, and what was said while their line was down."""
+"""Live captions for members in the room, and catch-up text after a lost connection."""
 
 import asyncio
 import re
@@ -33,7 +33,7 @@ _feeds = WeakValueDictionary[tuple[str, str], Feed]()  # each lives as long as a
 
 
 async def take_lines(call: Call) -> Done:
-    """The scribe's last few lines, in the place of those before."""
+    """Replace the session's stored captions with the transcription service's latest."""
     services = call.services
     state = await services.session.state(call.path["session_id"])
     told: HeardLines = call.body
@@ -92,8 +92,11 @@ async def _send(call: Call, socket: WebSocket) -> int:
 
 
 async def show_missed(call: Call) -> MissedWords:
-    """What was said lately while the member's line was down: as the log tells, and as the device
-    does by `?down=FROM-TO` in ms, for the log knows no short drop and none before the roll call."""
+    """Return what was said recently while the member was disconnected.
+
+    Outages come from the log and from the device (`?down=FROM-TO`, in ms), since the log
+    has no short ones and none before the roll call.
+    """
     state = await call.services.session.state(call.path["session_id"])
     member = state.members[_in_the_room(call, state)]
     told = [_span(one) for one in call.request.query_params.getlist("down")[-MOST_DROPS:]]
@@ -140,7 +143,10 @@ def _entitled(member: Member, now: datetime) -> list[Span]:
 
 
 def _in_the_room(call: Call, state: State) -> str:
-    """The caller's pseudonym. Nobody reads along whom the others do not see. Raises Forbidden."""
+    """Return the caller's pseudonym. Only members visibly present may read captions.
+
+    Raises Forbidden.
+    """
     person = state.person_of(call.principal.member_id or "") or ""
     member = state.member(person)
     if member is None or member.shut_out or not member.connected or state.stage in ENDED:

@@ -1,4 +1,4 @@
-"""Whose words may be turned into text, and when."""
+"""Transcription policy: which sessions may be transcribed, and during which periods."""
 
 from datetime import datetime
 
@@ -12,8 +12,11 @@ RULE = "words.recognised"
 
 
 async def recognised(services: CoreServices, state: State, now: datetime) -> bool:
-    """By the rules that members were summoned under, and by today's: a ruling ends it at once,
-    and none begins it for a session whose summons did not say so."""
+    """Return whether both the summons' rules and today's rules allow transcription.
+
+    A new ruling stops transcription at once, but cannot start it for a session whose
+    summons did not announce it.
+    """
     if not services.config.words.recognises or not state.rules.flag(RULE):
         return False
     today = await services.database.read(rules_on, now.astimezone(VIETNAM).date())

@@ -1,4 +1,4 @@
-"""What an utterance probably is, by the words that people in a session use for it. Pure."""
+"""Classifies an utterance as a petition, task or opinion by keywords. Pure."""
 
 from functools import cache
 

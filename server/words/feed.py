@@ -1,4 +1,4 @@
-"""A session's newest captions, read once for all sockets of this process."""
+"""Polls a session's latest captions once for all WebSockets of this process."""
 
 import asyncio
 import time
@@ -26,7 +26,10 @@ class Feed:
         self._lines: list[CaptionLine] = []
 
     async def lines(self) -> list[CaptionLine]:
-        """Asking for them is what keeps them coming. Raises Conflict when a ruling ends them."""
+        """Return the latest captions. Calling this signals the demand that keeps them coming.
+
+        Raises Conflict once a ruling forbids transcription.
+        """
         await asyncio.sleep(self._looked + LOOK - time.monotonic())  # all readers wake together
         async with self._turn:
             if time.monotonic() - self._checked >= CHECK:

@@ -1,7 +1,7 @@
-"""What may be kept of a language model's answer. Pure; it trusts nothing in it.
+"""Guardrails that validate a language model's untrusted output. Pure.
 
-A model may choose and shorten, never write: what is shown is put together here, from the
-syllables that were said and the figures that were counted.
+The model may select and shorten, but never write. The displayed text is assembled here
+from syllables that were spoken and figures that were counted.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,4 +1,4 @@
-"""A finished transcript goes to the upper committee, and again whenever it was corrected."""
+"""Sends a finished transcript to the upper committee, and again after each correction."""
 
 from datetime import timedelta
 
@@ -19,7 +19,7 @@ log = structlog.get_logger()
 
 
 async def hand_over(services: CoreServices, client: PeerClient) -> None:
-    """The next one that is due, unless people sit in a session: the line is theirs."""
+    """Send the next due transcript, unless a running session needs the bandwidth."""
     read, now = services.database.read, services.clock()
     row = await read(store.to_hand_over, now)
     if row is None or len(await read(sessions.running)) > 0:

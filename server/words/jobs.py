@@ -1,4 +1,4 @@
-"""What the scribe asks of the application: what to listen to, the sound, and to keep the text."""
+"""HTTP handlers for the transcription service: its jobs, their audio, and its results."""
 
 import asyncio
 from datetime import datetime
@@ -24,8 +24,10 @@ from server.words.wire import START, ScribeJob, ScribeJobs, SegmentAsked, TrackT
 
 
 async def begin(services: Services, session_id: str, now: datetime) -> None:
-    """With the recorder's word that it records. What was recorded while recognition was off is
-    never recognised later."""
+    """Start transcription when the recorder confirms that it is recording.
+
+    A session recorded while transcription was off is never transcribed later.
+    """
     if not services.config.words.recognises:
         return
     if await services.database.read(store.begun, session_id):
@@ -36,7 +38,7 @@ async def begin(services: Services, session_id: str, now: datetime) -> None:
 
 
 async def list_jobs(call: Call) -> ScribeJobs:
-    """Those that are done are entered in their logs on the way."""
+    """List the transcription jobs, and enter finished transcripts in their sessions' logs."""
     services, jobs = call.services, []
     await pulse.take(services.database, call.body, call.now)
     rows = await services.database.read(store.unfinished)
@@ -68,7 +70,7 @@ def _job(row: Line, state: State, captions: bool, now: datetime) -> ScribeJob:
 
 
 async def give_sound(call: Call) -> Response:
-    """A segment in the clear, while its session is being recognised."""
+    """Return a segment's plaintext, only while its session is being transcribed."""
     services, session_id = call.services, (await _open(call))["session_id"]
     asked: SegmentAsked = call.body
     data = await shelf.by_file(services, session_id, asked.file)
@@ -78,7 +80,7 @@ async def give_sound(call: Call) -> Response:
 
 
 async def take_text(call: Call) -> Done:
-    """Told again, it changes nothing."""
+    """Append a track's new utterances to the transcript. Idempotent."""
     services, known = call.services, await _open(call)
     told: TrackText = call.body
     state = await services.session.state(known["session_id"])
@@ -111,7 +113,10 @@ async def _open(call: Call) -> Line:
 
 
 async def _names_so_far(services: Services, cell_id: str) -> dict[str, str]:
-    """Corrected names go from each session of a cell to the next, and so always lie sealed."""
+    """Return the name corrections from the cell's latest readable transcript.
+
+    They pass from one transcript to the next, and so are always stored encrypted.
+    """
     for row in (await services.database.read(store.with_text, cell_id))[:3]:
         if text := await keeping.readable(services, row["session_id"]):
             return text.names
@@ -124,7 +129,10 @@ async def _end(services: Services, row: Line) -> None:
 
 
 async def _enter(services: Services, row: Line, state: State, now: datetime) -> None:
-    """Only after the report is sealed, which so neither waits for the text nor tells of it."""
+    """Log the transcript's hash, but only after the report is signed.
+
+    The report therefore neither waits for the transcript nor mentions it.
+    """
     if row["places"] and not state.report_sealed:
         return
     text = await keeping.readable(services, state.session)

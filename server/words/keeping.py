@@ -1,4 +1,8 @@
-"""A transcript is one sealed value: opened in memory for a request, and kept open nowhere."""
+"""Encrypted storage of transcripts.
+
+A transcript is one encrypted value. It is decrypted in memory for each request, and its
+plaintext is never stored.
+"""
 
 import asyncio
 import zlib
@@ -31,7 +35,7 @@ async def opened(services: CoreServices, row: Line) -> Transcript:
 
 
 async def readable(services: CoreServices, session_id: str) -> Transcript | None:
-    """For who goes through many: one that cannot be opened does not hide the others."""
+    """Load a transcript, or return None, so that one failure does not stop a scan of many."""
     try:
         return (await read(services, session_id))[1]
     except (NotFound, Conflict):
@@ -39,8 +43,11 @@ async def readable(services: CoreServices, session_id: str) -> Transcript | None
 
 
 async def change(services: CoreServices, session_id: str, how: Change) -> None:
-    """`how` gives the new text and the row's other new values, or None to leave all as it is. It
-    is asked again when somebody else was faster."""
+    """Update a transcript with optimistic concurrency control.
+
+    `how` returns the new transcript and other column values, or None for no change. It is
+    called again if another writer came first.
+    """
     for _ in range(TRIES):
         row, text = await read(services, session_id)
         changed = await asyncio.to_thread(how, row, text)

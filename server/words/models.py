@@ -1,4 +1,4 @@
-"""A transcript as it is kept, and what screens see of it. Times are ms since 1970."""
+"""Models of the stored transcript and its API views. Times are epoch milliseconds."""
 
 from datetime import datetime
 from typing import Literal, Self

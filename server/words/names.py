@@ -1,4 +1,4 @@
-"""Names in a machine's text: written with capitals, and right for good once corrected. Pure."""
+"""Capitalises names in a transcript, and learns from users' corrections to them. Pure."""
 
 import string
 from collections.abc import Iterable, Mapping
@@ -15,7 +15,7 @@ _ENDS = (".", "?", "!", "…", ":")
 
 
 class Capitals:
-    """Gives them to a sentence's beginning and to the names of the roster."""
+    """Capitalises the start of a text and the names on the roster."""
 
     def __init__(self, roster: Iterable[str]) -> None:
         comrade = say("words.comrade")
@@ -39,7 +39,7 @@ class Capitals:
 
 
 def put_right(text: str, names: Mapping[str, str]) -> str | None:
-    """None when none of them was misheard in it."""
+    """Apply the learnt name corrections; None if none applies."""
     parts = text.split()
     keys = [same(one) for one in parts]
     for heard, written in names.items():
@@ -51,9 +51,10 @@ def put_right(text: str, names: Mapping[str, str]) -> str | None:
 
 
 def corrected(text: Transcript, mended: Utterance) -> Transcript:
-    """With that utterance as a person wrote it, and its names wherever else they were misheard.
+    """Apply a user's correction, and fix the same misheard names in other utterances.
 
-    What was learnt from these very syllables before is forgotten: so a wrong lesson is undone.
+    Corrections learnt earlier from the same syllables are dropped, which undoes a wrong
+    one.
     """
     heard, said = syllables(mended.text), syllables(mended.said)
     kept = {
@@ -81,8 +82,11 @@ def corrected(text: Transcript, mended: Utterance) -> Transcript:
 
 
 def learnt(heard: str, written: str) -> dict[str, str]:
-    """What was written with capitals, by what had been heard in its place. A name of one syllable
-    takes the two before it along: "xen" alone is also a word."""
+    """Map misheard syllables to the capitalised names that a user wrote in their place.
+
+    A one-syllable name includes the two syllables before it, since "xen" alone is also a
+    word.
+    """
     old, parts = syllables(heard), [one for one in written.split() if same(one)]
     new = [same(one) for one in parts]
     where: dict[int, int] = {}  # the borders between syllables that both texts have

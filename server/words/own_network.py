@@ -1,4 +1,7 @@
-"""The one way by which sound or text goes to a model's server: to a private address, directly."""
+"""The only HTTP client that sends audio or text to a model server.
+
+It connects only to private addresses, without proxies or redirects.
+"""
 
 import asyncio
 import json
@@ -15,7 +18,10 @@ MOST_BYTES = 1024 * 1024
 
 
 def chosen(addresses: Sequence[str]) -> str:
-    """Of those that a name leads to, IPv4 first. Raises Unusable unless all are private."""
+    """Pick one of a host's addresses, IPv4 first.
+
+    Raises ModelUnavailable unless all of them are private.
+    """
     if not addresses or not all(map(is_own, addresses)):
         raise Unusable("the name leads outside the body's own network")
     return min(addresses, key=lambda address: ":" in address)

@@ -1,4 +1,4 @@
-"""Whether the scribe lives and gets on. Alarms, captions and the draft all go by this."""
+"""Heartbeat of the transcription service, used by alarms, captions and the draft."""
 
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -15,7 +15,7 @@ SILENCE = timedelta(seconds=15)
 
 @dataclass(frozen=True, slots=True)
 class Pulse:
-    """When it last asked for work, and what then kept it from either of its tasks."""
+    """When the service last polled for work, and any failures of transcripts or captions."""
 
     at: datetime = NEVER
     text: str = ""

@@ -1,4 +1,7 @@
-"""The search in what was said. An index would undo the sealing: each transcript is opened."""
+"""Full-text search in transcripts.
+
+An index would defeat the encryption, so each transcript is decrypted and scanned.
+"""
 
 from collections.abc import Sequence
 

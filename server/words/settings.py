@@ -1,4 +1,4 @@
-"""Which recogniser and which language model an installation uses, if any."""
+"""Settings that choose the speech recogniser and the language model, if any."""
 
 import ipaddress
 from collections.abc import Callable, Mapping
@@ -15,7 +15,7 @@ _OWN = ("127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "::1/128
 
 
 class Unusable(Exception):
-    """A recogniser or a language model cannot work now; never with anything that was said."""
+    """A recogniser or language model is failing. The message never contains speech."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,7 +75,7 @@ def is_own(address: str) -> bool:
 
 
 def may_be_asked(url: str) -> bool:
-    """As far as the address itself says; where a name leads is looked at with each request."""
+    """Check a model server's URL. A host name's addresses are checked on each request."""
     try:
         parts = urlsplit(url)
         odd = parts.port == 0 or "@" in parts.netloc or parts.query or parts.fragment

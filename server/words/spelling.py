@@ -1,4 +1,4 @@
-"""Syllables as they are compared: whatever their case, and wherever the tone mark was put."""
+"""Normalises Vietnamese syllables, ignoring case and the position of the tone mark."""
 
 import re
 import unicodedata

@@ -1,4 +1,7 @@
-"""The upper committee keeps a cell's transcript, sealed under a key of its own for that session."""
+"""Committee handler that receives a cell's transcript.
+
+It is stored encrypted with the committee's own key for that session.
+"""
 
 from server.http.call import Call
 from server.http.errors import Conflict

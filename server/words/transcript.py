@@ -1,4 +1,4 @@
-"""How a transcript grows, and how it reads. Pure."""
+"""Appends utterances to a transcript and formats them for display. Pure."""
 
 import hashlib
 from collections.abc import Iterable
@@ -17,7 +17,7 @@ DOUBTFUL_BELOW = 80  # per cent
 
 
 def extended(text: Transcript, told: TrackText, state: State) -> Transcript:
-    """Whose microphone it was says who spoke; the log says on which item."""
+    """Append new utterances. The microphone gives the speaker, and the log the item."""
     person, name = speaker(state, told.participant)
     new = (
         Utterance(
@@ -49,7 +49,7 @@ def speaker(state: State, participant: str) -> tuple[str | None, str]:
 
 
 def digest(text: Transcript) -> str:
-    """Of what the machine heard, whatever is corrected later."""
+    """Hash the recogniser's original output, which later corrections do not change."""
     heard = [[one.from_ms, one.to_ms, one.person, one.text] for one in text.utterances]
     return hashlib.sha256(canonical_bytes({"utterances": heard})).hexdigest()
 

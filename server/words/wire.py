@@ -1,4 +1,7 @@
-"""What the scribe and the application say to each other. Times are ms since 1970."""
+"""Messages between the transcription service and the application.
+
+Times are epoch milliseconds.
+"""
 
 from typing import Annotated
 

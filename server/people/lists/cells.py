@@ -1,4 +1,4 @@
-"""What a cell of a list says: a telephone, a name, a day, a word of the form."""
+"""Parsers for the spreadsheet cells of a member list: phones, names, dates, keywords."""
 
 import re
 from collections.abc import Mapping

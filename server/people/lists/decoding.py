@@ -1,4 +1,4 @@
-"""The text of a file in whichever encoding Windows, spreadsheets or old programs wrote it."""
+"""Detects and decodes the encodings of Windows, spreadsheets and old programs."""
 
 import codecs
 import re
@@ -37,7 +37,7 @@ def decode(data: bytes) -> tuple[str, bool]:
 
 
 def unmangled(text: str) -> str:
-    """UTF-8 that a program took for its own code page and saved as such is read as it was."""
+    """Repairs UTF-8 that a program misread as its own code page and saved again."""
     if not _MISREAD.search(text):
         return text
     for page in ("cp1252", "cp1258", "latin-1"):

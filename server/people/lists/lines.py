@@ -1,4 +1,4 @@
-"""A list of people, read leniently: each line with what is wrong, and what was passed over."""
+"""Lenient parser of member lists: each line with its errors, and what was skipped."""
 
 import re
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,8 @@
-"""Names typed for the fonts of before Unicode, which any other program shows as other letters.
+"""Converts names from the legacy Vietnamese font encodings TCVN3 and VNI to Unicode.
 
-TCVN3 (also called ABC; its fonts begin with .Vn) gives each letter with its tone one character of
-the Western code page, VNI most of them a letter and a character for what stands on it.
+Without those fonts the names show as other letters. TCVN3 (also called ABC; its font
+names begin with .Vn) encodes each letter with its tone as one character of the Western
+code page. VNI encodes most as a letter and a character for the diacritics.
 """
 
 import re

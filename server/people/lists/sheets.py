@@ -1,4 +1,4 @@
-"""The cells of a list: of a workbook, a web page, a text with separators or a pasted table."""
+"""Reads the cells of a workbook, an HTML page, delimited text or a pasted table."""
 
 import csv
 import io

@@ -1,4 +1,4 @@
-"""Who is an official and who a probationary member: by the list's words, marks or days."""
+"""Infers official or probationary membership from a list's words, marks or dates."""
 
 from datetime import date, timedelta
 

@@ -1,4 +1,4 @@
-"""Whether a word can be Vietnamese: tells a name in an old font from the same name in Unicode."""
+"""Recognises Vietnamese syllables, to tell a legacy font encoding from Unicode."""
 
 import re
 import unicodedata

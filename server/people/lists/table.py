@@ -1,4 +1,7 @@
-"""Finds the list in a sheet, below titles, its header perhaps over two rows or merged columns."""
+"""Finds the member table in a sheet, below any titles.
+
+Its header may span two rows or merged columns.
+"""
 
 import re
 from collections.abc import Mapping

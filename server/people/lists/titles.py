@@ -1,4 +1,4 @@
-"""What a column holds, told from its title: as cells and offices write their lists."""
+"""Maps column titles, as Party cells and offices write them, to member fields."""
 
 import re
 from typing import Literal

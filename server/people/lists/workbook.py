@@ -1,8 +1,8 @@
-"""The child process that opens a stranger's workbook: the cells of each sheet that can be seen.
+"""A resource-limited child process that reads an untrusted workbook's visible sheets.
 
-It gets the file on standard input and answers with one JSON value: the sheets, or {"error": code}.
-It imports nothing of ours, and limits itself first: a small file may unpack to more than any
-machine holds, or name a cell in the last of a million rows.
+It reads the file from standard input and writes one JSON value: the sheets, or
+{"error": code}. It imports nothing of ours and sets its limits first: a small file may
+unpack to more than any machine holds, or name a cell in the last of a million rows.
 """
 
 import io

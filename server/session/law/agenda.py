@@ -1,4 +1,4 @@
-"""The law of agenda items, the floor, notes and chat."""
+"""Session law for agenda items, the floor, notes and chat."""
 
 import hashlib
 

@@ -1,4 +1,4 @@
-"""The bodies of a session's commands: POST /api/sessions/{session_id}/commands/<name>."""
+"""Request bodies of the commands: POST /api/sessions/{session_id}/commands/<name>."""
 
 from datetime import date, datetime
 from typing import Literal

@@ -1,4 +1,8 @@
-"""What a law is: who may give a command, in which stages, what else must hold, what follows."""
+"""Core types of the session law, and the checks that all commands share.
+
+A `Law` states who may give a command, in which stages, under which further
+preconditions, and which events result.
+"""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -15,7 +19,7 @@ from server.texts import say
 
 
 class As(Enum):
-    """What a participant must be in the session for a command; checked with the fresh state."""
+    """The role that a command requires; checked against the current state."""
 
     PARTICIPANT = "participant"
     CHAIR = "chair"
@@ -51,7 +55,7 @@ class RecorderFacts:
 
 @dataclass(frozen=True, slots=True)
 class Facts:
-    """What the law must know beside the log. Gathered at the edge just before deciding."""
+    """Inputs of the law from outside the log, loaded just before a command is decided."""
 
     factor_at: datetime | None = None  # second factor proven on this device
     code_good: bool = False  # the rotating code of the meeting room
@@ -63,7 +67,7 @@ class Facts:
 
 @dataclass(frozen=True, slots=True)
 class Case:
-    """One command before the law."""
+    """One command with everything that the law needs to decide it."""
 
     state: State
     body: Any  # what `Law.carries` names
@@ -76,7 +80,7 @@ Events = list[Event]
 
 
 class Ask(Enum):
-    """What is looked up for a command beside the log, and only for one whose law asks it."""
+    """Data from outside the log that is loaded only for commands whose law needs it."""
 
     RECORDING = auto()  # the recorder's last statement
     ROSTER = auto()  # who is counted otherwise than the convening has them

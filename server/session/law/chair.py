@@ -1,4 +1,4 @@
-"""The law of who presides: handing the chair on, asking whether its holder is there, taking it."""
+"""Session law for the chair: handover, asking whether the chair is there, takeover."""
 
 from datetime import datetime, timedelta
 from math import ceil

@@ -1,4 +1,4 @@
-"""The law of recess, conclusion, minutes, and the end."""
+"""Session law for recess, conclusion, minutes and ending the session."""
 
 from server.minutes.minutes import read_out, text_hash
 from server.session.law import recording

@@ -1,6 +1,7 @@
-"""Every command of a session in one table. Routes, permissions and the judging of logs follow it.
+"""The table of all session commands.
 
-`decide` is pure; refusals are raised.
+Routes, permissions and the replay of logs are derived from it. `decide` is pure; it
+raises refusals.
 """
 
 from collections.abc import Iterable

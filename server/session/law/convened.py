@@ -1,4 +1,4 @@
-"""The law of convening, and of what the cell's leaders may change from then to the opening."""
+"""Session law for convening, and for the leaders' changes before the opening."""
 
 from datetime import date, datetime, timedelta
 

@@ -1,4 +1,7 @@
-"""The law of device keys: a lost one stops counting, and what it signed before stays."""
+"""Session law for device keys and their revocation.
+
+A revoked key stops counting; what it signed before stays valid.
+"""
 
 from collections.abc import Collection
 from typing import Literal

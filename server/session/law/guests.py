@@ -1,4 +1,7 @@
-"""An officer of the upper committee asks to sit in, and the chair decides. They count nowhere."""
+"""Session law for guests: an officer asks to sit in, and the chair decides.
+
+Guests are officers of the upper committee and are not included in any count.
+"""
 
 from server.session.law.bodies import AnswerGuest
 from server.session.law.case import Case, Events

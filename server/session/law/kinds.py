@@ -1,4 +1,7 @@
-"""The law of what a kind of session may hold and decide, and of the session in one room."""
+"""Session law for each kind of session: what it may discuss and decide.
+
+It also holds the rule for sessions in one room.
+"""
 
 from collections.abc import Iterable
 

@@ -1,8 +1,9 @@
-"""The law of a session that nobody entitled to the chair attends: it ends without a resolution.
+"""Session law for a leaderless session, which ends without a resolution.
 
-Two clocks run from the moment when the last one entitled was cut off: after the first the session
-secretary may end it, after the second the application does. Both are rules of the log; a log from
-before they were written down knows neither.
+A session is leaderless while nobody entitled to the chair attends. Two timeouts run
+from the moment when the last such person was disconnected: after the first the session
+secretary may end the session, after the second the application ends it. Both are rules
+stored in the log; a log from before these rules has neither.
 """
 
 from dataclasses import dataclass

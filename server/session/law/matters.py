@@ -1,6 +1,7 @@
-"""The law of decisions about people: who may be named for what, in which order, and what follows.
+"""Session law for decisions about people: who may be named, order of votes, effects.
 
-The motion's text is written here from what is asked, so that words and effect cannot differ.
+The motion's text is generated here from the request, so that its wording and its effect
+cannot differ.
 """
 
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""The law of opening, roll call, and coming and going."""
+"""Session law for the opening, the roll call, check-in and leaving."""
 
 from datetime import date, datetime, timedelta
 

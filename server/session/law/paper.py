@@ -1,4 +1,4 @@
-"""The law of a vote on paper: the counting board, its figures, its sheet, its confirmations."""
+"""Session law for paper ballots: counting board, figures, tally sheet, confirmations."""
 
 import base64
 import hashlib

@@ -1,8 +1,11 @@
-"""Before a motion is put: whether it may be in this session, as that kind, with hands still up.
+"""Checks before a motion is put to the vote.
 
-Screens always send the chair's reasons, if only empty. A program written before they were asked
-for sends none (None) and is let through, and the minutes say what was passed over; but nobody is
-sanctioned or elected by an ordinary motion without a reason.
+They ask whether this session may decide it, whether its wording fits its kind, and
+whether members still wait for the floor.
+
+The web client always sends the chair's reasons, even if empty. A client written before
+they were required sends None and is accepted, and the minutes state what was
+overridden. But nobody is sanctioned or elected by an ordinary motion without a reason.
 """
 
 from server.session.law.refusal import Unlawful
@@ -34,7 +37,7 @@ def needs_names(item: AgendaLine, decision: str) -> bool:
 
 
 def doubt(state: State, item: str, text: str, kind: DecisionKind) -> Unlawful | None:
-    """Why this text may be of a graver kind than it is put as."""
+    """A warning if the text suggests a graver kind of decision than the one chosen."""
     if not state.rules.flag("vote.wording_checked"):
         return None
     found = read(text, (member.line.name for member in state.members.values()))

@@ -1,4 +1,8 @@
-"""Whether the recorder has confirmed what it must, and what its statements change in the log."""
+"""Session law for the recording: the required confirmation, and the recorder's events.
+
+It checks that the recorder has confirmed what it must, and turns the recorder's
+statements into log events.
+"""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -125,7 +129,7 @@ def statement_events(
 
 
 def silence_events(state: State, heard: datetime | None, now: datetime) -> Events:
-    """The recorder was last heard at `heard`, too long ago: the log says so, once."""
+    """The event, logged once, that the recorder has timed out since `heard`."""
     if state.convened.one_room:
         return []
     if state.stage not in RUNNING or state.recorder.stage is RecorderStage.STOPPED:

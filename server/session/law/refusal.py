@@ -1,4 +1,7 @@
-"""Why something is not lawful now: a code, and its three sentences from texts/session.toml."""
+"""The exception for a command that the session law refuses.
+
+It carries a code, which selects three sentences in texts/session.toml.
+"""
 
 from server.http.errors import Param, Refused
 from server.texts import catalogue, say

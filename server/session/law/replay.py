@@ -1,8 +1,9 @@
-"""Would the law have let these lines be written? Each command that a log tells of is given again.
+"""Replays a log's commands through the session law to find unlawful entries.
 
-Whoever alters a cell's server can write what the law refuses, and others will witness it. What the
-law asks beside the log (the factor on a device, the recorder's last word, the code in the meeting
-room) is taken as given: the log's own checks look after it.
+Whoever tampers with a cell's server can write entries that the law refuses, and others
+will still countersign them. Inputs from outside the log (the second factor on a device,
+the recorder's last statement, the meeting room's code) are assumed valid here: the
+log's own checks cover them.
 """
 
 import json

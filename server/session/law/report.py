@@ -1,4 +1,4 @@
-"""The law of the report after the end: receipt, review, and a correction of a returned one."""
+"""Session law for the report after the end: receipt, review and correction."""
 
 import re
 

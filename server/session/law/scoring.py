@@ -1,4 +1,7 @@
-"""The law of a session's score: what the log knows is measured, the rest is claimed and agreed."""
+"""Session law for the score of a session.
+
+Criteria that the log shows are measured; the others are claimed and then agreed.
+"""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta

@@ -1,6 +1,7 @@
-"""Nothing of a state secret is kept: the log tells that its item was held, by whom, and the count.
+"""Keeps the text of state secrets out of the log.
 
-Its words go into the cell's own book, on paper (Law 117/2025/QH15).
+The log records only that the item was held, by whom, and the count. The text goes into
+the cell's own book, on paper (Law 117/2025/QH15).
 """
 
 from dataclasses import replace
@@ -17,13 +18,16 @@ _RIGHTS = ("propose-motion", "object", "reserve-opinion")
 
 
 def withholds(state: State, item: str | None) -> AgendaLine | None:
-    """The secret item, if that one is or the one at hand."""
+    """The agenda entry of the current item or of `item`, if that is a state secret."""
     about = (state.items.get(name or "") for name in (state.current, item))
     return next((one.line for one in about if one and one.line.secret), None)
 
 
 def withheld(command: str, case: Case) -> Case:
-    """The command without words about a secret item. Raises Unlawful where words are all of it."""
+    """The command with its text about a secret item redacted.
+
+    Raises Unlawful for commands that would be meaningless without the text.
+    """
     body = case.body
     secret = withholds(case.state, getattr(body, "item", None))
     if secret is None or not any(getattr(body, name, "") for name in _WORDS):

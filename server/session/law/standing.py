@@ -1,7 +1,7 @@
-"""The law of a standing that changes after the convening: who is suspended, prosecuted or detained.
+"""Session law for members who are suspended, prosecuted or detained after convening.
 
-The roster that the cell keeps is not in the log, so that a change there would tell no recount who
-counts from when on. This line does.
+The cell's own roster is not in the log, so a change there would not show a recount who
+counts from when. The log entry made here does.
 """
 
 from server.session.law.bodies import NoteStanding

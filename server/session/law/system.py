@@ -1,4 +1,4 @@
-"""What the application itself writes into the log: who is connected, what the recorder does."""
+"""Events that the application itself logs: presence and reports of other processes."""
 
 from datetime import datetime, timedelta
 
@@ -16,9 +16,9 @@ __all__ = ["Event", "presence", "silence", "system_note"]
 
 
 def presence(state: State, alive: frozenset[str], now: datetime) -> Events:
-    """Joins and drops, given who holds an unexpired lease now. Asked again, it adds nothing.
+    """Join and drop events, given who holds an unexpired lease now. Idempotent.
 
-    Before the waiting room opens whoever looks in only reads: nothing is recorded or logged.
+    Before the waiting room opens, visitors only read: nothing is recorded or logged.
     """
     early = state.stage is Stage.CONVENED and now < waiting_opens_at(state)
     if state.stage in ENDED or early:
@@ -40,7 +40,10 @@ WITNESS_EVERY = timedelta(seconds=30)  # the upper committee answers more often 
 
 
 def system_note(state: State, event: Event, now: datetime) -> Events:
-    """Whether what another process reports is new to the log. Raises Unlawful if it is false."""
+    """The event that another process reports, unless the log does not need it.
+
+    Raises Unlawful if it contradicts the log.
+    """
     match event:
         case e.HeadWitnessed(seq, head):
             if state.ledger.head_hash(seq) != head:

@@ -1,4 +1,7 @@
-"""Whether a lawful command has something to act on now: screens draw only those that have."""
+"""Predicates for whether a lawful command has anything to act on now.
+
+The UI offers only the commands that have.
+"""
 
 from server.session.law.case import Case
 from server.session.law.leaderless import entitled

@@ -1,4 +1,4 @@
-"""The law of motions and ballots."""
+"""Session law for motions and ballots."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -111,7 +111,7 @@ def require_openable(case: Case, motion: Motion) -> None:
 
 
 def to_recount(state: State, motion: Motion) -> list[str]:
-    """Who must still sit in the meeting room for the vote to pass, though no device would tell."""
+    """Names of those in the room without a device on whom a passing vote depends."""
     base, gone = base_now(state, motion.rule.base), unwatched(state)
     without = quorum(base, set(present(state)) - gone, state.rules)
     if without.can_pass(motion.rule.threshold):

@@ -1,4 +1,4 @@
-"""The law of tasks and petitions, of the steps of an item, and of correcting a note."""
+"""Session law for tasks, petitions, the steps of an item and corrections of notes."""
 
 from datetime import date, timedelta
 

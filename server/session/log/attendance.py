@@ -1,4 +1,4 @@
-"""Who is here, who votes, and whether that is enough: projections over the fold."""
+"""Attendance, voting base and quorum, computed from the fold."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -18,7 +18,10 @@ def present(state: State) -> tuple[str, ...]:
 
 
 def unwatched(state: State) -> frozenset[str]:
-    """Counted in the meeting room without a device on the line: only eyes see them go."""
+    """Members counted in the meeting room without a connected device.
+
+    The system cannot detect when they leave.
+    """
     return frozenset(
         person
         for person, m in state.members.items()

@@ -1,4 +1,4 @@
-"""The hash chain: salted payload hashes under linked headers (see docs/evidence.md)."""
+"""The log's hash chain: linked headers over salted payload hashes."""
 
 import hashlib
 import json

@@ -1,4 +1,4 @@
-"""How far the counting of one vote on paper has come."""
+"""The state of the count of one paper ballot."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -1,4 +1,4 @@
-"""What the votes of a session have settled so far, and by which method the next one is taken."""
+"""Queries on what a session's votes have decided, and the method of the next vote."""
 
 from collections.abc import Iterator
 from typing import Any

@@ -1,9 +1,10 @@
-"""What can be in a session's log: one frozen dataclass per event type, and its JSON form.
+"""The event types of the session log, one frozen dataclass each, and their JSON form.
 
-The types stand by area in `events_*.py`; all of them can be had from here.
+The types are defined by area in separate modules and all re-exported here.
 
-Payload fields are plain JSON values; times are text as `times.to_text` writes them. The actor and
-the time of an event stand in its header, not here. People are pseudonyms of the session.
+Payload fields are plain JSON values; times are text as `to_text` writes them. The actor
+and the time of an event are in its header, not in the payload. People are identified by
+their pseudonyms in the session.
 """
 
 from dataclasses import dataclass

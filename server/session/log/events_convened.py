@@ -1,4 +1,4 @@
-"""Events: what a log begins with, and what leaders change before the opening."""
+"""Log events for convening, and for the leaders' changes before the opening."""
 
 from dataclasses import dataclass
 from typing import Any, ClassVar, Literal

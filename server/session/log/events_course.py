@@ -1,4 +1,4 @@
-"""Events: what moves a session on or ends it, and what is said and noted in it."""
+"""Log events that advance or end a session, and those for notes and chat."""
 
 from dataclasses import dataclass
 from typing import ClassVar, Literal

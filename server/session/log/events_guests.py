@@ -1,4 +1,4 @@
-"""Events: an officer of the upper committee who sits in, without a place on the roster."""
+"""Log events for guests: officers of the upper committee who are not on the roster."""
 
 from dataclasses import dataclass
 from typing import ClassVar

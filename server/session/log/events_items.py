@@ -1,4 +1,4 @@
-"""Events: the agenda and the floor."""
+"""Log events for the agenda and the floor."""
 
 from dataclasses import dataclass
 from typing import ClassVar, Literal

@@ -1,4 +1,4 @@
-"""Events: the counting of a vote on paper, between its close and its result."""
+"""Log events for counting a paper ballot, between its close and its result."""
 
 from dataclasses import dataclass
 from typing import Any, ClassVar

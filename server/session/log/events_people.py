@@ -1,4 +1,4 @@
-"""Events: who is here: connections, device keys, check-ins, absences, removal."""
+"""Log events for attendance: connections, device keys, check-ins, absences, removal."""
 
 from dataclasses import dataclass
 from typing import Any, ClassVar, Literal

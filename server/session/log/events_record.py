@@ -1,4 +1,4 @@
-"""Events: what recorder, upper committee and report say of the session."""
+"""Log events about the recording, the report and the upper committee's responses."""
 
 from dataclasses import dataclass
 from typing import ClassVar, Literal

@@ -1,4 +1,4 @@
-"""Events: motions and votes."""
+"""Log events for motions and votes."""
 
 from dataclasses import dataclass
 from typing import Any, ClassVar, Literal

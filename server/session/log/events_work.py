@@ -1,4 +1,4 @@
-"""Events: tasks, petitions, the score, the steps of an item, and corrections of notes."""
+"""Log events for tasks, petitions, the score, item steps and corrections of notes."""
 
 from dataclasses import dataclass
 from typing import ClassVar, Literal

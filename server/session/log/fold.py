@@ -1,4 +1,7 @@
-"""The fold: a state and the next event of the log make the next state. Nothing is judged here."""
+"""The fold (reducer) of the event log: a state and an event give the next state.
+
+It does not check whether an event is lawful.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""The fold of guests from the upper committee."""
+"""The fold of events about guests from the upper committee."""
 
 from dataclasses import replace
 

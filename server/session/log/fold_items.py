@@ -1,4 +1,4 @@
-"""The fold of the agenda and the floor."""
+"""The fold of agenda and floor events."""
 
 from dataclasses import replace
 from datetime import datetime

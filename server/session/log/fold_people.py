@@ -1,4 +1,4 @@
-"""The fold of who is here: connections, check-ins, absences, device keys, removal."""
+"""The fold of attendance: connections, check-ins, absences, device keys, removal."""
 
 from dataclasses import replace
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""The fold of motions and ballots."""
+"""The fold of motion and ballot events."""
 
 from dataclasses import replace
 from typing import Any

@@ -1,4 +1,4 @@
-"""The fold of tasks, petitions, the score, steps of items, and corrected notes."""
+"""The fold of tasks, petitions, the score, item steps and corrected notes."""
 
 from dataclasses import replace
 from typing import Any

@@ -1,4 +1,7 @@
-"""What the judgement of a ballot asks of this session's log (`voting.ballot.Ledger`)."""
+"""The index of ballots and log heads that ballot validation queries.
+
+It implements the `Ledger` protocol of the voting library for one session's log.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace

@@ -1,4 +1,4 @@
-"""Two rosters of one cell beside each other."""
+"""Compares two rosters of one cell."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

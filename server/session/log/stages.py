@@ -1,4 +1,7 @@
-"""The stages of a session and the legal moves between them; a draft has no log and is outside."""
+"""The session's state machine: its stages and the legal transitions between them.
+
+A draft has no log and therefore no stage here.
+"""
 
 from enum import StrEnum
 

@@ -1,6 +1,7 @@
-"""A session as the fold of its log: immutable values, no behaviour beyond questions about itself.
+"""The state of a session: the immutable result of folding its log.
 
-`fold.apply` is the only place that makes a new State from an event.
+The classes have only query methods. The fold's `apply` is the only place that derives a
+new State from an event.
 """
 
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""Times as the log writes them: ISO 8601, UTC, milliseconds, Z."""
+"""Timestamps in the log's format (ISO 8601, UTC, milliseconds, Z) and in Vietnamese."""
 
 from datetime import UTC, datetime, timedelta, timezone
 

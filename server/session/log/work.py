@@ -1,4 +1,4 @@
-"""The part of a session's state that holds tasks, petitions, the score and steps of items."""
+"""The part of a session's state that holds tasks, petitions, score and item steps."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field

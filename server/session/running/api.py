@@ -1,4 +1,4 @@
-"""Handlers of the session routes."""
+"""HTTP and WebSocket handlers of a running session."""
 
 from starlette.websockets import WebSocket
 

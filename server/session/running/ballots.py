@@ -1,4 +1,4 @@
-"""Handlers beside the commands of voting: what may be proposed, as what, and the tally sheet."""
+"""HTTP handlers that support voting: proposable matters, motion kind, tally sheet."""
 
 import base64
 

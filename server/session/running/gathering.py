@@ -1,4 +1,7 @@
-"""Gathers the surroundings of sessions from the database and this process, for `view` and law."""
+"""Loads a session's `ViewContext`: what views and the law need besides the log.
+
+The data comes from the database and from this process.
+"""
 
 import json
 from collections.abc import Iterable, Mapping
@@ -27,7 +30,7 @@ _BEST: tuple[Line, ...] = ("good", "fair", "poor", "none")
 
 
 def gather(conn: Connection, session_id: str, ended: bool) -> Surroundings:
-    """What the database knows."""
+    """The part of the view context that comes from the database."""
     devices = presence.devices(conn, [session_id])
     delivery = _delivery(conn, session_id) if ended else DeliveryFacts()
     return Surroundings(
@@ -42,7 +45,7 @@ def gather(conn: Connection, session_id: str, ended: bool) -> Surroundings:
 
 
 def recounted(conn: Connection, state: State) -> tuple[str, ...]:
-    """Names of those whom the roster counts otherwise than the convening has them."""
+    """Names of members whom the roster now counts differently than at convening."""
     session = convening.session_by_id(conn, state.session)
     assert session is not None
     return tuple(changed_since(prepare(conn, session), state, COUNTING))
@@ -116,7 +119,7 @@ def room_code(keys: Keyring, session_id: str, now: datetime, steps_ago: int = 0)
 
 
 def room_code_holds(keys: Keyring, session_id: str, code: str, now: datetime) -> bool:
-    """Whether the code is this half minute's or, for slow hands, the one before."""
+    """Whether the code is that of this half minute or, for slow typists, the last."""
     given = "".join(c for c in code if c.isdecimal())
     return given in (room_code(keys, session_id, now, ago) for ago in (0, 1))
 

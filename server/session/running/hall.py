@@ -1,7 +1,7 @@
-"""The meeting room's own device: a place with a screen, no name and no vote.
+"""Pairing of the hall device: the meeting room's shared device, without name or vote.
 
-A code typed once pairs it; from then on it asks with the key it was given, so that a reload or a
-power cut in the room needs nobody to pair it again while the session is held.
+A one-time code pairs the device. From then on it authenticates with the key that it was
+given, so a reload or a power cut during the session needs no new pairing.
 """
 
 import hashlib
@@ -74,7 +74,7 @@ async def _keeper(call: Call) -> tuple[State, str]:
 
 
 async def paired(call: Call) -> m.PairedRooms:
-    """What watches and listens in the meeting room, and who let it in."""
+    """The paired hall devices, and who paired each."""
     state, _ = await _keeper(call)
     rows = await call.services.database.read(store.paired_rooms, call.path["session_id"])
     return m.PairedRooms(
@@ -87,7 +87,7 @@ async def paired(call: Call) -> m.PairedRooms:
 
 
 async def end(call: Call) -> Done:
-    """The device is out of the room within seconds, and its key is worth nothing."""
+    """Unpairs the device: its key stops working and it leaves the room within seconds."""
     await _keeper(call)
     session_id, device = call.path["session_id"], call.path["device_id"]
     if not await call.services.database.write(store.end_pairing, session_id, device, call.now):
@@ -96,7 +96,7 @@ async def end(call: Call) -> Done:
 
 
 async def pair(call: Call) -> m.RoomDevice:
-    """Whoever types a valid code is the room's device. Uses the code up; guesses are slowed."""
+    """Pairs the device that enters a valid code, and consumes the code. Rate limited."""
     services = call.services
     tries = [slow.key(services.keys, slow.LINK, "pairing", source_of(call.request))]
     await services.database.write(slow.attempt, tries, call.now)

@@ -1,4 +1,8 @@
-"""Watches running sessions: other processes' events, leases, surroundings; wakes the sockets."""
+"""The publish/subscribe hub of running sessions, with presence tracking.
+
+It follows the events that other processes append, renews the leases of connected
+devices, refreshes each `ViewContext`, and notifies the WebSocket connections.
+"""
 
 import asyncio
 import contextlib
@@ -38,7 +42,7 @@ log = structlog.get_logger()
 
 @dataclass(slots=True)
 class Heard:
-    """A device with a live socket here, and when it last said that it lives."""
+    """The last heartbeat of a device that has a WebSocket to this process."""
 
     at: float  # monotonic
     line: Line = "none"
@@ -48,7 +52,7 @@ class Heard:
 
 @dataclass(eq=False, slots=True)
 class Watch:
-    """One socket's interest in one session; `dirty` is set when there is something new."""
+    """One socket's subscription to a session; `dirty` is set on every change."""
 
     session: str
     dirty: asyncio.Event = field(default_factory=asyncio.Event)
@@ -62,7 +66,7 @@ class _Seen:
 
 
 class Hub:
-    """One per process."""
+    """Tracks subscriptions and presence for all sessions. One per process."""
 
     def __init__(
         self, database: Database, keys: Keyring, instance: str, clock: Callable[[], datetime]
@@ -107,7 +111,7 @@ class Hub:
                 self.unwatched(session_id)
 
     def version(self, session_id: str) -> int:
-        """Rises whenever the session's views may have changed."""
+        """A counter that rises whenever the session's views may have changed."""
         return self._versions.get(session_id, 0)
 
     def wake(self, session_id: str) -> None:
@@ -116,26 +120,26 @@ class Hub:
             watch.dirty.set()
 
     def wake_some(self, session_id: str | None) -> None:
-        """Those of one session, or of all."""
+        """Notifies the subscribers of one session, or of all if it is None."""
         for watched in [session_id] if session_id else list(self._watches):
             self.wake(watched)
 
     async def around(self, session_id: str) -> Surroundings:
-        """The surroundings as last gathered, or gathered now for a session nobody watches."""
+        """The cached view context; loaded now if the session has no subscribers."""
         seen = self._seen.get(session_id)
         if seen is None or session_id not in self._watches:
             seen = await self._gather(session_id)
         return seen.around
 
     async def gather_now(self, session_id: str) -> None:
-        """For changes that should not wait for the next turn."""
+        """Reloads the view context now, without waiting for the next tick."""
         await self._gather(session_id)
         self.wake(session_id)
 
     async def heard(
         self, session_id: str, person: str, device: str, heard: Heard, renew: bool = False
     ) -> None:
-        """A device said that it lives. Its first word makes its lease, and perhaps a join."""
+        """Records a heartbeat. The first creates the lease and may log a join."""
         key = (session_id, person, device)
         known = key in self._devices
         self._devices[key] = heard
@@ -146,12 +150,12 @@ class Hub:
                 await self.look_at(session_id)
 
     def silent(self, session_id: str, person: str, device: str, heard: Heard) -> None:
-        """The device's socket is gone; its lease runs out unless it comes back in time."""
+        """Stops renewing a closed socket's lease, which expires unless the device reconnects."""
         if self._devices.get((session_id, person, device)) is heard:
             del self._devices[session_id, person, device]
 
     async def look_at(self, session_id: str) -> None:
-        """Writes joins, drops and the recorder's silence into the log, if there are any."""
+        """Logs joins, drops and a recorder timeout; ends a session leaderless for too long."""
         state = await self.log.state(session_id)
         if state.stage in ENDED:
             return
@@ -183,8 +187,10 @@ class Hub:
             await asyncio.sleep(max(0.05, TURN - (time.monotonic() - started)))
 
     async def _listen(self) -> None:
-        """Reads on as soon as another instance has appended. While that cannot be heard, and once
-        in a while all the same, each turn looks."""
+        """Catches up as soon as the database notifies of another instance's append.
+
+        Without notifications every tick polls; with them an occasional tick still does.
+        """
         while True:
             try:
                 async for session_id, seq in notices.grown(self._database, self._listening):
@@ -212,7 +218,7 @@ class Hub:
                 await self._look_at_all(sorted(going_on))
 
     async def _look_at_all(self, session_ids: list[str]) -> None:
-        """One reading for all; where it shows something, the log is written from a fresh one."""
+        """Checks all sessions in one read; any that needs an event is read again."""
         states = await self.log.states(session_ids)
         signs = await self._database.read(lambda conn: [_signs(conn, one) for one in session_ids])
         now = self._clock()
@@ -221,8 +227,10 @@ class Hub:
                 await self.look_at(state.session)
 
     async def _keep_leases(self) -> None:
-        """On a full machine turns take longer than a lease lasts, and members who are there would
-        be logged as gone."""
+        """Renews overdue leases independently of the ticks.
+
+        Under load a tick can outlast a lease, and connected members would be logged as gone.
+        """
         while True:
             await asyncio.sleep(TURN)
             if time.monotonic() - self._renewed > LEASES_OVERDUE:
@@ -257,7 +265,7 @@ class Hub:
             await self._database.write(presence.renew, self._instance, leases)
 
     async def _gather_all(self, session_ids: list[str]) -> None:
-        """In one reading: one for each would wait each time behind a commune's ballots."""
+        """Loads all contexts in one read; separate reads would each queue behind ballots."""
         states = [self.log.cached(one) or await self.log.state(one) for one in session_ids]
         known = dict(self._seen)
         found = await self._database.read(
@@ -291,7 +299,7 @@ class Hub:
         return seen
 
     async def _recounted(self, state: State) -> tuple[tuple[str, ...], float]:
-        """Whom the roster counts otherwise than the convening, which forbids the opening."""
+        """Members whose roster entry changed since convening, which blocks the opening."""
         if state.stage not in GATHERING:
             return (), 0.0
         last, now = self._seen.get(state.session), time.monotonic()
@@ -306,7 +314,7 @@ class Hub:
 
 
 def _shown(seen: _Seen) -> tuple[object, ...]:
-    """What of it a screen draws: not when the recorder last spoke, nor each byte of its disk."""
+    """The part of the context that views show: no checkpoint time, no disk space."""
     said = seen.around.recorder
     drawn = (said.state, len(said.tracks)) if said else None
     return (replace(seen.around, recorder=None), drawn, seen.clock)
@@ -328,7 +336,7 @@ async def _nothing(_session_id: str) -> None:
 
 
 def _signs(conn: Connection, session_id: str) -> Callable[[State, datetime], list[system.Event]]:
-    """What follows for the log from who is heard now, devices and recorder."""
+    """A function that derives log events from the current leases and the last checkpoint."""
     alive = frozenset(device.person for device in presence.devices(conn, [session_id]))
     last = store.last_checkpoint(conn, session_id)
     heard = last["received_at"] if last else None
@@ -340,7 +348,7 @@ def _signs(conn: Connection, session_id: str) -> Callable[[State, datetime], lis
 
 
 def _going_on(conn: Connection) -> set[str]:
-    """Sessions to look at; and leases that ran out are forgotten on the way."""
+    """The sessions whose presence must be reconciled. Also deletes expired leases."""
     with_leases = presence.sessions_with_leases(conn)
     presence.reap(conn)
     return with_leases | set(store.running(conn))

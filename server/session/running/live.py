@@ -1,4 +1,7 @@
-"""The live socket: a snapshot, then log headers and patches; beats keep the lease alive."""
+"""The session's WebSocket: a snapshot first, then log headers and patches.
+
+Heartbeats keep the device's presence lease alive.
+"""
 
 import asyncio
 import contextlib
@@ -40,7 +43,7 @@ _BEAT = TypeAdapter(Beat)
 
 
 async def serve(call: Call, socket: WebSocket, service: SessionService) -> None:
-    """One device's live socket, from accepting to closing."""
+    """Serves one device's WebSocket, from accepting it to closing it."""
     viewer = await service.viewer(call.path["session_id"], call.principal)
     await socket.accept()
     live = Live(call, socket, service, viewer)
@@ -48,8 +51,10 @@ async def serve(call: Call, socket: WebSocket, service: SessionService) -> None:
 
 
 class Live:
-    """Sends views as fast as the line takes them and never queues more than one message: a slow
-    line skips editions."""
+    """One WebSocket connection, with backpressure.
+
+    At most one message is queued, so a slow connection skips view versions.
+    """
 
     def __init__(
         self, call: Call, socket: WebSocket, service: SessionService, viewer: Viewer
@@ -116,7 +121,7 @@ class Live:
                 await hub.heard(self.session, person, device, self.heard, renew=at_once)
 
     async def _keep(self) -> int:
-        """Beats; until the device says nothing any more."""
+        """Sends heartbeats until the device's own heartbeats time out."""
         while True:
             await asyncio.sleep(BEAT_EVERY)
             if time.monotonic() - self.heard.at > SILENCE:
@@ -127,10 +132,11 @@ class Live:
         self.viewer = replace(self.viewer, factor_at=principal.factor_at)
 
     async def _removal(self) -> int:
-        """Until the log removes the member, however slowly the line takes what it is sent.
+        """Returns once the log removes the member, however slow the connection is.
 
-        Its own watch: `_send` hears nothing while a line is slow. `_send` looks as well, because
-        an edition from after the removal may be ready before this has its turn.
+        It has its own subscription, because `_send` is blocked while a connection is slow.
+        `_send` checks too, because a view version from after the removal may be ready before
+        this task runs.
         """
         with self.service.subscribe(self.session) as watch:
             while True:

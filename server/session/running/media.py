@@ -1,6 +1,7 @@
-"""Tokens for the media engine, and the keeper that holds its rooms to what the session allows.
+"""Access tokens for the media engine (SFU), and the reconciler of its rooms.
 
-Speaks to the engine only through `livekit-api`, so that ours and LiveKit's are the same to it.
+The reconciler keeps each room in line with what its session allows. It calls the engine
+only through `livekit-api`, so it works alike with our engine and LiveKit.
 """
 
 import asyncio
@@ -44,12 +45,12 @@ log = structlog.get_logger()
 
 
 def device_of(sign_in_id: str) -> str:
-    """Eight characters that tell a person's devices apart and name none of them."""
+    """An opaque id of eight characters that tells a person's devices apart."""
     return hashlib.sha256(sign_in_id.encode()).hexdigest()[:8]
 
 
 def member_token(config: Config, session_id: str, identity: str) -> str:
-    """May send picture, sound and screen, see and hear all; nothing else."""
+    """A token to publish camera, microphone and screen, and to subscribe; nothing else."""
     grants = api.VideoGrants(
         room_join=True,
         room=session_id,
@@ -63,7 +64,7 @@ def member_token(config: Config, session_id: str, identity: str) -> str:
 
 
 def guest_token(config: Config, session_id: str, guest: str) -> str:
-    """Sees and hears all, sends nothing."""
+    """A subscribe-only token."""
     grants = api.VideoGrants(
         room_join=True, room=session_id, can_publish=False, can_publish_data=False
     )
@@ -71,7 +72,7 @@ def guest_token(config: Config, session_id: str, guest: str) -> str:
 
 
 def recorder_token(config: Config, session_id: str) -> str:
-    """Sees and hears all, is seen by nobody, sends nothing."""
+    """A subscribe-only token for a hidden participant."""
     grants = api.VideoGrants(
         room_join=True,
         room=session_id,
@@ -93,7 +94,7 @@ def _token(config: Config, identity: str, grants: api.VideoGrants, life: timedel
 
 @dataclass(frozen=True, slots=True)
 class Devices:
-    """What a listing of the room is held against, beside the log."""
+    """The devices that may be in the media room, if the log admits their owner."""
 
     members: frozenset[str]  # identities `<person>.<device>` of living sign-ins
     rooms: Mapping[str, str | None]  # paired devices of the meeting room, and who paired them
@@ -124,7 +125,10 @@ def admitted(state: State, identity: str, known: Devices) -> bool:
 
 
 def pairing_holds(state: State, by: str | None) -> bool:
-    """A room's device goes with whoever paired it: they could watch through it when removed."""
+    """Whether the member who paired a hall device still takes part.
+
+    Otherwise a removed member could keep watching through that device.
+    """
     return by is None or _takes_part(state, by)
 
 
@@ -145,7 +149,11 @@ _FOR_THE_ENGINE = (
 
 
 class MediaKeeper:
-    """Every few seconds: expels whoever is not admitted, closes rooms of ended sessions."""
+    """Reconciles the media engine's rooms with the sessions every few seconds.
+
+    It removes participants who are not admitted, applies mutes, and deletes the rooms of
+    ended sessions.
+    """
 
     def __init__(
         self,
@@ -186,13 +194,13 @@ class MediaKeeper:
             self._http = self._api = None
 
     def switched_on(self, session_id: str) -> frozenset[tuple[str, str]]:
-        """(person, camera|microphone) that send unmuted, by the last listing if it is fresh."""
+        """The unmuted (person, camera or microphone) pairs, if the last listing is fresh."""
         at, found = self._published.get(session_id, (None, frozenset[tuple[str, str]]()))
         fresh = at is not None and self._clock() - at <= LISTING_HOLDS
         return found if fresh else frozenset()
 
     def after(self, session_id: str, events: Events) -> None:
-        """Carries out at once what these events ask of the engine."""
+        """Triggers a reconciliation at once if these events affect the media room."""
         for event in events:
             if isinstance(event, e.Muted):
                 self._orders.append((session_id, event.person, event.source))
@@ -304,7 +312,7 @@ def _http(url: str) -> aiohttp.ClientSession:
 async def _in_time(
     request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
 ) -> aiohttp.ClientResponse:
-    """Not the session's timeout, which `livekit-api` switches off for each call."""
+    """Applies a timeout per request; `livekit-api` disables that of the HTTP session."""
     async with asyncio.timeout(ANSWERS):
         answer = await send(request)
         await answer.read()
@@ -313,7 +321,7 @@ async def _in_time(
 
 @contextlib.contextmanager
 def _gone_meanwhile() -> Iterator[None]:
-    """Whoever left by themselves since the listing needs no order."""
+    """Ignores the error for a participant who left after the listing."""
     try:
         yield
     except api.ServerError as error:

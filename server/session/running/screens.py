@@ -1,4 +1,7 @@
-"""The newest edition of each session that sockets of this process watch, at a bearable pace."""
+"""Throttles and coalesces view updates for the sessions that this process serves.
+
+It caches the newest `ViewVersion` of each session that has subscribers.
+"""
 
 import asyncio
 import time
@@ -21,8 +24,11 @@ class _Shown:
 
 
 class Screens:
-    """`version` says how often a session's views may have changed so far; `make` builds one;
-    `crowded` says that people's requests are queueing."""
+    """Limits the rate at which new view versions are built.
+
+    `version` returns a session's change counter, `make` builds a `ViewVersion`, and
+    `crowded` reports whether users' requests are queueing.
+    """
 
     def __init__(
         self,
@@ -36,8 +42,11 @@ class Screens:
         self._shown: dict[str, _Shown] = {}
 
     async def newest(self, session_id: str) -> Edition:
-        """The edition that holds all changes so far. Waits while the last one is too young, so
-        that making and sending them leaves most of the process's time to commands."""
+        """The view version with all changes so far.
+
+        It waits if the last one is too recent, so that building and sending views leaves most
+        of the process's time to commands.
+        """
         shown = self._shown.setdefault(session_id, _Shown())
         async with shown.lock:
             last = shown.edition
@@ -51,7 +60,7 @@ class Screens:
             return shown.edition
 
     async def _let_pass(self) -> None:
-        """A commune's ballots are acknowledged first, and shown together."""
+        """Backpressure: queued ballots are acknowledged first, then shown in one update."""
         until = time.monotonic() + LET_PASS
         while self._crowded() and time.monotonic() < until:  # noqa: ASYNC110
             await asyncio.sleep(COALESCE)
@@ -63,5 +72,5 @@ class Screens:
         return min(LONGEST, max(COALESCE, SHARE * sum(lately)))
 
     def forget(self, session_id: str) -> None:
-        """When nobody watches the session any more."""
+        """Drops the cached version of a session that has no subscribers left."""
         self._shown.pop(session_id, None)

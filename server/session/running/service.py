@@ -1,4 +1,4 @@
-"""The running sessions as the rest of the application sees them."""
+"""The facade through which the rest of the application uses running sessions."""
 
 import hashlib
 import time
@@ -143,7 +143,7 @@ class SessionService:
     async def give(
         self, session_id: str, command: str, body: Command, caller: Principal, now: datetime
     ) -> m.Ack:
-        """One command, decided on the fresh fold; acknowledged once it is durable."""
+        """Executes one command on the current fold and acknowledges it once it is durable."""
         known = self.log.cached(session_id) or await self.log.state(session_id)
         actor = self._person_in(known, caller)
         key = (actor, body.command_id)
@@ -281,7 +281,7 @@ class SessionService:
         by: Literal["member", "reset"],
         now: datetime,
     ) -> None:
-        """Ends these device keys of a person; those that do not count any more are passed over."""
+        """Revokes these device keys of a person, skipping those already revoked."""
 
         def decided(state: State, _now: datetime) -> Events:
             if state.stage in ENDED:

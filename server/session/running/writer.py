@@ -1,8 +1,9 @@
-"""The log at work: the cached fold of each session, and appending under its lock.
+"""The session log's writer: a cached fold per session, and appends under its lock.
 
-The database's head decides who may append, so any number of processes can do this at once.
-Commands that come while others are being written wait together and are written together: one
-transaction and one sync to disk for all of them, and none is answered before it.
+The head in the database decides who may append (optimistic concurrency), so any number
+of processes can write at once. Commands that arrive during a write are batched (group
+commit): one transaction and one sync to disk for all of them, and none is acknowledged
+before it.
 """
 
 import asyncio
@@ -31,7 +32,7 @@ Beside = Callable[[Connection, State], None]
 
 @dataclass(slots=True)
 class Hot:
-    """One session's fold and headers in this process."""
+    """One session's cached fold, log entries and write queue in this process."""
 
     session: str
     state: State | None = None
@@ -43,7 +44,7 @@ class Hot:
 
 @dataclass(frozen=True, slots=True)
 class Appended:
-    """The state after an append, and the lines it added; none when it was so already."""
+    """The state after an append and the entries added; none if nothing changed."""
 
     state: State
     lines: tuple[Entry, ...]
@@ -51,7 +52,7 @@ class Appended:
 
 @dataclass(eq=False, slots=True)
 class _Wish:
-    """A command on its way into the log."""
+    """A command that is queued for the next batch."""
 
     actor: str
     command: str | None
@@ -95,14 +96,14 @@ class SessionLog:
         return hot.state if hot else None
 
     async def entries(self, session_id: str, after: int = 0) -> list[Entry]:
-        """Log lines after `after`, newest state first caught up."""
+        """The log entries after `after`, once the cache has caught up with the database."""
         hot = self._find(session_id)
         async with hot.lock:
             await self._catch_up(hot)
             return hot.entries[after:]
 
     def entries_now(self, session_id: str, after: int, until: int) -> list[Entry]:
-        """Lines after `after` up to `until`, of what this process has already read."""
+        """The cached entries after `after` up to `until`; reads no database."""
         return self._hot[session_id].entries[after:until]
 
     async def append(
@@ -186,12 +187,12 @@ class SessionLog:
             return Appended(state, (line,))
 
     def lacks(self, session_id: str, seq: int) -> bool:
-        """Whether this process has begun to follow the session and not got to that line."""
+        """Whether the session is cached here and the cache has not reached `seq`."""
         state = self.cached(session_id)
         return state is not None and state.seq < seq
 
     async def moved(self, session_ids: list[str]) -> None:
-        """Reads on in those sessions that another process has appended to."""
+        """Catches up on those cached sessions that another process has appended to."""
         heads = await self._database.read(store.heads, session_ids)
         for session_id, seq in heads.items():
             hot = self._hot.get(session_id)
@@ -253,7 +254,7 @@ def _append(
 
 
 def _together(waiting: "deque[_Wish]") -> list[_Wish]:
-    """Those that are written next. What writes beside the log goes alone, since it may fail."""
+    """The next batch. A command with a transaction hook goes alone: the hook may fail."""
     found = [waiting.popleft()]
     while waiting and len(found) < TOGETHER and not (found[0].beside or waiting[0].beside):
         found.append(waiting.popleft())
@@ -261,7 +262,7 @@ def _together(waiting: "deque[_Wish]") -> list[_Wish]:
 
 
 def _outcome(state: State, wish: _Wish) -> Appended | Exception:
-    """What the wish comes to on this state, if that is written."""
+    """The result of the command on this state, provided that the write succeeds."""
     # Clocks of several instances differ; the log's time never goes back.
     time = max(to_millisecond(wish.now), state.time)
     try:

@@ -1,7 +1,8 @@
-"""One version of a session's views, as it goes to the sockets: built once, shared by all.
+"""One version of a session's views, built once and shared by all its WebSockets.
 
-What all see alike is made and compared once, what one member sees once for all their sockets; so
-a ballot costs little more for five hundred sockets than for fifty.
+The fields common to all viewers are built and diffed once, and a member's own fields
+once for all their sockets. So a ballot costs little more with five hundred sockets than
+with fifty.
 """
 
 import time
@@ -41,7 +42,7 @@ class Edition:
 
     @contextmanager
     def working(self) -> Iterator[None]:
-        """Counts the time of the block, which must not wait for anything."""
+        """Adds the block's duration to `cost`. The block must not wait for anything."""
         begun = time.perf_counter()
         try:
             yield
@@ -65,8 +66,10 @@ class Edition:
         return _text({"kind": "snapshot", "view": view, "headers": self._told_after(after)})
 
     def update(self, since: "Edition", viewer: Viewer, then: Viewer) -> str | None:
-        """The message that brings a socket here from an older edition, which it was shown as
-        `then`; None when there is nothing to tell."""
+        """The patch message from the older version `since`, which was sent for viewer `then`.
+
+        None if nothing changed.
+        """
         key = (since.number, viewer)
         if key not in self._messages or viewer != then:
             self._messages[key] = self._update(since, viewer, then)

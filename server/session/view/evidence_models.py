@@ -1,4 +1,4 @@
-"""What a view shows so that a member's device can check it: keys and countersignatures."""
+"""View models that a member's device verifies: keys and countersignatures."""
 
 from datetime import datetime
 from typing import Literal

@@ -1,4 +1,4 @@
-"""The session as its members see it, and what devices are told."""
+"""Request and response models of a running session, including the member's view."""
 
 from datetime import datetime
 from typing import Any, Literal

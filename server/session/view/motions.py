@@ -1,4 +1,4 @@
-"""Motions on the screen: the same for all who may see as much, and each viewer's own ballot."""
+"""Builds the view of motions: one per visibility level, plus the viewer's own ballot."""
 
 from datetime import datetime
 from enum import Enum, auto

@@ -1,12 +1,17 @@
-"""The next lawful step: the one button of the chair's screen, and why it is locked if it is.
+"""Computes the next lawful step: the chair's main button, and why it is disabled.
 
-Codes of acts (titles stand in the web's catalogue): open, name_secretary, start_roll_call,
-finish_roll_call, approve_agenda, start_item, open_vote, close_vote, announce, finish_item,
-conclude, read_minutes, agree_minutes, close, resume, check_in, cast_ballot, take_chair,
-end_leaderless; and as second buttons also propose_motion, extend_vote, void_vote, repeat_vote,
-postpone_item, end_floor, give_floor, recess, adjourn, change_ballot, mute_camera, mute_microphone.
-On paper: propose_matter, propose_board, open_paper, repeat_paper, close_paper, announce_paper,
-propose_nominate, propose_withdraw, propose_second_round, propose_secretary.
+Codes of acts (their titles are in the web's catalogue): open, name_secretary,
+start_roll_call, finish_roll_call, approve_agenda, start_item, open_vote, close_vote,
+announce, finish_item, conclude, read_minutes, agree_minutes, close, resume, check_in,
+cast_ballot, take_chair, end_leaderless.
+
+As secondary buttons also: propose_motion, extend_vote, void_vote, repeat_vote,
+postpone_item, end_floor, give_floor, recess, adjourn, change_ballot, mute_camera,
+mute_microphone.
+
+For paper ballots: propose_matter, propose_board, open_paper, repeat_paper, close_paper,
+announce_paper, propose_nominate, propose_withdraw, propose_second_round,
+propose_secretary.
 """
 
 from collections.abc import Callable

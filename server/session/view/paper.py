@@ -1,4 +1,4 @@
-"""Votes on paper on the screen, and the matters that the chair can choose from."""
+"""Builds the view of paper ballots, and the matters that the chair can propose."""
 
 from collections.abc import Iterator
 from dataclasses import asdict
@@ -22,7 +22,7 @@ def rule_text(rule: DecisionRule) -> str:
 
 
 def sees_count(motion: Motion, me: str | None) -> bool:
-    """A slip of the board's pen is not to go round the room as a result."""
+    """Whether the viewer may see the figures; a board's typo must not spread as a result."""
     return me in motion.counting.board or len(motion.counting.confirmed) >= CONFIRMATIONS
 
 

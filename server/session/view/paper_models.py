@@ -1,4 +1,4 @@
-"""A vote on paper as screens see it, and what the chair may put to the vote about people."""
+"""View models for paper ballots and for the matters that the chair can propose."""
 
 from pydantic import Field
 

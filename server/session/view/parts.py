@@ -1,4 +1,4 @@
-"""What all viewers of a session see alike: built once for each version of the view."""
+"""The parts of a session's view that all viewers share, built once per version."""
 
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -97,7 +97,7 @@ class Parts:
 
 
 def word(value: StrEnum) -> Any:
-    """For a field of fixed words, which pydantic checks."""
+    """The enum's value, for a Literal field that pydantic validates."""
     return value.value
 
 

@@ -1,6 +1,6 @@
-"""What changed between two JSON values, told so that a reader's copy becomes the server's.
+"""Diff and patch for JSON values, used to send incremental view updates.
 
-The rule stands in docs/protocol.md under "Patches"; the web's client reads the same.
+The patch format is part of the wire protocol; the web client implements it too.
 """
 
 from collections.abc import Callable

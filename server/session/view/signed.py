@@ -1,4 +1,4 @@
-"""What the installation's key signs for members: heads, acknowledgements, certificates."""
+"""Signs log heads, acknowledgements and device certificates with the installation key."""
 
 from typing import Any
 

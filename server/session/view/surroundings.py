@@ -1,4 +1,8 @@
-"""What a screen shows beside the log: lines, switches, the recorder's last word, delivery."""
+"""The data that a view shows besides the log.
+
+It covers connection quality, camera and microphone state, the recorder's last
+statement, and the delivery of the report.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -12,7 +16,7 @@ Line = Literal["good", "fair", "poor", "none"]
 
 @dataclass(frozen=True, slots=True)
 class PersonLive:
-    """A connected person over all their devices: the best line, any microphone, any camera."""
+    """A connected person across devices: best connection, any microphone, any camera."""
 
     devices: int
     line: Line
@@ -43,7 +47,7 @@ class DeliveryFacts:
 
 @dataclass(frozen=True, slots=True)
 class Surroundings:
-    """Gathered about once a second for each session that somebody watches."""
+    """What views need besides the log; reloaded about every second while subscribed."""
 
     people: Mapping[str, PersonLive] = field(default_factory=dict)
     recorder: RecorderFacts | None = None

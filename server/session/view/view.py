@@ -1,4 +1,4 @@
-"""The view of one member's screen: a pure projection of the fold and the surroundings."""
+"""Builds one member's view: a pure projection of the fold and the `ViewContext`."""
 
 from datetime import datetime, timedelta
 

@@ -1,4 +1,4 @@
-"""What screens see of tasks, petitions and the score."""
+"""Builds the view of tasks, petitions and the score."""
 
 from datetime import datetime
 
