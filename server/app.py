@@ -13,18 +13,18 @@ from starlette.routing import Route
 
 from server.composition import build_core, utc_now
 from server.config import Config
-from server.demo.people import elsewhere
-from server.http.dispatch import build_routes, http_problem, unexpected
-from server.http.guard import Guard
+from server.demo.people import other_installation_url
+from server.http.dispatch import build_routes, http_problem, unexpected_error_response
+from server.http.guard import RevocationMonitor
 from server.http.headers import RequestLog, SecurityHeaders
-from server.http.rates import Rates
-from server.http.sources import Sources
+from server.http.rates import RateLimiter
+from server.http.sources import AddressRateLimit
 from server.http.web import Bundle
-from server.identity.installation import enter_installation
+from server.identity.installation import register_installation
 from server.operations.copies import require_original
-from server.operations.looking import Senses
-from server.operations.measures import Measures
-from server.operations.watchman import Watchman
+from server.operations.looking import ProbeState
+from server.operations.measures import Metrics
+from server.operations.watchman import Monitor
 from server.routes import ROUTES
 from server.services import Services
 from server.session.running.service import SessionService
@@ -47,10 +47,10 @@ def build_services(
         clock=clock,
         new_id=core.new_id,
         session=session,
-        guard=Guard(core.database, clock),
-        rates=Rates(),
-        measures=Measures(),
-        senses=Senses(),
+        guard=RevocationMonitor(core.database, clock),
+        rates=RateLimiter(),
+        measures=Metrics(),
+        senses=ProbeState(),
         web_bundle=web_bundle,
     )
 
@@ -59,14 +59,14 @@ def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starl
     """The whole application. Its lifespan refuses to begin on an old schema or with wrong keys."""
     bundle = Bundle.load(config.web_dist)
     services = build_services(config, bundle.hash, clock)
-    watchman = Watchman(services, services.senses, speaks=True)
+    watchman = Monitor(services, services.senses, speaks=True)
 
     @asynccontextmanager
     async def lifespan(_app: Starlette) -> AsyncIterator[None]:
         try:
             await services.database.read(require_current)
             await services.database.read(require_original, config)
-            await services.database.write(enter_installation, config, services.keys, clock())
+            await services.database.write(register_installation, config, services.keys, clock())
             await services.session.start()
             services.guard.start()
             watchman.start()
@@ -80,7 +80,7 @@ def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starl
     async def page(request: Request) -> Response:
         host = request.url.hostname or ""
         if config.demo and (
-            there := elsewhere(host, config.installation_kind, config.demo_other_url)
+            there := other_installation_url(host, config.installation_kind, config.demo_other_url)
         ):
             return RedirectResponse(there, 307)
         return bundle.respond(request)
@@ -90,9 +90,9 @@ def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starl
         middleware=[
             Middleware(RequestLog, measures=services.measures),
             Middleware(SecurityHeaders, config=config),
-            Middleware(Sources, services=services),
+            Middleware(AddressRateLimit, services=services),
         ],
-        exception_handlers={HTTPException: http_problem, Exception: unexpected},
+        exception_handlers={HTTPException: http_problem, Exception: unexpected_error_response},
         lifespan=lifespan,
     )
     app.state.services = services

@@ -21,8 +21,10 @@ STOP_SECONDS = 2  # for requests under way; live sockets reconnect by themselves
 # A phone asks seldom, and a new connection costs it three times there and back. Under TLS, what it
 # has not fetched half a minute after the end of this is cut off. Load balancers keep theirs for 60
 # seconds: were ours the shorter, they would now and then ask on one that we have just closed.
-KEPT_SECONDS = 75
-YOUNG = 20_000  # new objects between two looks for garbage: most of a request's are gone by then
+KEEP_ALIVE_SECONDS = 75
+GC_THRESHOLD = (
+    20_000  # new objects between two looks for garbage: most of a request's are gone by then
+)
 PING_SECONDS = 10.0  # a line that is silent this long twice is gone
 
 
@@ -37,7 +39,7 @@ def uvicorn_config(app: ASGIApp, config: Config) -> uvicorn.Config:
         ws_max_size=MAX_FRAME,
         ws_ping_interval=PING_SECONDS,
         ws_ping_timeout=PING_SECONDS,
-        timeout_keep_alive=KEPT_SECONDS,
+        timeout_keep_alive=KEEP_ALIVE_SECONDS,
         lifespan="on",
         log_config=None,  # server.logs has set it up
         access_log=False,
@@ -57,7 +59,7 @@ def run_app(config: Config) -> None:
     # uvicorn, having stopped, raises the signal again; what our caller does at its end comes then.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     gc.freeze()  # looking through all that was imported would stop every session for a while
-    gc.set_threshold(YOUNG)
+    gc.set_threshold(GC_THRESHOLD)
     server.run()
     if not server.started:
         raise SystemExit(3)

@@ -13,7 +13,7 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 
-class Turns:
+class BoundedThreadPool:
     """A pool of two threads. Further calls wait until one is free."""
 
     def __init__(self, name: str) -> None:
@@ -25,5 +25,7 @@ class Turns:
         return await loop.run_in_executor(self._threads, lambda: work(*args, **kwargs))
 
 
-aside = Turns("aside")  # for work of seconds at most
-at_leisure = Turns("leisure")  # for what may take minutes: a whole recording, read or written out
+in_thread_pool = BoundedThreadPool("aside")  # for work of seconds at most
+in_long_task_pool = BoundedThreadPool(
+    "leisure"
+)  # for what may take minutes: a whole recording, read or written out

@@ -24,7 +24,7 @@ from obstore.exceptions import (
 )
 from obstore.store import S3Store
 
-from server.core import Blobs, Piece
+from server.core import Blobs, BlobStream
 from server.http.errors import Unavailable
 
 if TYPE_CHECKING:
@@ -71,47 +71,47 @@ class LocalBlobs:
 
     async def put(self, name: str, data: bytes) -> None:
         path = self._path(name)
-        with local_faults():
+        with translate_os_errors():
             await asyncio.to_thread(_write, path, data)
 
-    async def put_new(self, name: str, data: bytes) -> None:
+    async def put_if_absent(self, name: str, data: bytes) -> None:
         path = self._path(name)
-        with local_faults():
+        with translate_os_errors():
             await asyncio.to_thread(_write, path, data, anew=False)
 
     async def clear(self, folder: str) -> None:
         path = self._path(folder)
-        with local_faults(), suppress(FileNotFoundError):
+        with translate_os_errors(), suppress(FileNotFoundError):
             await asyncio.to_thread(shutil.rmtree, path)
 
     async def get(self, name: str) -> bytes:
         path = self._path(name)
-        with local_faults():
+        with translate_os_errors():
             return await asyncio.to_thread(path.read_bytes)
 
-    async def read(self, name: str, first: int = 0, last: int | None = None) -> Piece:
+    async def read(self, name: str, first: int = 0, last: int | None = None) -> BlobStream:
         path = self._path(name)
-        with local_faults():
+        with translate_os_errors():
             file = await asyncio.to_thread(path.open, "rb")
             size = os.fstat(file.fileno()).st_size
-        start, end = bounds(size, first, last)
-        return Piece(size, _pieces(file, start, end))
+        start, end = clamp_range(size, first, last)
+        return BlobStream(size, _pieces(file, start, end))
 
     async def delete(self, name: str) -> None:
         path = self._path(name)
-        with local_faults():
+        with translate_os_errors():
             await asyncio.to_thread(path.unlink, missing_ok=True)
 
     async def check(self) -> None:
         """Raises Unavailable unless a file could be written now."""
-        with local_faults():
+        with translate_os_errors():
             await asyncio.to_thread(_write, self.folder / PROBE, b"\n" * 4096)
 
-    def room(self) -> int | None:
+    def free_bytes(self) -> int | None:
         return shutil.disk_usage(self.folder).free
 
-    async def under(self, folder: str) -> list[str]:
-        with local_faults():
+    async def list_folder(self, folder: str) -> list[str]:
+        with translate_os_errors():
             return await asyncio.to_thread(lambda: list(self.names(folder)))
 
     def names(self, folder: str = "") -> Iterator[str]:
@@ -121,11 +121,11 @@ class LocalBlobs:
                 yield name
 
     def _path(self, name: str) -> Path:
-        return self.folder / checked(name)
+        return self.folder / validate_name(name)
 
 
 @contextmanager
-def local_faults() -> Iterator[None]:
+def translate_os_errors() -> Iterator[None]:
     """Translates operating system errors into BlobMissing or Unavailable."""
     try:
         yield
@@ -187,36 +187,36 @@ class S3Blobs:
         self.store = store
 
     async def put(self, name: str, data: bytes) -> None:
-        with s3_faults(checked(name)):
+        with translate_s3_errors(validate_name(name)):
             await obstore.put_async(self.store, name, data)
 
-    async def put_new(self, name: str, data: bytes) -> None:
-        with s3_faults(checked(name)), suppress(AlreadyExistsError):
+    async def put_if_absent(self, name: str, data: bytes) -> None:
+        with translate_s3_errors(validate_name(name)), suppress(AlreadyExistsError):
             await obstore.put_async(self.store, name, data, mode="create")
 
     async def clear(self, folder: str) -> None:
-        with s3_faults(checked(folder)):
+        with translate_s3_errors(validate_name(folder)):
             async for found in obstore.list(self.store, folder):
                 await obstore.delete_async(self.store, [one["path"] for one in found])
 
-    async def under(self, folder: str) -> list[str]:
-        with s3_faults(folder):
+    async def list_folder(self, folder: str) -> list[str]:
+        with translate_s3_errors(folder):
             found = await obstore.list(self.store, folder).collect_async()
         return [one["path"] for one in found if NAME.fullmatch(one["path"])]
 
     async def get(self, name: str) -> bytes:
-        with s3_faults(checked(name)):
+        with translate_s3_errors(validate_name(name)):
             answer = await obstore.get_async(self.store, name)
             return bytes(await answer.bytes_async())
 
-    async def read(self, name: str, first: int = 0, last: int | None = None) -> Piece:
-        with s3_faults(checked(name)):
+    async def read(self, name: str, first: int = 0, last: int | None = None) -> BlobStream:
+        with translate_s3_errors(validate_name(name)):
             size = await self._size(name)
-            start, end = bounds(size, first, last)
+            start, end = clamp_range(size, first, last)
             if start == end:
-                return Piece(size, _nothing())
+                return BlobStream(size, _nothing())
             answer = await obstore.get_async(self.store, name, options={"range": (start, end)})
-        return Piece(size, _received(answer, name))
+        return BlobStream(size, _received(answer, name))
 
     async def _size(self, name: str) -> int:
         try:
@@ -227,22 +227,22 @@ class S3Blobs:
 
     async def delete(self, name: str) -> None:
         try:
-            with s3_faults(checked(name)):
+            with translate_s3_errors(validate_name(name)):
                 await obstore.delete_async(self.store, name)
         except BlobMissing:
             return
 
     async def check(self) -> None:
         """Raises Unavailable unless an object could be written now."""
-        with s3_faults(PROBE):
+        with translate_s3_errors(PROBE):
             await obstore.put_async(self.store, PROBE, b"\n")
 
-    def room(self) -> int | None:
+    def free_bytes(self) -> int | None:
         return None
 
 
 @contextmanager
-def s3_faults(name: str) -> Iterator[None]:
+def translate_s3_errors(name: str) -> Iterator[None]:
     """Translates S3 errors: store unreachable, access denied, object missing."""
     try:
         yield
@@ -260,7 +260,7 @@ def s3_faults(name: str) -> Iterator[None]:
 
 
 async def _received(answer: "GetResult", name: str) -> AsyncIterator[bytes]:
-    with s3_faults(name):
+    with translate_s3_errors(name):
         async for chunk in answer.stream(min_chunk_size=CHUNK):
             yield bytes(chunk)
 
@@ -270,14 +270,14 @@ async def _nothing() -> AsyncIterator[bytes]:
         yield chunk
 
 
-def bounds(size: int, first: int, last: int | None) -> tuple[int, int]:
+def clamp_range(size: int, first: int, last: int | None) -> tuple[int, int]:
     """The half-open range for the inclusive `first` to `last`, clamped to the file."""
     start = min(max(first, 0), size)
     end = size if last is None else min(last + 1, size)
     return start, max(start, end)
 
 
-def checked(name: str) -> str:
+def validate_name(name: str) -> str:
     """Returns the name. Raises ValueError if it is not a valid blob name."""
     if not NAME.fullmatch(name):
         raise ValueError(f"not a blob name: {name!r}")

@@ -34,10 +34,10 @@ def main(argv: Sequence[str] | None = None) -> int:
     except KeyboardInterrupt:
         return 130
     except Exception as error:
-        from server.trouble import explained
+        from server.trouble import explain_error
 
         ours = type(error).__module__.startswith(("server.", "signaling.", "recording."))
-        if not (said := explained(error) or (str(error) if ours else "")):
+        if not (said := explain_error(error) or (str(error) if ours else "")):
             raise
         print(f"chibo: {said}", file=sys.stderr)
     return 1
@@ -136,24 +136,24 @@ def settings(*, at_work: bool = True) -> Config:
 def app(_options: argparse.Namespace) -> int:
     from server.app_process import run_app
     from server.logs import configure
-    from server.operations.alive import shown_alive
+    from server.operations.alive import sending_heartbeats
 
     config = settings()
     configure("app")
-    with shown_alive(config, "app"):  # so that no key is changed under it
+    with sending_heartbeats(config, "app"):  # so that no key is changed under it
         run_app(config)
     return 0
 
 
 def media(_options: argparse.Namespace) -> int:
     from server.logs import configure
-    from server.priority import go_first
+    from server.priority import raise_priority
     from signaling.config import MediaConfig
     from signaling.endpoint import run
 
     config = MediaConfig.from_env(os.environ)
     configure("media")
-    go_first()
+    raise_priority()
     run(config)
     return 0
 
@@ -162,19 +162,19 @@ def recorder(_options: argparse.Namespace) -> int:
     from recording.config import RecorderConfig
     from recording.service import run
     from server.logs import configure
-    from server.priority import go_first
+    from server.priority import raise_priority
 
     config = RecorderConfig.from_env(os.environ)
     configure("recorder")
-    go_first()
+    raise_priority()
     run(config)
     return 0
 
 
 def scribe(_options: argparse.Namespace) -> int:
-    from server.priority import take_only_idle_time
+    from server.priority import use_idle_scheduling
 
-    take_only_idle_time()  # before anything else is loaded: the others are starting too
+    use_idle_scheduling()  # before anything else is loaded: the others are starting too
     from server.logs import configure
     from server.scribe.service import run
 
@@ -185,32 +185,32 @@ def scribe(_options: argparse.Namespace) -> int:
 
 def worker(_options: argparse.Namespace) -> int:
     from server.logs import configure
-    from server.operations.alive import shown_alive
+    from server.operations.alive import sending_heartbeats
     from server.worker import run
 
     config = settings()
     configure("worker")
-    with shown_alive(config, "worker"):
+    with sending_heartbeats(config, "worker"):
         run(config)
     return 0
 
 
 def serve(_options: argparse.Namespace) -> int:
     from server.launch import announce as tell
-    from server.launch import run_until_told
+    from server.launch import run_until_stopped
     from server.launch import serve as plan_to_serve
     from server.logs import configure
 
     configure("supervisor")
     plans, link = plan_to_serve()
-    return asyncio.run(run_until_told(plans, None, lambda: tell(plans[0].env, link)))
+    return asyncio.run(run_until_stopped(plans, None, lambda: tell(plans[0].env, link)))
 
 
 def announce(_options: argparse.Namespace) -> int:
     """Runs the echo test for `serve` until it succeeds."""
-    from server.setup.hearing import until_heard
+    from server.setup.hearing import retry_until_success
 
-    asyncio.run(until_heard(settings()))
+    asyncio.run(retry_until_success(settings()))
     return 0
 
 
@@ -238,21 +238,21 @@ def demo(options: argparse.Namespace) -> int:
 
 
 def migrate(options: argparse.Namespace) -> int:
-    from server.operations.upgrading import bring_up_to_date, go_back, require_quiet
+    from server.operations.upgrading import require_idle, roll_back_upgrade, upgrade_database
     from server.store.database import Database
     from server.store.schema import current, head
 
     config = settings(at_work=False)
     if options.back:
-        print(go_back(config, at_once=options.now))
+        print(roll_back_upgrade(config, at_once=options.now))
         return 0
     database = Database(config.database_url)
     try:
         if options.ask:
-            require_quiet(database)
+            require_idle(database)
             return 0
-        changes = database.write_now(current) != head()
-        said = bring_up_to_date(config, database, at_once=options.now)
+        changes = database.write_blocking(current) != head()
+        said = upgrade_database(config, database, at_once=options.now)
     finally:
         database.close()
     word = "đã được nâng lên" if changes else "đã ở"
@@ -280,8 +280,8 @@ def rotate_recording_key(_options: argparse.Namespace) -> int:
 
     config = settings(at_work=False)
     with closing(Database(config.database_url)) as database:
-        database.write_now(require_current)
-        database.write_now(require_keys, config)
+        database.write_blocking(require_current)
+        database.write_blocking(require_keys, config)
     services = build_core(config)
     with closing(services.database):
         print(asyncio.run(rotate(services)))
@@ -324,15 +324,15 @@ def verify(options: argparse.Namespace) -> int:
     from datetime import UTC, datetime
     from functools import partial
 
-    from server.issuing.comparing import in_dossier
-    from server.session.law.replay import findings
+    from server.issuing.comparing import verify_dossier_document
+    from server.session.law.replay import replay_findings
     from server.verify.command import main as verify_main
 
     if options.trust and not options.trust.is_dir():
         raise ConfigError([f"Không có thư mục {options.trust}. Xin xem lại --trust."])
-    signatures = partial(in_dossier, now=datetime.now(UTC), trust_dir=options.trust)
+    signatures = partial(verify_dossier_document, now=datetime.now(UTC), trust_dir=options.trust)
     known = [f"--known={one}" for one in options.known]
-    return verify_main([*known, "--", *map(str, options.paths)], findings, signatures)
+    return verify_main([*known, "--", *map(str, options.paths)], replay_findings, signatures)
 
 
 def recount(options: argparse.Namespace) -> int:
@@ -345,14 +345,14 @@ def backup(options: argparse.Namespace) -> int:
     from datetime import UTC, datetime
 
     from server.operations.backup import make_backup
-    from server.operations.backups import back_up, note_by_hand
+    from server.operations.backups import back_up, record_manual_backup
 
     config, now = settings(at_work=False), datetime.now(UTC)
     if options.scheduled:
         print(back_up(config, now))
     else:
         print(make_backup(config, options.file, options.with_keys))
-        note_by_hand(config, now)
+        record_manual_backup(config, now)
     return 0
 
 

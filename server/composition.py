@@ -11,7 +11,7 @@ from server.blobs import open_blobs
 from server.config import Config
 from server.core import CoreServices
 from server.keys import new_id
-from server.ledger import Ledger
+from server.ledger import InventoriedBlobs
 from server.own_keys import open_keys
 from server.store.database import Database
 
@@ -27,7 +27,7 @@ def build_core(config: Config, clock: Callable[[], datetime] = utc_now) -> CoreS
         config=config,
         database=database,
         keys=open_keys(config, database),
-        blobs=Ledger(open_blobs(config.blob_url), database),
+        blobs=InventoriedBlobs(open_blobs(config.blob_url), database),
         clock=clock,
         new_id=new_id,
     )

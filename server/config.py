@@ -9,12 +9,12 @@ from pathlib import Path
 from typing import Self
 from urllib.parse import quote, unquote, urlsplit
 
-from server.operations.settings import UpkeepSettings
+from server.operations.settings import OperationsSettings
 from server.outgoing.gateway import BadGateway, Gateway
 from server.outgoing.settings import BadMailServer, MailServer
 from server.signatures.settings import SigningSettings
 from server.texts import say
-from server.words.settings import WordsSettings
+from server.words.settings import TranscriptionSettings
 from signaling.client.localhost import reachable
 
 MIN_SECRET = 32  # characters; an HS256 key shorter than its hash is weaker than the hash
@@ -90,9 +90,9 @@ class Config:
     helper_phone: str
     mail: MailServer | None  # where e-mail is handed in; None: none is sent
     sms: Gateway | None
-    upkeep: UpkeepSettings
+    upkeep: OperationsSettings
     signing: SigningSettings
-    words: WordsSettings
+    words: TranscriptionSettings
     seat: str  # of a process under a supervisor: never held by two living ones
     instance: str = field(default_factory=lambda: secrets.token_hex(8))
 
@@ -164,11 +164,13 @@ class Config:
             web_dist=read.path("CHIBO_WEB_DIST", Path(__file__).parent.parent / "web" / "dist"),
             mail=read.mail_server(),
             sms=read.gateway(),
-            upkeep=UpkeepSettings.read(env, read.problems),
+            upkeep=OperationsSettings.read(env, read.problems),
             signing=SigningSettings.read(
                 env, data, read.secret("CHIBO_TSA_URL").value, read.problems
             ),
-            words=WordsSettings.read(env, lambda name: read.secret(name).value, read.problems),
+            words=TranscriptionSettings.read(
+                env, lambda name: read.secret(name).value, read.problems
+            ),
             seat=env.get("CHIBO_SEAT", ""),
             name=env.get("CHIBO_NAME") or "Sinh hoạt chi bộ trực tuyến",
             operator=env.get("CHIBO_OPERATOR", ""),

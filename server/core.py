@@ -11,7 +11,7 @@ from server.store.database import Database
 
 
 @dataclass(frozen=True, slots=True)
-class Piece:
+class BlobStream:
     """A streamed read: the size of the whole file in bytes, and the requested chunks."""
 
     size: int
@@ -28,11 +28,11 @@ class Blobs(Protocol):
     async def put(self, name: str, data: bytes) -> None: ...
     async def get(self, name: str) -> bytes: ...
 
-    async def read(self, name: str, first: int = 0, last: int | None = None) -> Piece:
+    async def read(self, name: str, first: int = 0, last: int | None = None) -> BlobStream:
         """From `first` to `last`, both included, in chunks that are never the whole file."""
         ...
 
-    async def put_new(self, name: str, data: bytes) -> None:
+    async def put_if_absent(self, name: str, data: bytes) -> None:
         """Writes the blob unless it exists. Of two concurrent writers the first wins."""
         ...
 
@@ -42,7 +42,7 @@ class Blobs(Protocol):
         """Deletes every blob whose name starts with `folder/`."""
         ...
 
-    async def under(self, folder: str) -> list[str]:
+    async def list_folder(self, folder: str) -> list[str]:
         """The names that start with `folder/`."""
         ...
 
@@ -50,7 +50,7 @@ class Blobs(Protocol):
         """Raises Unavailable unless something could be stored now."""
         ...
 
-    def room(self) -> int | None:
+    def free_bytes(self) -> int | None:
         """Free space in bytes, or None if the store cannot report it."""
         ...
 

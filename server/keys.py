@@ -21,8 +21,8 @@ from voting.errors import KeyUnusable
 from voting.signing import PrivateKey, PublicKey, to_base64url
 from voting.succession import Rotation
 
-SEAL, NEXT_SEAL, ROTATIONS = "seal.pem", "seal.next.pem", "rotations.json"
-FILES = (SEAL, "master.key", "installation.id")
+SIGNING_KEY_FILE, NEXT_SIGNING_KEY_FILE, ROTATIONS = "seal.pem", "seal.next.pem", "rotations.json"
+FILES = (SIGNING_KEY_FILE, "master.key", "installation.id")
 NONCE = 12  # bytes, NIST SP 800-38D
 MASTER = 32  # bytes, AES-256
 
@@ -41,7 +41,7 @@ class Keyring:
     rotations: tuple[Rotation, ...] = ()  # of the seal, the oldest first
 
     @property
-    def seals(self) -> list[PublicKey]:
+    def public_keys(self) -> list[PublicKey]:
         """The current public signing key, then the former ones, newest first."""
         former = [PublicKey.from_text(one.former) for one in self.rotations]
         return [self.seal.public, *reversed(former)]
@@ -55,11 +55,11 @@ class Keyring:
         """
         there = [name for name in FILES if (folder / name).exists()]
         if not there:
-            make(folder, new_id())
+            create_key_files(folder, new_id())
         elif len(there) < len(FILES):
             missing = ", ".join(sorted(set(FILES) - set(there)))
             raise KeysUnusable(say("keys.some", folder=folder, missing=missing))
-        master, seal = read_master(folder / "master.key"), _seal(folder / SEAL)
+        master, seal = read_master(folder / "master.key"), _seal(folder / SIGNING_KEY_FILE)
         rotations = _rotations(folder)
         if rotations and rotations[-1].spki != to_base64url(seal.public.spki):
             raise KeysUnusable(say("keys.broken_off", folder=folder))
@@ -83,7 +83,7 @@ class Keyring:
         return hmac.new(self._derive(f"mac/{purpose}"), data, hashlib.sha256).hexdigest()
 
     @property
-    def of_worker(self) -> str:
+    def worker_token(self) -> str:
         """The bearer key of worker and scribe, which share the installation's key files."""
         return self.mac("service", b"worker")
 
@@ -96,12 +96,12 @@ class Keyring:
         return hmac.new(self._master, purpose.encode() + b"\x01", hashlib.sha256).digest()
 
 
-def make(folder: Path, installation: str) -> None:
+def create_key_files(folder: Path, installation: str) -> None:
     """New key files. Raises FileExistsError when one is there."""
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
     write_secret(folder / "master.key", base64.b64encode(secrets.token_bytes(MASTER)))
     write_secret(folder / "installation.id", installation.encode())
-    write_secret(folder / SEAL, PrivateKey.generate().to_pem())
+    write_secret(folder / SIGNING_KEY_FILE, PrivateKey.generate().to_pem())
 
 
 def rotate(folder: Path, time: str) -> Rotation:
@@ -111,17 +111,17 @@ def rotate(folder: Path, time: str) -> Rotation:
     """
     installation = (folder / "installation.id").read_text("ascii").strip()
     rotations = _rotations(folder)
-    former = PrivateKey.from_pem((folder / SEAL).read_bytes())
-    if not (folder / NEXT_SEAL).exists():
-        write_secret(folder / NEXT_SEAL, PrivateKey.generate().to_pem())
-    new = PrivateKey.from_pem((folder / NEXT_SEAL).read_bytes())
+    former = PrivateKey.from_pem((folder / SIGNING_KEY_FILE).read_bytes())
+    if not (folder / NEXT_SIGNING_KEY_FILE).exists():
+        write_secret(folder / NEXT_SIGNING_KEY_FILE, PrivateKey.generate().to_pem())
+    new = PrivateKey.from_pem((folder / NEXT_SIGNING_KEY_FILE).read_bytes())
     if not rotations or rotations[-1].spki != to_base64url(new.public.spki):
         rotations = (*rotations, Rotation.make(installation, former, new, time))
         written = folder / f"{ROTATIONS}.new"
         written.unlink(missing_ok=True)
         write_secret(written, json.dumps([asdict(one) for one in rotations], indent=1).encode())
         os.replace(written, folder / ROTATIONS)
-    os.replace(folder / NEXT_SEAL, folder / SEAL)
+    os.replace(folder / NEXT_SIGNING_KEY_FILE, folder / SIGNING_KEY_FILE)
     return rotations[-1]
 
 

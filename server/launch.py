@@ -23,10 +23,10 @@ import structlog
 from server.blobs import open_blobs
 from server.config import Config, is_here
 from server.http.errors import Unavailable
-from server.identity.installation import enter_installation, first_administrator_link
+from server.identity.installation import first_administrator_link, register_installation
 from server.keys import ensure_secret, write_secret
 from server.operations.copies import require_original
-from server.operations.upgrading import bring_up_to_date
+from server.operations.upgrading import upgrade_database
 from server.own_keys import open_keys
 from server.setup import machine
 from server.store.database import Database
@@ -37,8 +37,8 @@ from server.supervisor import (
     Probe,
     Program,
     Supervisor,
+    bind_errno,
     die_with_parent,
-    port_trouble,
     stop_event,
 )
 from server.texts import say
@@ -112,21 +112,24 @@ def programs(plan: Plan) -> list[Program]:
         "CHIBO_MEDIA_TLS_CERT": plan.env.get("CHIBO_MEDIA_TLS_CERT") or config.tls_cert,
         "CHIBO_MEDIA_TLS_KEY": plan.env.get("CHIBO_MEDIA_TLS_KEY") or config.tls_key,
     }
-    ready = app_ready(local, ("database",))
-    found = [Program(f"{kind}/app", ("app",), env, ready, hangs=silent(local))]
+    ready = readiness_probe(local, ("database",))
+    found = [Program(f"{kind}/app", ("app",), env, ready, hangs=unresponsive_probe(local))]
     if plan.media:
-        ready = app_ready(local, ("media",))
+        ready = readiness_probe(local, ("media",))
         port = int(env.get("CHIBO_MEDIA_PORT") or 7880)
         host = env.get("CHIBO_MEDIA_HOST") or "127.0.0.1"
         url = f"{'https' if env['CHIBO_MEDIA_TLS_CERT'] else 'http'}://{reachable(host)}:{port}"
-        held, hangs = ((host, port), silent(url)) if port else (None, None)
+        held, hangs = ((host, port), unresponsive_probe(url)) if port else (None, None)
         found.append(Program(f"{kind}/media", ("media",), env, ready, held, hangs))
     if kind == "cell":
         # The recorder's links to the engine are inside this machine or network.
         internal = env | {"LIVEKIT_INTERNAL_URL": _socket_url(config.livekit_internal_url)}
-        ready, hangs = app_ready(local, ("recorder",)), missed(local, "recorder")
+        ready, hangs = (
+            readiness_probe(local, ("recorder",)),
+            missing_heartbeat_probe(local, "recorder"),
+        )
         found.append(Program(f"{kind}/recorder", ("recorder",), internal, ready, hangs=hangs))
-    ready, hangs = app_ready(local, ("worker",)), missed(local, "worker")
+    ready, hangs = readiness_probe(local, ("worker",)), missing_heartbeat_probe(local, "worker")
     found.append(Program(f"{kind}/worker", ("worker",), env, ready, hangs=hangs))
     if config.words.recognises:
         found.append(Program(f"{kind}/scribe", ("scribe",), env, _not_waited_for))
@@ -154,7 +157,7 @@ def _body(url: str, timeout: float) -> bytes | None:
         return None
 
 
-def readiness(url: str, timeout: float) -> dict[str, Any] | None:
+def fetch_readiness(url: str, timeout: float) -> dict[str, Any] | None:
     """The application's /readyz response, or None if chibo does not answer there."""
     body = _body(f"{url}/readyz", timeout) or b""
     try:
@@ -164,11 +167,11 @@ def readiness(url: str, timeout: float) -> dict[str, Any] | None:
     return said if isinstance(said, dict) and isinstance(said.get("checks"), dict) else None
 
 
-def app_ready(url: str, checks: tuple[str, ...]) -> Probe:
+def readiness_probe(url: str, checks: tuple[str, ...]) -> Probe:
     """Ready when the application's /readyz says "ok" to each of the checks."""
 
     def ask() -> bool:
-        said = readiness(url, 3)
+        said = fetch_readiness(url, 3)
         return said is not None and all(said["checks"].get(check) == "ok" for check in checks)
 
     async def ready() -> bool:
@@ -177,7 +180,7 @@ def app_ready(url: str, checks: tuple[str, ...]) -> Probe:
     return ready
 
 
-def silent(url: str) -> Probe:
+def unresponsive_probe(url: str) -> Probe:
     """A probe that is true when the process does not answer /healthz at all."""
 
     async def hangs() -> bool:
@@ -186,31 +189,31 @@ def silent(url: str) -> Probe:
     return hangs
 
 
-def missed(url: str, check: str) -> Probe:
+def missing_heartbeat_probe(url: str, check: str) -> Probe:
     """A probe that is true when /readyz has the database up but this process away."""
 
     async def hangs() -> bool:
-        said = await asyncio.to_thread(readiness, url, 3)
+        said = await asyncio.to_thread(fetch_readiness, url, 3)
         checks = said["checks"] if said else {}
         return checks.get("database") == "ok" and checks.get(check) == "away"
 
     return hangs
 
 
-def prepare(config: Config) -> str | None:
+def prepare_database(config: Config) -> str | None:
     """Brings the database up to date; the first administrator's link if there is none yet."""
     config.data_dir.mkdir(parents=True, exist_ok=True)
     database, now = Database(config.database_url), _now()
     try:
-        _reached(lambda: database.write_now(current), database)
-        if said := bring_up_to_date(config, database):
+        _reached(lambda: database.write_blocking(current), database)
+        if said := upgrade_database(config, database):
             print(said, flush=True)
-        database.write_now(require_original, config)
+        database.write_blocking(require_original, config)
         keys = open_keys(config, database)
-        database.write_now(enter_installation, config, keys, now)
+        database.write_blocking(register_installation, config, keys, now)
         if config.demo:
             return None
-        return database.write_now(first_administrator_link, config, keys, now)
+        return database.write_blocking(first_administrator_link, config, keys, now)
     finally:
         database.close()
 
@@ -229,11 +232,11 @@ def _reached(ask: Callable[[], T], database: Database) -> T:
 
 def check_ports(plans: list[Plan]) -> None:
     """Raises CannotStart naming every port that cannot be opened, and why."""
-    if found := port_troubles(plans):
+    if found := port_problems(plans):
         raise CannotStart(" ".join(found.values()))
 
 
-def port_troubles(plans: list[Plan]) -> dict[int, str]:
+def port_problems(plans: list[Plan]) -> dict[int, str]:
     """One message for each errno that binding the ports of these plans gives."""
     found: dict[int, list[str]] = {}
     for plan in plans:
@@ -251,7 +254,7 @@ def port_troubles(plans: list[Plan]) -> dict[int, str]:
                 for port in range(first, first + count) if first else ():
                     wanted.append((host, port, kind, name))
         for host, port, kind, name in wanted:
-            if why := port_trouble(host, port, kind):
+            if why := bind_errno(host, port, kind):
                 found.setdefault(why, []).append(f"{port} ({name})")
     return {why: _of_ports(why, ", ".join(ports)) for why, ports in found.items()}
 
@@ -265,7 +268,7 @@ def _of_ports(why: int, ports: str) -> str:
     return say("serve.port_taken", ports=ports)
 
 
-async def run_until_told(
+async def run_until_stopped(
     plans: list[Plan], output: BinaryIO | None, after: Callable[[], Awaitable[None]] | None = None
 ) -> int:
     """Starts everything, says so, and stays until SIGINT or SIGTERM. The exit status.
@@ -278,8 +281,8 @@ async def run_until_told(
     await supervisor.start()
 
     async def starting() -> None:
-        await supervisor.healthy(START_SECONDS)
-        await asyncio.gather(supervisor.watch(), *([after()] if after else []))
+        await supervisor.wait_until_ready(START_SECONDS)
+        await asyncio.gather(supervisor.kill_hung_children(), *([after()] if after else []))
 
     begun, told = asyncio.create_task(starting()), asyncio.create_task(stop.wait())
     try:
@@ -303,23 +306,23 @@ def serve() -> tuple[list[Plan], str | None]:
 
     Raises CannotStart, or OSError with a file, for what no waiting would mend.
     """
-    plan = planned(os.environ)
+    plan = plan_from_environment(os.environ)
     for file in filter(None, (plan.config.tls_cert, plan.config.tls_key)):
         Path(file).read_bytes()
     check_ports([plan])  # before a new link makes that of a running server useless
     asyncio.run(check_storage(plan.config))
-    return [plan], prepare(plan.config)
+    return [plan], prepare_database(plan.config)
 
 
-def planned(environ: Mapping[str, str], *, at_work: bool = True) -> Plan:
+def plan_from_environment(environ: Mapping[str, str], *, at_work: bool = True) -> Plan:
     """The plan for these settings. With `at_work`, missing keys are created."""
     given = {k: v for k, v in environ.items() if _ours(k)}
     own = runs_engine(given)
-    env = for_others(given) if own else given
+    env = with_public_media(given) if own else given
     return Plan(with_secrets(env) if at_work else env, own, at_work)
 
 
-def for_others(env: Mapping[str, str]) -> dict[str, str]:
+def with_public_media(env: Mapping[str, str]) -> dict[str, str]:
     """Makes the media engine reachable from outside if the public URL is not local.
 
     The advertised address may be a NAT router's, which the recorder on this machine often

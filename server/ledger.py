@@ -8,7 +8,7 @@ changes and added afterwards, so a crash causes no false alarm.
 import asyncio
 import hashlib
 
-from server.core import Blobs, Piece
+from server.core import Blobs, BlobStream
 from server.store import stored_files as store
 from server.store.database import Database
 
@@ -16,7 +16,7 @@ from server.store.database import Database
 LISTED_ELSEWHERE = "recording/"
 
 
-class Ledger:
+class InventoriedBlobs:
     def __init__(self, files: Blobs, database: Database) -> None:
         self.files, self.database = files, database
 
@@ -28,9 +28,9 @@ class Ledger:
         digest = await asyncio.to_thread(hashlib.sha256, data)
         return await self.database.write(store.put, name, digest.hexdigest())
 
-    async def put_new(self, name: str, data: bytes) -> None:
-        await self.files.put_new(name, data)
-        there = await digest_of(await self.files.read(name))
+    async def put_if_absent(self, name: str, data: bytes) -> None:
+        await self.files.put_if_absent(name, data)
+        there = await stream_sha256(await self.files.read(name))
         ours = there == hashlib.sha256(data).hexdigest()
         await self.database.write(store.put if ours else store.add, name, there)
 
@@ -47,24 +47,24 @@ class Ledger:
     async def get(self, name: str) -> bytes:
         return await self.files.get(name)
 
-    async def read(self, name: str, first: int = 0, last: int | None = None) -> Piece:
+    async def read(self, name: str, first: int = 0, last: int | None = None) -> BlobStream:
         return await self.files.read(name, first, last)
 
-    async def under(self, folder: str) -> list[str]:
-        return await self.files.under(folder)
+    async def list_folder(self, folder: str) -> list[str]:
+        return await self.files.list_folder(folder)
 
     async def check(self) -> None:
         await self.files.check()
 
-    def room(self) -> int | None:
-        return self.files.room()
+    def free_bytes(self) -> int | None:
+        return self.files.free_bytes()
 
     async def _forget(self, name: str) -> None:
         if await self.database.read(store.known, [name]):
             await self.database.write(store.forget, name)
 
 
-async def digest_of(piece: Piece) -> str:
+async def stream_sha256(piece: BlobStream) -> str:
     digest = hashlib.sha256()
     async for chunk in piece.chunks:
         digest.update(chunk)

@@ -13,7 +13,7 @@ from server.texts import say
 def open_keys(config: Config, database: Database) -> Keyring:
     """The keys, made at the first start only. Raises KeysUnusable, or Unavailable."""
     if not any((config.keys_dir / name).exists() for name in FILES) and _begun(database):
-        database.write_now(require_keys, config)
+        database.write_blocking(require_keys, config)
     return Keyring.open(config.keys_dir)
 
 

@@ -6,10 +6,10 @@ import time
 from pathlib import Path
 
 NICE = 10  # a tenth of what a busy process gets
-FIRST = -3  # twice as much: more would starve the application, which takes the ballots
+HIGH_PRIORITY_NICE = -3  # twice as much: more would starve the application, which takes the ballots
 
 
-def stand_back() -> None:
+def lower_priority() -> None:
     """Lowers the priority of this process and its children. Safe as `preexec_fn`.
 
     Linux divides CPU time between terminal sessions first (sched(7), autogroup), and each
@@ -21,13 +21,13 @@ def stand_back() -> None:
     _weigh_session(NICE)
 
 
-def go_first() -> None:
+def raise_priority() -> None:
     """Raises the priority, for work that is lost if delayed.
 
     Needs root, or `LimitNICE` as in our systemd unit.
     """
     with contextlib.suppress(PermissionError):
-        _weigh_session(os.nice(FIRST))
+        _weigh_session(os.nice(HIGH_PRIORITY_NICE))
 
 
 def _weigh_session(nice: int) -> None:
@@ -44,13 +44,13 @@ def _weigh_session(nice: int) -> None:
         return
 
 
-def take_only_idle_time() -> None:
+def use_idle_scheduling() -> None:
     """Uses SCHED_IDLE, for background work that runs throughout a session.
 
     Its core then still counts as free when the media engine wakes, which would otherwise
     queue on the other core.
     """
-    stand_back()
+    lower_priority()
     if hasattr(os, "SCHED_IDLE"):
         with contextlib.suppress(OSError):
             os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))

@@ -8,7 +8,7 @@ from starlette.responses import Response
 
 from server.archive import api as archive
 from server.archive.disposal import Disposal, DisposalBody
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.convening import api as convening
 from server.convening import changes, copying
 from server.convening import models as c
@@ -23,7 +23,16 @@ from server.followup.models import Calendars, CellCalendar, MyTasks
 from server.http.call import Call
 from server.http.model import Done
 from server.http.openapi import document
-from server.http.rates import ACT, HEAVY, IMPORT, LOOK, PEER, REPORT, VITAL, WATCH
+from server.http.rates import (
+    BALLOT_RATE,
+    COMMAND_RATE,
+    HEAVY_RATE,
+    IMPORT_RATE,
+    PEER_RATE,
+    PLAYBACK_RATE,
+    PREVIEW_RATE,
+    REPORT_RATE,
+)
 from server.http.routing import Route, Who
 from server.identity import api as identity
 from server.identity import models as i
@@ -38,7 +47,7 @@ from server.people import models as p
 from server.portal import api as portal
 from server.portal import follows, papers, tally_sheets
 from server.portal import models as n
-from server.portal.copies import MOST_FILE
+from server.portal.copies import MAX_FILE_BYTES
 from server.recordings import api as recordings
 from server.recordings import models as r
 from server.recordings import noticed
@@ -51,11 +60,11 @@ from server.session.running import api as session
 from server.session.running import ballots
 from server.session.view import models as s
 from server.session.view import paper_models
-from server.signatures.terms import MOST_BYTES as MOST_SIGNED
+from server.signatures.terms import MAX_SIGNED_BYTES as MOST_SIGNED
 from server.submission import api as submission
 from server.submission import holdings, parcels
 from server.submission import models as f
-from server.submission.pieces import PIECE
+from server.submission.pieces import CHUNK_BYTES
 from server.vault import api as vault
 from server.vault import models as kept
 from server.words import api as words
@@ -63,13 +72,13 @@ from server.words import captions, wire
 from server.words import jobs as scribe
 from server.words import models as w
 from server.words.search import search_speech
-from server.words.taking import MOST_WORDS, take_words
+from server.words.taking import MAX_TRANSCRIPT_BYTES, receive_transcript
 
 
-def of_command(name: str, law: Law) -> Route:
+def command_route(name: str, law: Law) -> Route:
     """The route of a session command. The law checks the role against current state."""
-    path, give = f"/api/sessions/{{session_id}}/commands/{name}", session.giving(name)
-    rate, role = VITAL if law.vital else ACT, law.role.value
+    path, give = f"/api/sessions/{{session_id}}/commands/{name}", session.command_handler(name)
+    rate, role = BALLOT_RATE if law.vital else COMMAND_RATE, law.role.value
     return Route(
         "POST", path, law.carries, s.Ack, Who.PARTICIPANT, give, role, law.most_bytes, rate
     )
@@ -80,7 +89,7 @@ async def openapi(_call: Call) -> Response:
 
     The route is public and building takes 0.1 s, so it is built once, off the event loop.
     """
-    return Response(await aside(_document), media_type="application/json")
+    return Response(await in_thread_pool(_document), media_type="application/json")
 
 
 @lru_cache(maxsize=1)
@@ -97,10 +106,10 @@ ROUTES: list[Route] = [
     Route("POST", "/api/sign-in/factor", i.CodeBody, i.Me, Who.PASSWORD_GIVEN, identity.give_factor),
     Route("POST", "/api/sign-in/totp", None, i.TotpSecret, Who.PASSWORD_GIVEN, identity.begin_totp),
     Route("POST", "/api/sign-in/totp/confirm", i.CodeBody, i.RecoveryCodes, Who.PASSWORD_GIVEN, identity.confirm_totp),
-    Route("POST", "/api/sign-in/passkey/question", None, i.PasskeyQuestion, Who.PASSWORD_GIVEN, passkeys.ask_to_unlock),
+    Route("POST", "/api/sign-in/passkey/question", None, i.PasskeyQuestion, Who.PASSWORD_GIVEN, passkeys.authentication_options),
     Route("POST", "/api/sign-in/passkey", i.PasskeyAnswer, i.Me, Who.PASSWORD_GIVEN, passkeys.sign_in),
-    Route("POST", "/api/sign-in/new-passkey/question", None, i.PasskeyQuestion, Who.PASSWORD_GIVEN, passkeys.ask_to_make),
-    Route("POST", "/api/sign-in/new-passkey", i.PasskeyAnswer, i.Me, Who.PASSWORD_GIVEN, passkeys.make),
+    Route("POST", "/api/sign-in/new-passkey/question", None, i.PasskeyQuestion, Who.PASSWORD_GIVEN, passkeys.registration_options),
+    Route("POST", "/api/sign-in/new-passkey", i.PasskeyAnswer, i.Me, Who.PASSWORD_GIVEN, passkeys.register_passkey),
     Route("POST", "/api/sign-out", None, Done, Who.PASSWORD_GIVEN, identity.sign_out),
     Route("GET", "/api/me", None, i.Me, Who.SIGNED_IN, identity.me),
     Route("GET", "/api/me/notices", None, i.Notices, Who.SIGNED_IN, identity.list_notices),
@@ -127,8 +136,8 @@ ROUTES: list[Route] = [
     Route("POST", "/api/cells/{cell_id}/members", p.MemberBody, p.Member, Who.CELL_KEEPER, people.create_member),
     Route("PUT", "/api/members/{member_id}", p.MemberBody, p.Member, Who.KEEPER_OF_MEMBER, people.change_member),
     Route("PUT", "/api/members/{member_id}/roles", p.RolesBody, p.Member, Who.ADMINISTRATOR_STEPPED_UP, people.change_roles),
-    Route("POST", "/api/cells/{cell_id}/members/csv/preview", p.CsvBody, p.CsvPreview, Who.CELL_KEEPER, people.preview_csv, max_body=8 * 1024 * 1024, rate=LOOK),
-    Route("POST", "/api/cells/{cell_id}/members/csv", p.CsvBody, p.CsvPreview, Who.CELL_KEEPER, people.import_csv, max_body=8 * 1024 * 1024, rate=IMPORT),
+    Route("POST", "/api/cells/{cell_id}/members/csv/preview", p.CsvBody, p.CsvPreview, Who.CELL_KEEPER, people.preview_csv, max_body=8 * 1024 * 1024, rate=PREVIEW_RATE),
+    Route("POST", "/api/cells/{cell_id}/members/csv", p.CsvBody, p.CsvPreview, Who.CELL_KEEPER, people.import_csv, max_body=8 * 1024 * 1024, rate=IMPORT_RATE),
     Route("GET", "/api/cells/{cell_id}/authorisations", None, p.Authorisations, Who.CELL_LEADER, people.list_authorisations),
     Route("POST", "/api/cells/{cell_id}/authorisations", p.AuthorisationBody, p.Authorisation, Who.CELL_LEADER, people.create_authorisation),
     Route("GET", "/api/cells/{cell_id}/eligibility", None, p.EligibilityView, Who.CELL_LEADER, people.show_eligibility),
@@ -143,7 +152,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/cells/{cell_id}/sessions", c.SessionBody, c.SessionDetail, Who.CELL_LEADER, convening.create_session),
     Route("GET", "/api/sessions/{session_id}", None, c.SessionDetail, Who.PARTICIPANT, convening.show_session),
     Route("PUT", "/api/sessions/{session_id}", c.SessionBody, c.SessionDetail, Who.SESSION_LEADER, convening.change_session),
-    Route("POST", "/api/sessions/{session_id}/documents", None, c.Document, Who.SESSION_LEADER, convening.upload_document, max_body=MAX_PDF + 256 * 1024, rate=HEAVY),
+    Route("POST", "/api/sessions/{session_id}/documents", None, c.Document, Who.SESSION_LEADER, convening.upload_document, max_body=MAX_PDF + 256 * 1024, rate=HEAVY_RATE),
     Route("DELETE", "/api/sessions/{session_id}/documents/{document_id}", None, Done, Who.SESSION_LEADER, convening.delete_document),
     Route("GET", "/api/sessions/{session_id}/documents/{document_id}/pages/{page}", None, None, Who.PARTICIPANT, convening.show_page),
     Route("GET", "/api/sessions/{session_id}/documents/{document_id}/file", None, None, Who.PARTICIPANT, convening.download_document),
@@ -151,189 +160,189 @@ ROUTES: list[Route] = [
     Route("POST", "/api/sessions/{session_id}/convene", None, c.SessionDetail, Who.SESSION_LEADER, convening.convene),
     Route("POST", "/api/sessions/{session_id}/reschedule", c.RescheduleBody, c.SessionDetail, Who.SESSION_LEADER, changes.reschedule),
     Route("POST", "/api/sessions/{session_id}/cancel", c.ReasonBody, c.SessionDetail, Who.SESSION_LEADER, changes.cancel),
-    Route("POST", "/api/sessions/{session_id}/copy", c.CopyBody, c.SessionDetail, Who.SESSION_LEADER, copying.copy_session, rate=HEAVY),
+    Route("POST", "/api/sessions/{session_id}/copy", c.CopyBody, c.SessionDetail, Who.SESSION_LEADER, copying.copy_session, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/documents/{document_id}/withdraw", c.ReasonBody, c.SessionDetail, Who.SESSION_LEADER, changes.withdraw_document),
     Route("POST", "/api/sessions/{session_id}/reply", c.ReplyBody, Done, Who.PARTICIPANT, convening.reply),
     # session
     Route("GET", "/api/sessions/{session_id}/view", None, s.SessionView, Who.PARTICIPANT, session.show_view),
     Route("WS", "/api/sessions/{session_id}/live", None, None, Who.PARTICIPANT, session.live),
-    Route("GET", "/api/sessions/{session_id}/chain", None, s.ChainView, Who.PARTICIPANT, session.show_chain, rate=HEAVY),
-    Route("POST", "/api/sessions/{session_id}/device-keys", s.DeviceKeyBody, s.DeviceCertificate, Who.PARTICIPANT, session.certify_device, rate=ACT),
+    Route("GET", "/api/sessions/{session_id}/chain", None, s.ChainView, Who.PARTICIPANT, session.show_chain, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/device-keys", s.DeviceKeyBody, s.DeviceCertificate, Who.PARTICIPANT, session.certify_device, rate=COMMAND_RATE),
     Route("POST", "/api/sessions/{session_id}/media-token", None, s.MediaToken, Who.PARTICIPANT, session.media_token),
     Route("POST", "/api/sessions/{session_id}/room-pairing", None, s.RoomPairing, Who.PARTICIPANT, session.pair_room),
     Route("GET", "/api/sessions/{session_id}/room-devices", None, s.PairedRooms, Who.PARTICIPANT, session.list_rooms),
     Route("DELETE", "/api/sessions/{session_id}/room-devices/{device_id}", None, Done, Who.PARTICIPANT, session.end_room),
-    Route("POST", "/api/sessions/{session_id}/reminders", s.ReminderBody, Done, Who.PARTICIPANT, session.remind, rate=ACT),
+    Route("POST", "/api/sessions/{session_id}/reminders", s.ReminderBody, Done, Who.PARTICIPANT, session.remind, rate=COMMAND_RATE),
     Route("GET", "/api/sessions/{session_id}/matters", None, paper_models.MatterOffers, Who.PARTICIPANT, ballots.list_matters),
     Route("GET", "/api/sessions/{session_id}/tally-sheets/{file}", None, None, Who.PARTICIPANT, ballots.show_sheet),
     Route("POST", "/api/decision-kind", paper_models.MotionWords, paper_models.KindProposed, Who.SIGNED_IN, ballots.propose_kind),
     Route("POST", "/api/room-device", s.PairBody, s.RoomDevice, Who.ANYONE, session.join_as_room),
     Route("POST", "/api/room-device/screen", s.RoomKeyBody, s.RoomDevice, Who.ANYONE, session.show_room),
-    *starmap(of_command, LAWS.items()),
+    *starmap(command_route, LAWS.items()),
     # the session in words
     Route("POST", "/api/scribe/jobs", wire.ScribeTroubles, wire.ScribeJobs, Who.WORKER, scribe.list_jobs),
-    Route("POST", "/api/scribe/{session_id}/sound", wire.SegmentAsked, None, Who.WORKER, scribe.give_sound),
-    Route("POST", "/api/scribe/{session_id}/text", wire.TrackText, Done, Who.WORKER, scribe.take_text, max_body=1024 * 1024),
-    Route("POST", "/api/scribe/{session_id}/captions", wire.HeardLines, Done, Who.WORKER, captions.take_lines),
-    Route("POST", "/api/scribe/{session_id}/finished", None, Done, Who.WORKER, scribe.finish),
-    Route("GET", "/api/sessions/{session_id}/recognition", None, w.WordsOffered, Who.PARTICIPANT, words.show_offer),
+    Route("POST", "/api/scribe/{session_id}/sound", wire.SegmentAsked, None, Who.WORKER, scribe.read_audio_segment),
+    Route("POST", "/api/scribe/{session_id}/text", wire.TrackText, Done, Who.WORKER, scribe.receive_track_text, max_body=1024 * 1024),
+    Route("POST", "/api/scribe/{session_id}/captions", wire.HeardLines, Done, Who.WORKER, captions.receive_captions),
+    Route("POST", "/api/scribe/{session_id}/finished", None, Done, Who.WORKER, scribe.finish_transcription),
+    Route("GET", "/api/sessions/{session_id}/recognition", None, w.WordsOffered, Who.PARTICIPANT, words.show_transcription_status),
     Route("WS", "/api/sessions/{session_id}/captions", None, None, Who.PARTICIPANT, captions.live_captions),
-    Route("GET", "/api/sessions/{session_id}/missed", None, w.MissedWords, Who.PARTICIPANT, captions.show_missed, rate=HEAVY),
-    Route("GET", "/api/sessions/{session_id}/heard", None, w.SessionWords, Who.PARTICIPANT, words.at_the_desk(words.show_words), rate=HEAVY),
-    Route("POST", "/api/sessions/{session_id}/heard/advice", w.AdviceBody, w.SessionWords, Who.PARTICIPANT, words.at_the_desk(words.ask_advice), rate=HEAVY),
-    Route("PUT", "/api/sessions/{session_id}/heard/lines/{line}", w.MendBody, w.SessionWords, Who.PARTICIPANT, words.at_the_desk(words.mend), rate=HEAVY),
-    Route("GET", "/api/sessions/{session_id}/heard/lines/{line}/sound", None, None, Who.PARTICIPANT, words.at_the_desk(words.play), rate=HEAVY),
-    Route("GET", "/api/sessions/{session_id}/words", None, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.show_words, rate=HEAVY),
-    Route("POST", "/api/sessions/{session_id}/words/advice", w.AdviceBody, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.ask_advice, rate=HEAVY),
-    Route("PUT", "/api/sessions/{session_id}/words/lines/{line}", w.MendBody, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.mend, rate=HEAVY),
-    Route("POST", "/api/search/speech", w.SpeechSearch, w.SpeechHits, Who.WATCHING, search_speech, rate=HEAVY),
-    Route("POST", "/api/peer/words/{session_id}", w.HandedTranscript, Done, Who.PEER, take_words, max_body=MOST_WORDS, rate=PEER),
-    Route("GET", "/api/officer/sessions/{session_id}/words", None, w.SessionWords, Who.READER_WATCHING, words.show_handed_words, rate=HEAVY),
+    Route("GET", "/api/sessions/{session_id}/missed", None, w.MissedWords, Who.PARTICIPANT, captions.show_missed_speech, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/heard", None, w.SessionWords, Who.PARTICIPANT, words.for_chair_or_secretary(words.show_transcript), rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/heard/advice", w.AdviceBody, w.SessionWords, Who.PARTICIPANT, words.for_chair_or_secretary(words.ask_advice), rate=HEAVY_RATE),
+    Route("PUT", "/api/sessions/{session_id}/heard/lines/{line}", w.MendBody, w.SessionWords, Who.PARTICIPANT, words.for_chair_or_secretary(words.correct_utterance), rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/heard/lines/{line}/sound", None, None, Who.PARTICIPANT, words.for_chair_or_secretary(words.play_utterance), rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/words", None, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.show_transcript, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/words/advice", w.AdviceBody, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.ask_advice, rate=HEAVY_RATE),
+    Route("PUT", "/api/sessions/{session_id}/words/lines/{line}", w.MendBody, w.SessionWords, Who.SESSION_LEADER_WATCHING, words.correct_utterance, rate=HEAVY_RATE),
+    Route("POST", "/api/search/speech", w.SpeechSearch, w.SpeechHits, Who.WATCHING, search_speech, rate=HEAVY_RATE),
+    Route("POST", "/api/peer/words/{session_id}", w.HandedTranscript, Done, Who.PEER, receive_transcript, max_body=MAX_TRANSCRIPT_BYTES, rate=PEER_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/words", None, w.SessionWords, Who.READER_WATCHING, words.show_received_transcript, rate=HEAVY_RATE),
     # recordings
     Route("GET", "/api/recorder/jobs", None, r.RecorderJobs, Who.RECORDER, recordings.list_jobs),
-    Route("POST", "/api/recorder/checkpoints", r.Checkpoint, Done, Who.RECORDER, recordings.take_checkpoint, max_body=1024 * 1024),
-    Route("POST", "/api/recorder/finished", r.RecordingFinished, Done, Who.RECORDER, recordings.finish),
-    Route("GET", "/api/sessions/{session_id}/recording", None, r.Recording, Who.SESSION_LEADER_STEPPED_UP, recordings.show_recording, rate=HEAVY),
-    Route("GET", "/api/sessions/{session_id}/recording/{file}", None, None, Who.SESSION_LEADER_WATCHING, recordings.read_file, rate=WATCH),
-    Route("GET", "/api/sessions/{session_id}/access", None, r.SessionAccess, Who.PARTICIPANT, submission.show_access, rate=HEAVY),
-    Route("GET", "/api/sessions/{session_id}/verdict", None, r.Verdict, Who.SESSION_LEADER, recordings.show_verdict, rate=HEAVY),
+    Route("POST", "/api/recorder/checkpoints", r.Checkpoint, Done, Who.RECORDER, recordings.receive_checkpoint, max_body=1024 * 1024),
+    Route("POST", "/api/recorder/finished", r.RecordingFinished, Done, Who.RECORDER, recordings.finish_recording),
+    Route("GET", "/api/sessions/{session_id}/recording", None, r.Recording, Who.SESSION_LEADER_STEPPED_UP, recordings.show_recording, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/recording/{file}", None, None, Who.SESSION_LEADER_WATCHING, recordings.read_file, rate=PLAYBACK_RATE),
+    Route("GET", "/api/sessions/{session_id}/access", None, r.SessionAccess, Who.PARTICIPANT, submission.show_access, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/verdict", None, r.Verdict, Who.SESSION_LEADER, recordings.show_verdict, rate=HEAVY_RATE),
     # the archive
-    Route("GET", "/api/verifier", None, None, Who.ANYONE, archive.show_verifier, rate=HEAVY),
-    Route("GET", "/api/sessions/{session_id}/dossier", None, None, Who.SESSION_LEADER, archive.take_dossier, rate=HEAVY),
-    Route("GET", "/api/sessions/{session_id}/archive", None, archive.Archived, Who.SESSION_LEADER, archive.show),
-    Route("POST", "/api/sessions/{session_id}/filings", archive.FilingBody, archive.Archived, Who.SESSION_LEADER, archive.note_filing),
-    Route("GET", "/api/sessions/{session_id}/package", None, None, Who.SESSION_LEADER, archive.take_package, rate=HEAVY),
-    Route("GET", "/api/cells/{cell_id}/transfer-list", None, None, Who.CELL_LEADER, archive.take_transfer_list, rate=HEAVY),
-    Route("GET", "/api/officer/sessions/{session_id}/dossier", None, None, Who.READER, archive.take_dossier, rate=HEAVY),
-    Route("GET", "/api/officer/sessions/{session_id}/archive", None, archive.Archived, Who.READER, archive.show),
-    Route("POST", "/api/officer/sessions/{session_id}/filings", archive.FilingBody, archive.Archived, Who.READER, archive.note_filing),
-    Route("GET", "/api/peer/papers", None, f.PapersHeld, Who.PEER, papers.list_held, rate=PEER),
-    Route("POST", "/api/peer/papers/{session_id}", None, Done, Who.PEER, papers.take_paper, max_body=MAX_PDF, rate=PEER),
-    Route("GET", "/api/officer/sessions/{session_id}/papers", None, papers.ReportedPapers, Who.READER, papers.list_papers, rate=HEAVY),
-    Route("GET", "/api/officer/sessions/{session_id}/papers/{name}", None, None, Who.READER, papers.read_paper, rate=HEAVY),
-    Route("GET", "/api/officer/transfer-list", None, None, Who.OFFICER, archive.take_transfer_list, rate=HEAVY),
+    Route("GET", "/api/verifier", None, None, Who.ANYONE, archive.show_verifier, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/dossier", None, None, Who.SESSION_LEADER, archive.download_dossier, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/archive", None, archive.Archived, Who.SESSION_LEADER, archive.show_archive_status),
+    Route("POST", "/api/sessions/{session_id}/filings", archive.FilingBody, archive.Archived, Who.SESSION_LEADER, archive.record_filing),
+    Route("GET", "/api/sessions/{session_id}/package", None, None, Who.SESSION_LEADER, archive.download_filing_package, rate=HEAVY_RATE),
+    Route("GET", "/api/cells/{cell_id}/transfer-list", None, None, Who.CELL_LEADER, archive.download_transfer_list, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/dossier", None, None, Who.READER, archive.download_dossier, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/archive", None, archive.Archived, Who.READER, archive.show_archive_status),
+    Route("POST", "/api/officer/sessions/{session_id}/filings", archive.FilingBody, archive.Archived, Who.READER, archive.record_filing),
+    Route("GET", "/api/peer/papers", None, f.PapersHeld, Who.PEER, papers.list_stored_attachments, rate=PEER_RATE),
+    Route("POST", "/api/peer/papers/{session_id}", None, Done, Who.PEER, papers.receive_attachment, max_body=MAX_PDF, rate=PEER_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/papers", None, papers.ReportedPapers, Who.READER, papers.list_reported_attachments, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/papers/{name}", None, None, Who.READER, papers.read_reported_attachment, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/transfer-list", None, None, Who.OFFICER, archive.download_transfer_list, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/disposal", DisposalBody, Disposal, Who.SESSION_LEADER_STEPPED_UP, archive.dispose),
     Route("POST", "/api/officer/sessions/{session_id}/disposal", DisposalBody, Disposal, Who.READER_STEPPED_UP, archive.dispose),
-    Route("POST", "/api/admin/archive/{session_id}", DisposalBody, Disposal, Who.ADMINISTRATOR_STEPPED_UP, archive.second_disposal),
-    Route("GET", "/api/admin/archive", None, archive.StoreChecked, Who.ADMINISTRATOR, archive.show_checks),
-    Route("POST", "/api/admin/archive", None, archive.StoreChecked, Who.ADMINISTRATOR, archive.check_now),
+    Route("POST", "/api/admin/archive/{session_id}", DisposalBody, Disposal, Who.ADMINISTRATOR_STEPPED_UP, archive.decide_disposal_as_admin),
+    Route("GET", "/api/admin/archive", None, archive.StoreChecked, Who.ADMINISTRATOR, archive.show_fixity_status),
+    Route("POST", "/api/admin/archive", None, archive.StoreChecked, Who.ADMINISTRATOR, archive.request_fixity_check),
     # films
-    Route("GET", "/api/sessions/{session_id}/films", None, films.Films, Who.SESSION_LEADER, films.show),
-    Route("POST", "/api/sessions/{session_id}/films/{kind}", None, films.Films, Who.SESSION_LEADER_WATCHING, films.ask, rate=HEAVY),
-    Route("DELETE", "/api/sessions/{session_id}/films/{kind}", None, films.Films, Who.SESSION_LEADER, films.stop),
-    Route("GET", "/api/sessions/{session_id}/films/{kind}", None, None, Who.SESSION_LEADER_WATCHING, films.read, rate=WATCH),
-    Route("GET", "/api/sessions/{session_id}/films/{kind}/parentage", None, None, Who.SESSION_LEADER, films.read_parentage),
-    Route("GET", "/api/officer/sessions/{session_id}/films", None, films.Films, Who.READER, films.show),
-    Route("POST", "/api/officer/sessions/{session_id}/films/{kind}", None, films.Films, Who.READER_WATCHING, films.ask, rate=HEAVY),
-    Route("DELETE", "/api/officer/sessions/{session_id}/films/{kind}", None, films.Films, Who.READER, films.stop),
-    Route("GET", "/api/officer/sessions/{session_id}/films/{kind}", None, None, Who.READER_WATCHING, films.read, rate=WATCH),
-    Route("GET", "/api/officer/sessions/{session_id}/films/{kind}/parentage", None, None, Who.READER, films.read_parentage),
+    Route("GET", "/api/sessions/{session_id}/films", None, films.Films, Who.SESSION_LEADER, films.list_films),
+    Route("POST", "/api/sessions/{session_id}/films/{kind}", None, films.Films, Who.SESSION_LEADER_WATCHING, films.request_film, rate=HEAVY_RATE),
+    Route("DELETE", "/api/sessions/{session_id}/films/{kind}", None, films.Films, Who.SESSION_LEADER, films.stop_film),
+    Route("GET", "/api/sessions/{session_id}/films/{kind}", None, None, Who.SESSION_LEADER_WATCHING, films.read_film, rate=PLAYBACK_RATE),
+    Route("GET", "/api/sessions/{session_id}/films/{kind}/parentage", None, None, Who.SESSION_LEADER, films.read_provenance),
+    Route("GET", "/api/officer/sessions/{session_id}/films", None, films.Films, Who.READER, films.list_films),
+    Route("POST", "/api/officer/sessions/{session_id}/films/{kind}", None, films.Films, Who.READER_WATCHING, films.request_film, rate=HEAVY_RATE),
+    Route("DELETE", "/api/officer/sessions/{session_id}/films/{kind}", None, films.Films, Who.READER, films.stop_film),
+    Route("GET", "/api/officer/sessions/{session_id}/films/{kind}", None, None, Who.READER_WATCHING, films.read_film, rate=PLAYBACK_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/films/{kind}/parentage", None, None, Who.READER, films.read_provenance),
     # keeping of recordings
-    Route("GET", "/api/sessions/{session_id}/space", None, kept.RecordingSpace, Who.SESSION_LEADER, vault.show_space),
-    Route("GET", "/api/sessions/{session_id}/keeping", None, kept.Keeping, Who.SESSION_LEADER, vault.show_keeping),
-    Route("POST", "/api/sessions/{session_id}/keeping", kept.KeepingBody, kept.Keeping, Who.SESSION_LEADER_STEPPED_UP, vault.change_keeping),
-    Route("GET", "/api/officer/sessions/{session_id}/keeping", None, kept.Keeping, Who.READER, vault.show_keeping_of_copy),
-    Route("POST", "/api/officer/sessions/{session_id}/keeping", kept.KeepingBody, kept.Keeping, Who.READER_STEPPED_UP, vault.change_keeping_of_copy),
-    Route("GET", "/api/admin/recordings", None, kept.Keepings, Who.ADMINISTRATOR, vault.list_keepings),
+    Route("GET", "/api/sessions/{session_id}/space", None, kept.RecordingSpace, Who.SESSION_LEADER, vault.show_disk_space),
+    Route("GET", "/api/sessions/{session_id}/keeping", None, kept.Keeping, Who.SESSION_LEADER, vault.show_retention),
+    Route("POST", "/api/sessions/{session_id}/keeping", kept.KeepingBody, kept.Keeping, Who.SESSION_LEADER_STEPPED_UP, vault.change_retention),
+    Route("GET", "/api/officer/sessions/{session_id}/keeping", None, kept.Keeping, Who.READER, vault.show_replica_retention),
+    Route("POST", "/api/officer/sessions/{session_id}/keeping", kept.KeepingBody, kept.Keeping, Who.READER_STEPPED_UP, vault.change_replica_retention),
+    Route("GET", "/api/admin/recordings", None, kept.Keepings, Who.ADMINISTRATOR, vault.list_retentions),
     Route("POST", "/api/admin/recordings/{session_id}", kept.KeepingBody, kept.Keeping, Who.ADMINISTRATOR_STEPPED_UP, vault.decide_destruction),
-    Route("GET", "/api/peer/vault", None, kept.AuditKey, Who.PEER, vault.show_audit_key, rate=PEER),
-    Route("POST", "/api/peer/vault/{session_id}", kept.Deposit, kept.Deposited, Who.PEER, vault.take_deposit, max_body=32 * 1024 * 1024, rate=PEER),
-    Route("POST", "/api/peer/vault/{session_id}/destruction", kept.DestructionCertificate, kept.DestructionCertificate, Who.PEER, vault.give_consent, max_body=1024 * 1024, rate=PEER),
+    Route("GET", "/api/peer/vault", None, kept.AuditKey, Who.PEER, vault.show_audit_key, rate=PEER_RATE),
+    Route("POST", "/api/peer/vault/{session_id}", kept.Deposit, kept.Deposited, Who.PEER, vault.receive_key_deposit, max_body=32 * 1024 * 1024, rate=PEER_RATE),
+    Route("POST", "/api/peer/vault/{session_id}/destruction", kept.DestructionCertificate, kept.DestructionCertificate, Who.PEER, vault.approve_cell_destruction, max_body=1024 * 1024, rate=PEER_RATE),
     # reports
-    Route("GET", "/api/sessions/{session_id}/reports/{kind}.{form}", None, None, Who.SESSION_LEADER, reports.read_report, rate=HEAVY),
-    Route("GET", "/api/sessions/{session_id}/export", None, None, Who.SESSION_LEADER, reports.export_session, rate=HEAVY),
-    Route("POST", "/api/worker/notes", f.WorkerNote, Done, Who.WORKER, submission.take_note),
+    Route("GET", "/api/sessions/{session_id}/reports/{kind}.{form}", None, None, Who.SESSION_LEADER, reports.read_report, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/export", None, None, Who.SESSION_LEADER, reports.export_session, rate=HEAVY_RATE),
+    Route("POST", "/api/worker/notes", f.WorkerNote, Done, Who.WORKER, submission.receive_worker_event),
     # issued and signed documents
-    Route("GET", "/api/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.PARTICIPANT, issuing.list_issued, rate=HEAVY),
-    Route("GET", "/api/sessions/{session_id}/issued/{name}", None, None, Who.PARTICIPANT, issuing.show_draft, rate=HEAVY),
-    Route("PUT", "/api/sessions/{session_id}/issued/{name}", v.WritingBody, v.IssuedDocuments, Who.PARTICIPANT, issuing.write_draft, max_body=256 * 1024, rate=HEAVY),
-    Route("POST", "/api/sessions/{session_id}/issued/{name}", v.IssueBody, v.IssuedDocuments, Who.PARTICIPANT, issuing.fix_version, rate=HEAVY),
-    Route("GET", "/api/sessions/{session_id}/issued/{name}/{version}.{form}", None, None, Who.PARTICIPANT, issuing.read_issued, rate=HEAVY),
-    Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signature", v.SignBody, v.IssuedDocuments, Who.PARTICIPANT_STEPPED_UP, issuing.sign_here, rate=LOOK),
-    Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signed", None, v.IssuedDocuments, Who.PARTICIPANT_STEPPED_UP, issuing.take_signed, max_body=MOST_SIGNED, rate=LOOK),
-    Route("POST", "/api/peer/issued", None, Done, Who.PEER, receiving.take_issued, max_body=2 * MOST_SIGNED, rate=HEAVY),
-    Route("GET", "/api/officer/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.READER, receiving.list_received, rate=HEAVY),
-    Route("GET", "/api/officer/sessions/{session_id}/issued/{name}/{version}.pdf", None, None, Who.READER, receiving.read_received, rate=HEAVY),
-    Route("POST", "/api/officer/sessions/{session_id}/issued/{name}/{version}/check", None, v.IssuedDocuments, Who.READER, receiving.check_again, rate=LOOK),
+    Route("GET", "/api/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.PARTICIPANT, issuing.list_issued, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/issued/{name}", None, None, Who.PARTICIPANT, issuing.show_draft, rate=HEAVY_RATE),
+    Route("PUT", "/api/sessions/{session_id}/issued/{name}", v.WritingBody, v.IssuedDocuments, Who.PARTICIPANT, issuing.write_draft, max_body=256 * 1024, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/issued/{name}", v.IssueBody, v.IssuedDocuments, Who.PARTICIPANT, issuing.fix_version, rate=HEAVY_RATE),
+    Route("GET", "/api/sessions/{session_id}/issued/{name}/{version}.{form}", None, None, Who.PARTICIPANT, issuing.read_issued, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signature", v.SignBody, v.IssuedDocuments, Who.PARTICIPANT_STEPPED_UP, issuing.sign_here, rate=PREVIEW_RATE),
+    Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signed", None, v.IssuedDocuments, Who.PARTICIPANT_STEPPED_UP, issuing.take_signed, max_body=MOST_SIGNED, rate=PREVIEW_RATE),
+    Route("POST", "/api/peer/issued", None, Done, Who.PEER, receiving.take_issued, max_body=2 * MOST_SIGNED, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.READER, receiving.list_received, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/issued/{name}/{version}.pdf", None, None, Who.READER, receiving.read_received, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/sessions/{session_id}/issued/{name}/{version}/check", None, v.IssuedDocuments, Who.READER, receiving.check_again, rate=PREVIEW_RATE),
     # between installations
     Route("GET", "/api/admin/peers", None, f.Peers, Who.ADMINISTRATOR, submission.list_peers),
-    Route("POST", "/api/admin/peers/code", None, f.EnrolmentCode, Who.ADMINISTRATOR, submission.make_code),
+    Route("POST", "/api/admin/peers/code", None, f.EnrolmentCode, Who.ADMINISTRATOR, submission.create_enrolment_code),
     Route("POST", "/api/admin/peers", f.EnrolBody, f.Peer, Who.ADMINISTRATOR, submission.enrol),
-    Route("POST", "/api/admin/peers/{peer_id}/confirm", f.SeenKeyBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.confirm),
+    Route("POST", "/api/admin/peers/{peer_id}/confirm", f.SeenKeyBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.confirm_peer_fingerprint),
     Route("POST", "/api/admin/peers/{peer_id}/address", f.AddressBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.change_address),
     Route("POST", "/api/admin/peers/{peer_id}/removal", f.RemovalBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.remove_peer),
-    Route("POST", "/api/admin/peers/{peer_id}/contact", f.ContactBody, f.Peer, Who.ADMINISTRATOR, submission.name_contact),
+    Route("POST", "/api/admin/peers/{peer_id}/contact", f.ContactBody, f.Peer, Who.ADMINISTRATOR, submission.set_peer_contact),
     Route("POST", "/api/admin/peers/{peer_id}/key", f.NewKeyBody, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.accept_key),
     Route("POST", "/api/admin/peers/{peer_id}/key/refuse", None, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.refuse_key),
-    Route("POST", "/api/peer/key", f.KeyRotations, Done, Who.ANYONE, submission.take_rotation),
+    Route("POST", "/api/peer/key", f.KeyRotations, Done, Who.ANYONE, submission.receive_key_rotation),
     Route("POST", "/api/peer/enrol", f.PeerHello, f.PeerCard, Who.ANYONE, submission.accept_enrolment),
-    Route("POST", "/api/peer/schedule", f.ScheduleBody, Done, Who.PEER, submission.take_schedule, rate=PEER),
-    Route("POST", "/api/peer/running", f.RunningBody, f.Countersignature, Who.PEER, submission.take_running, max_body=1024 * 1024, rate=PEER),
-    Route("GET", "/api/peer/parcels/{sha256}", None, f.PiecesHeld, Who.PEER, parcels.list_pieces, rate=PEER),
-    Route("POST", "/api/peer/parcels/{sha256}/{place}", None, Done, Who.PEER, parcels.take_piece, max_body=PIECE, rate=PEER),
-    Route("GET", "/api/peer/holdings", None, f.Holdings, Who.PEER, holdings.show_holdings, rate=HEAVY),
-    Route("POST", "/api/peer/holdings", f.OwnWords, Done, Who.PEER, holdings.take_own_words, max_body=256 * 1024, rate=PEER),
-    Route("POST", "/api/peer/reports", None, f.ReportReceipt, Who.PEER, submission.take_report, max_body=32 * 1024 * 1024, rate=REPORT),
-    Route("GET", "/api/peer/reports/{session_id}", None, f.ReportStatus, Who.PEER, submission.show_report_status, rate=PEER),
-    Route("GET", "/api/peer/reports/{session_id}/access", None, r.AccessRecord, Who.PEER, submission.peer_access, rate=PEER),
-    Route("GET", "/api/peer/reports/{session_id}/readings", None, r.ReadingRecord, Who.PEER, submission.peer_readings, rate=PEER),
-    Route("GET", "/api/peer/readings", None, r.UnusualReadings, Who.PEER, noticed.peer_unusual, rate=PEER),
-    Route("GET", "/api/peer/recordings", None, f.RecordingsWanted, Who.PEER, portal.list_wanted, rate=PEER),
-    Route("POST", "/api/peer/recordings/{session_id}", None, f.WantedFiles, Who.PEER, portal.take_offer, rate=PEER),
-    Route("POST", "/api/peer/recordings/{session_id}/{file}", None, Done, Who.PEER, portal.take_file, max_body=MOST_FILE, rate=PEER),
-    Route("GET", "/api/peer/sessions/{session_id}/recording", None, r.Recording, Who.PEER, submission.peer_recording, rate=PEER),
-    Route("GET", "/api/peer/sessions/{session_id}/recording/{file}", None, None, Who.PEER, submission.peer_recording_file, rate=PEER),
-    Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", None, None, Who.PEER, submission.peer_evidence, rate=PEER),
+    Route("POST", "/api/peer/schedule", f.ScheduleBody, Done, Who.PEER, submission.receive_schedule, rate=PEER_RATE),
+    Route("POST", "/api/peer/running", f.RunningBody, f.Countersignature, Who.PEER, submission.receive_live_status, max_body=1024 * 1024, rate=PEER_RATE),
+    Route("GET", "/api/peer/parcels/{sha256}", None, f.PiecesHeld, Who.PEER, parcels.list_chunks, rate=PEER_RATE),
+    Route("POST", "/api/peer/parcels/{sha256}/{place}", None, Done, Who.PEER, parcels.receive_chunk, max_body=CHUNK_BYTES, rate=PEER_RATE),
+    Route("GET", "/api/peer/holdings", None, f.Holdings, Who.PEER, holdings.show_holdings, rate=HEAVY_RATE),
+    Route("POST", "/api/peer/holdings", f.OwnWords, Done, Who.PEER, holdings.restore_signed_statements, max_body=256 * 1024, rate=PEER_RATE),
+    Route("POST", "/api/peer/reports", None, f.ReportReceipt, Who.PEER, submission.receive_report, max_body=32 * 1024 * 1024, rate=REPORT_RATE),
+    Route("GET", "/api/peer/reports/{session_id}", None, f.ReportStatus, Who.PEER, submission.show_report_status, rate=PEER_RATE),
+    Route("GET", "/api/peer/reports/{session_id}/access", None, r.AccessRecord, Who.PEER, submission.peer_access, rate=PEER_RATE),
+    Route("GET", "/api/peer/reports/{session_id}/readings", None, r.ReadingRecord, Who.PEER, submission.peer_access_log, rate=PEER_RATE),
+    Route("GET", "/api/peer/readings", None, r.UnusualReadings, Who.PEER, noticed.peer_unusual_access, rate=PEER_RATE),
+    Route("GET", "/api/peer/recordings", None, f.RecordingsWanted, Who.PEER, portal.list_requested_recordings, rate=PEER_RATE),
+    Route("POST", "/api/peer/recordings/{session_id}", None, f.WantedFiles, Who.PEER, portal.receive_recording_offer, rate=PEER_RATE),
+    Route("POST", "/api/peer/recordings/{session_id}/{file}", None, Done, Who.PEER, portal.receive_recording_file, max_body=MAX_FILE_BYTES, rate=PEER_RATE),
+    Route("GET", "/api/peer/sessions/{session_id}/recording", None, r.Recording, Who.PEER, submission.peer_recording, rate=PEER_RATE),
+    Route("GET", "/api/peer/sessions/{session_id}/recording/{file}", None, None, Who.PEER, submission.peer_recording_file, rate=PEER_RATE),
+    Route("GET", "/api/peer/sessions/{session_id}/evidence/{file}", None, None, Who.PEER, submission.peer_evidence, rate=PEER_RATE),
     # dispatches
     Route("GET", "/api/officer/tasks", None, down.DeskTasks, Who.OFFICER, sending.list_tasks),
     Route("GET", "/api/officer/cells", None, down.Addressees, Who.OFFICER, sending.list_cells),
-    Route("POST", "/api/officer/dispatches", down.SendBody, Done, Who.OFFICER, sending.send, max_body=1024 * 1024, rate=HEAVY),
-    Route("POST", "/api/officer/enclosures", None, down.Enclosure, Who.OFFICER, sending.take_enclosure, max_body=sending.MOST_FILE, rate=HEAVY),
+    Route("POST", "/api/officer/dispatches", down.SendBody, Done, Who.OFFICER, sending.send, max_body=1024 * 1024, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/enclosures", None, down.Enclosure, Who.OFFICER, sending.upload_enclosure, max_body=sending.MAX_ENCLOSURE_BYTES, rate=HEAVY_RATE),
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/dispatches", None, down.Threads, Who.FOLLOWER, sending.list_of_cell),
-    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.FOLLOWER, exchange.download, rate=HEAVY),
+    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.FOLLOWER, exchange.download, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/dispatches", None, down.Threads, Who.READER, sending.list_of_session),
-    Route("POST", "/api/officer/sessions/{session_id}/dispatches", down.RemarkBody, down.Threads, Who.READER, sending.remark, rate=HEAVY),
-    Route("POST", "/api/peer/dispatches", down.DispatchesHere, down.DispatchesThere, Who.PEER, exchange.compare, max_body=1024 * 1024, rate=PEER),
-    Route("GET", "/api/peer/dispatches/{dispatch_id}.{form}", None, None, Who.PEER, exchange.download, rate=PEER),
-    Route("POST", "/api/peer/replies", down.Envelope, Done, Who.PEER, exchange.take_reply, rate=PEER),
+    Route("POST", "/api/officer/sessions/{session_id}/dispatches", down.RemarkBody, down.Threads, Who.READER, sending.send_remark, rate=HEAVY_RATE),
+    Route("POST", "/api/peer/dispatches", down.DispatchesHere, down.DispatchesThere, Who.PEER, exchange.compare_dispatches, max_body=1024 * 1024, rate=PEER_RATE),
+    Route("GET", "/api/peer/dispatches/{dispatch_id}.{form}", None, None, Who.PEER, exchange.download, rate=PEER_RATE),
+    Route("POST", "/api/peer/replies", down.Envelope, Done, Who.PEER, exchange.receive_reply, rate=PEER_RATE),
     Route("GET", "/api/cells/{cell_id}/dispatches", None, down.Threads, Who.CELL_LEADER, at_cell.list_dispatches),
-    Route("GET", "/api/cells/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.CELL_LEADER, exchange.download, rate=HEAVY),
-    Route("POST", "/api/cells/{cell_id}/dispatches/{dispatch_id}/answer", down.DispatchAnswerBody, down.Threads, Who.CELL_LEADER, at_cell.answer, rate=HEAVY),
-    Route("POST", "/api/officer/visits", visits.VisitBody, visits.VisitLink, Who.OFFICER, visits.announce, rate=HEAVY),
+    Route("GET", "/api/cells/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.CELL_LEADER, exchange.download, rate=HEAVY_RATE),
+    Route("POST", "/api/cells/{cell_id}/dispatches/{dispatch_id}/answer", down.DispatchAnswerBody, down.Threads, Who.CELL_LEADER, at_cell.answer_finding, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/visits", visits.VisitBody, visits.VisitLink, Who.OFFICER, visits.announce_visit, rate=HEAVY_RATE),
     Route("POST", "/api/guest", visits.GuestBody, visits.GuestScreen, Who.ANYONE, visits.attend),
     # the desk and search
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/figures", None, History, Who.FOLLOWER, desk.show_cell),
-    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/figures.{form}", None, None, Who.FOLLOWER, desk.export_cell, rate=HEAVY),
-    Route("GET", "/api/officer/calendars", None, Calendars, Who.OFFICER, followup.list_calendars, rate=HEAVY),
-    Route("GET", "/api/officer/periods/{period}/figures", None, History, Who.OFFICER, desk.show_period, rate=HEAVY),
-    Route("GET", "/api/officer/periods/{period}/figures.{form}", None, None, Who.OFFICER, desk.export_period, rate=HEAVY),
+    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/figures.{form}", None, None, Who.FOLLOWER, desk.export_cell, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/calendars", None, Calendars, Who.OFFICER, followup.list_calendars, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/periods/{period}/figures", None, History, Who.OFFICER, desk.show_period, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/periods/{period}/figures.{form}", None, None, Who.OFFICER, desk.export_period, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/figures", None, History, Who.READER, desk.show_session),
-    Route("POST", "/api/search", SearchBody, SearchHits, Who.SIGNED_IN, search, rate=HEAVY),
-    Route("GET", "/api/admin/searches", None, r.ReadingRecord, Who.ADMINISTRATOR, noticed.list_searches, rate=HEAVY),
+    Route("POST", "/api/search", SearchBody, SearchHits, Who.SIGNED_IN, search, rate=HEAVY_RATE),
+    Route("GET", "/api/admin/searches", None, r.ReadingRecord, Who.ADMINISTRATOR, noticed.list_searches, rate=HEAVY_RATE),
     # officers
     Route("GET", "/api/officer/board", None, f.CellBoard, Who.OFFICER, portal.show_board),
-    Route("WS", "/api/officer/live", None, None, Who.OFFICER, portal.live),
-    Route("GET", "/api/officer/sessions/{session_id}", None, f.Dossier, Who.READER, portal.show_dossier, rate=HEAVY),
-    Route("GET", "/api/officer/sessions/{session_id}/documents/{name}", None, None, Who.READER, portal.read_document, rate=HEAVY),
-    Route("GET", "/api/officer/sessions/{session_id}/tally-sheets", None, tally_sheets.TallySheets, Who.READER, tally_sheets.list_sheets, rate=HEAVY),
-    Route("GET", "/api/officer/sessions/{session_id}/versions/{version}/{name}", None, None, Who.READER, portal.read_version, rate=HEAVY),
+    Route("WS", "/api/officer/live", None, None, Who.OFFICER, portal.board_socket),
+    Route("GET", "/api/officer/sessions/{session_id}", None, f.Dossier, Who.READER, portal.show_dossier, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/documents/{name}", None, None, Who.READER, portal.read_document, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/tally-sheets", None, tally_sheets.TallySheets, Who.READER, tally_sheets.list_sheets, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/versions/{version}/{name}", None, None, Who.READER, portal.read_version, rate=HEAVY_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/review", f.ReviewBody, f.Dossier, Who.READER, portal.review),
-    Route("GET", "/api/officer/sessions/{session_id}/verdict", None, r.Verdict, Who.READER, portal.show_verdict, rate=HEAVY),
-    Route("POST", "/api/officer/sessions/{session_id}/verdict", None, r.Verdict, Who.READER, portal.go_on_checking, rate=HEAVY),
-    Route("GET", "/api/officer/sessions/{session_id}/recording", None, r.HandedRecording, Who.READER_STEPPED_UP, portal.show_recording, rate=HEAVY),
-    Route("GET", "/api/officer/sessions/{session_id}/recording/{file}", None, None, Who.READER_WATCHING, portal.read_recording_file, rate=WATCH),
-    Route("GET", "/api/officer/sessions/{session_id}/export", None, None, Who.READER, portal.export_dossier, rate=HEAVY),
-    Route("GET", "/api/officer/sessions/{session_id}/copy", None, f.RecordingCopy, Who.READER, portal.show_copy, rate=HEAVY),
-    Route("POST", "/api/officer/sessions/{session_id}/copy", None, f.RecordingCopy, Who.READER, portal.ask_for_all, rate=HEAVY),
+    Route("GET", "/api/officer/sessions/{session_id}/verdict", None, r.Verdict, Who.READER, portal.show_verdict, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/sessions/{session_id}/verdict", None, r.Verdict, Who.READER, portal.continue_verification, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/recording", None, r.HandedRecording, Who.READER_STEPPED_UP, portal.show_recording, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/recording/{file}", None, None, Who.READER_WATCHING, portal.read_recording_file, rate=PLAYBACK_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/export", None, None, Who.READER, portal.export_dossier, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/copy", None, f.RecordingCopy, Who.READER, portal.show_replica_status, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/sessions/{session_id}/copy", None, f.RecordingCopy, Who.READER, portal.request_full_recording, rate=HEAVY_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/purpose", n.PurposeBody, Done, Who.READER, follows.state_purpose),
     Route("GET", "/api/officer/grants", None, n.Grants, Who.OFFICER, follows.list_grants),
-    Route("POST", "/api/officer/grants", n.AskBody, n.Grants, Who.OFFICER, follows.ask),
-    Route("POST", "/api/grants/{grant_id}/decision", n.DecisionBody, n.Grants, Who.GRANTER_STEPPED_UP, follows.decide),
-    Route("POST", "/api/grants/{grant_id}/end", None, n.Grants, Who.GRANTER_STEPPED_UP, follows.end),
+    Route("POST", "/api/officer/grants", n.AskBody, n.Grants, Who.OFFICER, follows.request_grant),
+    Route("POST", "/api/grants/{grant_id}/decision", n.DecisionBody, n.Grants, Who.GRANTER_STEPPED_UP, follows.decide_grant),
+    Route("POST", "/api/grants/{grant_id}/end", None, n.Grants, Who.GRANTER_STEPPED_UP, follows.revoke_grant),
     Route("GET", "/api/admin/grants", None, n.Grants, Who.ADMINISTRATOR, follows.list_grants),
     Route("GET", "/api/admin/followers", None, n.Followers, Who.ADMINISTRATOR, follows.list_followers),
-    Route("PUT", "/api/admin/followers", n.FollowersBody, n.Followers, Who.ADMINISTRATOR_STEPPED_UP, follows.assign),
-    Route("GET", "/api/admin/readings", None, r.UnusualReadings, Who.ADMINISTRATOR, noticed.list_unusual, rate=HEAVY),
+    Route("PUT", "/api/admin/followers", n.FollowersBody, n.Followers, Who.ADMINISTRATOR_STEPPED_UP, follows.assign_followers),
+    Route("GET", "/api/admin/readings", None, r.UnusualReadings, Who.ADMINISTRATOR, noticed.list_unusual_access, rate=HEAVY_RATE),
     # operations
     Route("GET", "/healthz", None, None, Who.ANYONE, operations.healthz),
     Route("GET", "/readyz", None, None, Who.ANYONE, operations.readyz),

@@ -3,20 +3,20 @@
 from dataclasses import dataclass, field
 
 from server.core import CoreServices
-from server.http.guard import Guard
-from server.http.rates import Rates
-from server.operations.looking import Senses
-from server.operations.measures import Measures
-from server.recordings.recipients import Recipients
+from server.http.guard import RevocationMonitor
+from server.http.rates import RateLimiter
+from server.operations.looking import ProbeState
+from server.operations.measures import Metrics
+from server.recordings.recipients import RecipientCache
 from server.session.running.service import SessionService
 
 
 @dataclass(frozen=True, slots=True)
 class Services(CoreServices):
     session: SessionService
-    guard: Guard
-    rates: Rates
-    measures: Measures
-    senses: Senses
+    guard: RevocationMonitor
+    rates: RateLimiter
+    measures: Metrics
+    senses: ProbeState
     web_bundle: str  # SHA-256 of the web bundle served; empty when none is built
-    recipients: Recipients = field(default_factory=Recipients)
+    recipients: RecipientCache = field(default_factory=RecipientCache)

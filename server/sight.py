@@ -10,7 +10,7 @@ State = Literal["asked", "refused", "running", "ended"]
 
 
 @dataclass(frozen=True, slots=True)
-class Sight:
+class AccessScope:
     """One officer's access scope.
 
     `assigned` holds the officers of each cell that has any. `cells` and `sessions` are
@@ -26,11 +26,11 @@ class Sight:
         """Whether the officer is assigned to the cell, or nobody is."""
         return cell not in self.assigned or self.account_id in self.assigned[cell]
 
-    def whole(self, cell: Cell) -> bool:
+    def covers_cell(self, cell: Cell) -> bool:
         return self.assigned_to(cell) or cell in self.cells
 
-    def sees(self, cell: Cell, session_id: str) -> bool:
-        return self.whole(cell) or session_id in self.sessions
+    def covers_session(self, cell: Cell, session_id: str) -> bool:
+        return self.covers_cell(cell) or session_id in self.sessions
 
 
 def state_of_grant(decided: bool, until: date | None, today: date) -> State:

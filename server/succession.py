@@ -13,12 +13,14 @@ from voting.errors import BrokenSuccession, VotingError
 from voting.signing import PublicKey, to_base64url
 from voting.succession import Rotation
 
-Told = Mapping[str, Any]  # a SigningKey or one of its changes, as /api/installation tells it
+KeyDescription = Mapping[
+    str, Any
+]  # a SigningKey or one of its changes, as /api/installation tells it
 FIELDS = ("installation", "former", "spki", "time", "by")
 
 
 @dataclass(frozen=True, slots=True)
-class Way:
+class KeyChain:
     """The chain of keys around a pinned key, the newest last in `signed` and `accepted`.
 
     `before` are its predecessors and `signed` its successors by signed rotation. `accepted`
@@ -29,10 +31,12 @@ class Way:
     before: tuple[PublicKey, ...]
     signed: tuple[PublicKey, ...]
     accepted: tuple[PublicKey, ...] = ()
-    word: Told | None = None
+    word: KeyDescription | None = None
 
 
-def way_from(key: PublicKey, told: Told, seals: Sequence[PublicKey]) -> Way:
+def follow_key_changes(
+    key: PublicKey, told: KeyDescription, seals: Sequence[PublicKey]
+) -> KeyChain:
     """The key chain from `key`. `seals` are our installation's public keys.
 
     A change without a valid signature is not followed.
@@ -44,10 +48,10 @@ def way_from(key: PublicKey, told: Told, seals: Sequence[PublicKey]) -> Way:
         vouched = _vouched(at, told.get("acceptances", ()), seals)
         step = (PublicKey.from_text(vouched["spki"]),) if vouched else _after(at, changes)[:1]
         if not step or step[0] in (key, *signed, *accepted):
-            return Way(before, signed)  # it does not lead to the key that is told
+            return KeyChain(before, signed)  # it does not lead to the key that is told
         word, at = vouched or word, step[0]
         accepted.append(at)
-    return Way(before, signed, tuple(accepted), word)
+    return KeyChain(before, signed, tuple(accepted), word)
 
 
 def _after(key: PublicKey, changes: Sequence[Rotation]) -> tuple[PublicKey, ...]:
@@ -82,8 +86,8 @@ def _step(change: Rotation, key: PublicKey) -> PublicKey | None:
 
 
 def _vouched(
-    key: PublicKey, acceptances: Sequence[Told], seals: Sequence[PublicKey]
-) -> Told | None:
+    key: PublicKey, acceptances: Sequence[KeyDescription], seals: Sequence[PublicKey]
+) -> KeyDescription | None:
     """The acceptance, signed by one of `seals`, of a key that replaced this one."""
     for one in acceptances:
         said = {"purpose": "key-acceptance"} | {name: one[name] for name in FIELDS}

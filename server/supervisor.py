@@ -28,11 +28,11 @@ log = structlog.get_logger()
 
 PR_SET_PDEATHSIG = 1  # prctl(2)
 STOP_SECONDS = 4.0  # from SIGTERM to SIGKILL; all are told at once
-FIRST_PAUSE, LONGEST_PAUSE = 0.1, 10.0  # seconds before a restart; doubled while it keeps dying
+FIRST_BACKOFF, MAX_BACKOFF = 0.1, 10.0  # seconds before a restart; doubled while it keeps dying
 STEADY_SECONDS = 10.0  # a child that lived this long is started again without any pause
 PROBE_EVERY = 0.1
 WATCH_EVERY, HUNG = 10.0, 4  # seconds between looks at a child; so many in a row find it hung
-IN_VAIN = 3  # starts of a child during which nothing became of it
+MAX_FAILED_STARTS = 3  # starts of a child during which nothing became of it
 
 # Ourselves; -P: not what happens to be called `server` in the folder where we were started.
 CHIBO = (sys.executable, "-P", "-m", "server.cli")
@@ -97,11 +97,11 @@ class Supervisor:
         for child in self.children:
             child.task = asyncio.create_task(self._keep(child), name=child.program.name)
 
-    async def healthy(self, within: float) -> None:
+    async def wait_until_ready(self, within: float) -> None:
         """Returns when every child is ready. Raises NotHealthy with the names of the others."""
         deadline = time.monotonic() + within
         waiting = list(self.children)
-        allowed = {child.program.name: child.restarts + IN_VAIN for child in waiting}
+        allowed = {child.program.name: child.restarts + MAX_FAILED_STARTS for child in waiting}
         while waiting:
             waiting = [child for child in waiting if not await child.program.ready()]
             if ended := [c for c in waiting if c.restarts >= allowed[c.program.name]]:
@@ -110,7 +110,7 @@ class Supervisor:
                 raise NotHealthy([child.program.name for child in waiting], ended=False)
             await asyncio.sleep(PROBE_EVERY if waiting else 0)
 
-    async def watch(self) -> None:
+    async def kill_hung_children(self) -> None:
         """Kills children that hang, until it is cancelled."""
         await asyncio.gather(*map(_watch, self.children))
 
@@ -145,7 +145,7 @@ class Supervisor:
             if self._told_to_stop():
                 return
             lived = time.monotonic() - child.started_at
-            pause = pause_after(lived, pause)
+            pause = restart_backoff(lived, pause)
             child.restarts += 1
             log.error("ended", child=child.program.name, status=code, again_in=round(pause, 1))
             child.process = None
@@ -172,7 +172,7 @@ class Supervisor:
         kept = sys.pycache_prefix or self._compiled.name
         return {"PYTHONDONTWRITEBYTECODE": "", "PYTHONPYCACHEPREFIX": kept}
 
-    def seat(self, program: Program) -> str:
+    def slot_id(self, program: Program) -> str:
         """Identifies this child's slot. Any earlier process in the same slot is dead."""
         return f"{self._name}.{program.name.replace(' ', '-')}"
 
@@ -185,7 +185,7 @@ class Supervisor:
                 **self._compiled_env(),
                 **program.env,
                 "CHIBO_PROCESS": program.name,
-                "CHIBO_SEAT": self.seat(program),
+                "CHIBO_SEAT": self.slot_id(program),
                 "CHIBO_MEDIA_FDS": ",".join(map(str, held)),
             },
             pass_fds=held,
@@ -214,11 +214,11 @@ async def _watch(child: Child) -> None:
             looks = 0
 
 
-def pause_after(lived: float, pause: float) -> float:
+def restart_backoff(lived: float, pause: float) -> float:
     """The restart delay in seconds, from the child's lifetime and the previous delay."""
     if lived > STEADY_SECONDS:
         return 0.0
-    return min(LONGEST_PAUSE, max(FIRST_PAUSE, pause * 2))
+    return min(MAX_BACKOFF, max(FIRST_BACKOFF, pause * 2))
 
 
 def _tell(child: Child, number: signal.Signals) -> None:
@@ -255,7 +255,7 @@ def stop_event() -> asyncio.Event:
     return stop
 
 
-def port_trouble(host: str, port: int, kind: socket.SocketKind = socket.SOCK_STREAM) -> int:
+def bind_errno(host: str, port: int, kind: socket.SocketKind = socket.SOCK_STREAM) -> int:
     """The errno that prevents listening on this port now, or 0."""
     with socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET, kind) as probe:
         if kind == socket.SOCK_STREAM:

@@ -8,13 +8,13 @@ from pathlib import Path
 from server.http.errors import Refused
 from server.texts import say
 
-NO_ROOM = (errno.ENOSPC, errno.EDQUOT)
+DISK_FULL_ERRNOS = (errno.ENOSPC, errno.EDQUOT)
 
 
-def explained(error: BaseException) -> str:
+def explain_error(error: BaseException) -> str:
     """A message for the error. Empty for an unexpected one, which may be a bug."""
     match error:
-        case _ if no_room(error):
+        case _ if is_disk_full(error):
             return say("serve.disk_full")
         case Refused():
             return error.message
@@ -26,11 +26,11 @@ def explained(error: BaseException) -> str:
     return ""
 
 
-def no_room(error: BaseException) -> bool:
+def is_disk_full(error: BaseException) -> bool:
     """Whether the error means a full disk, whichever layer reported it."""
     match error:
         case OSError():
-            return error.errno in NO_ROOM
+            return error.errno in DISK_FULL_ERRNOS
         case sqlite3.Error():
             return getattr(error, "sqlite_errorname", "") == "SQLITE_FULL"
         case Refused():

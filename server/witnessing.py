@@ -9,8 +9,8 @@ from datetime import datetime
 from typing import Any
 
 from server.session.log.times import to_text
-from server.submission.fingerprints import as_typed, fingerprint
-from server.succession import Told, way_from
+from server.submission.fingerprints import fingerprint, normalise_typed_code
+from server.succession import KeyDescription, follow_key_changes
 from voting.signing import PublicKey, statement_hash
 
 COVERED = ("seq", "prev", "type", "time", "actor", "payload_hash")
@@ -25,7 +25,7 @@ def _signed_time(text: str) -> str:
 
 
 @dataclass(slots=True)
-class Watch:
+class LogVerifier:
     """Verifies one session's log on this device. Every check raises HistoryChanged."""
 
     session: str
@@ -33,26 +33,26 @@ class Watch:
     witness: PublicKey | None  # the upper committee's key
     former: tuple[PublicKey, ...] = ()  # those before it: what they signed stands
     awaiting: tuple[PublicKey, ...] = ()  # after it, taken by the installation, not yet here
-    accepted: Told | None = None  # the installation's word for the last of these
+    accepted: KeyDescription | None = None  # the installation's word for the last of these
     headers: list[dict[str, Any]] = field(default_factory=list)  # consecutive, without repeats
     answers: dict[int, str] = field(default_factory=dict)  # hashes promised for lines to come
 
     @classmethod
-    def of(cls, session: str, installation: Mapping[str, Any]) -> "Watch":
+    def for_session(cls, session: str, installation: Mapping[str, Any]) -> "LogVerifier":
         """A verifier that pins the keys of `installation`, as `/api/me` returns it."""
         told = installation["witness"]
         witness = PublicKey.from_text(told["spki"]) if told else None
         seal = PublicKey.from_text(installation["seal"]["spki"])
         watch = cls(session, seal, witness)
-        watch.renewed(installation)
+        watch.update_keys(installation)
         return watch
 
-    def knows(self, key_id: str) -> bool:
+    def knows_key(self, key_id: str) -> bool:
         """Whether that is a key of the committee, confirmed on this device or not."""
         keys = (self.witness, *self.former, *self.awaiting)
         return any(key is not None and key.key_id == key_id for key in keys)
 
-    def renewed(self, installation: Mapping[str, Any]) -> None:
+    def update_keys(self, installation: Mapping[str, Any]) -> None:
         """Follows the signed rotations of the committee's key.
 
         A key that the installation only accepted waits for `confirm`. `installation` is as
@@ -61,7 +61,7 @@ class Watch:
         told = installation["witness"]
         if told is None or self.witness is None:
             return
-        way = way_from(self.witness, told, [self.seal])
+        way = follow_key_changes(self.witness, told, [self.seal])
         gone = dict.fromkeys((*self.former, *way.before, self.witness, *way.signed))
         self.witness = (self.witness, *way.signed)[-1]
         self.former = tuple(key for key in gone if key != self.witness)
@@ -71,13 +71,13 @@ class Watch:
         """Takes the accepted key if its fingerprint is what somebody heard from the committee."""
         if not self.awaiting or not self.witness:
             return False
-        if as_typed(typed) != as_typed(fingerprint(self.awaiting[-1].spki)):
+        if normalise_typed_code(typed) != normalise_typed_code(fingerprint(self.awaiting[-1].spki)):
             return False
         self.former = (*self.former, self.witness, *self.awaiting[:-1])
         self.witness, self.awaiting, self.accepted = self.awaiting[-1], (), None
         return True
 
-    def take(
+    def verify_update(
         self,
         headers: list[dict[str, Any]],
         head: Mapping[str, Any],
@@ -90,7 +90,7 @@ class Watch:
         if witnessed and self.witness:
             self._countersigned(witnessed, (self.witness, *self.former, *self.awaiting))
 
-    def answered(self, ack: Mapping[str, Any], subject: str) -> None:
+    def verify_ack(self, ack: Mapping[str, Any], subject: str) -> None:
         """Verifies the installation's signed acknowledgement that `subject` is in this log."""
         said = {
             "purpose": "ack",

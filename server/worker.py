@@ -16,41 +16,43 @@ from datetime import timedelta
 import structlog
 
 from server.archive.disposing import dispose_due
-from server.archive.rounds import check_due
+from server.archive.rounds import run_due_fixity_checks
 from server.blobs import BlobMissing
 from server.composition import build_core
 from server.config import Config
 from server.core import CoreServices
 from server.desk.indexing import Indexer
-from server.dispatches.fetching import Courier
-from server.films.queue import make_next
-from server.issuing.tending import Tending
+from server.dispatches.fetching import DispatchSync
+from server.films.queue import render_next_film
+from server.issuing.tending import IssuedDocumentJobs
 from server.operations.backup_times import back_up_when_due
-from server.operations.condition import Condition
+from server.operations.condition import HealthStatus
 from server.operations.copies import require_original
-from server.operations.looking import Senses
-from server.operations.watchman import Watchman
+from server.operations.looking import ProbeState
+from server.operations.watchman import Monitor
 from server.outgoing.sending import send_due
-from server.portal.evidence import Keeper
+from server.portal.evidence import ManifestCollector
 from server.store import leases, submission, upkeep
 from server.store import reports as report_store
 from server.store.schema import require_current
-from server.submission.app_client import AppAway, AppClient
-from server.submission.client import PeerAway, PeerClient, PeerRefused
-from server.submission.comparing import Comparing
-from server.submission.delivery import Deliverer
-from server.submission.handover import HandingOver
-from server.submission.papers import Forwarding
-from server.submission.reviews import ask_reviews
-from server.submission.rotation import announce
-from server.submission.witness import BadCountersignature, Witness
-from server.vault.destroying import Destroyer
-from server.vault.escort import Escort
-from server.vault.moving import Mover
+from server.submission.app_client import AppClient, AppUnavailable
+from server.submission.client import PeerClient, PeerRefused, PeerUnavailable
+from server.submission.comparing import ReportReconciler
+from server.submission.delivery import ReportSender
+from server.submission.handover import RecordingSender
+from server.submission.papers import AttachmentSender
+from server.submission.reviews import poll_reviews
+from server.submission.rotation import announce_rotations
+from server.submission.witness import BadCountersignature, LogHeadSender
+from server.vault.destroying import RecordingDestroyer
+from server.vault.escort import KeyEscrowSender
+from server.vault.moving import SegmentUploader
 from server.words import handing
 
 LEASE, RENEW = 6, 2.0  # seconds; another worker takes over this soon after a kill
-LOOK = 0.5  # seconds between two looks at the database; the close of a session is seen this soon
+POLL_INTERVAL = (
+    0.5  # seconds between two looks at the database; the close of a session is seen this soon
+)
 REVIEWS = 30.0  # seconds
 DISPATCHES = 10.0  # seconds, between two questions whether the committee has sent anything
 PEOPLE = 2.0  # seconds, between two looks at what they are to be told
@@ -89,17 +91,20 @@ class Worker:
         self.holder = f"{self.seat}/{services.config.instance}"
         self.app = AppClient(services.config, services.keys)
         self.client = PeerClient(services.keys, services.clock)
-        self.deliverer = Deliverer(services, self.app, self.client, chance)
-        self.tending = Tending(services, self.client, chance)
-        self.forwarding = Forwarding(services, self.client, chance)
+        self.deliverer = ReportSender(services, self.app, self.client, chance)
+        self.tending = IssuedDocumentJobs(services, self.client, chance)
+        self.forwarding = AttachmentSender(services, self.client, chance)
         self.indexer = Indexer(services)
-        self.comparing = Comparing(services, self.client)
-        self.witness = Witness(services, self.app, self.client)
-        self.keeper = Keeper(services, self.client)
-        self.handing_over = HandingOver(services, self.client, chance)
-        self.escort = Escort(services, self.client)
-        self.mover, self.destroyer = Mover(services), Destroyer(services, self.escort)
-        self.watchman = Watchman(services, Senses(), speaks=False, others=self._with_app)
+        self.comparing = ReportReconciler(services, self.client)
+        self.witness = LogHeadSender(services, self.app, self.client)
+        self.keeper = ManifestCollector(services, self.client)
+        self.handing_over = RecordingSender(services, self.client, chance)
+        self.escort = KeyEscrowSender(services, self.client)
+        self.mover, self.destroyer = (
+            SegmentUploader(services),
+            RecordingDestroyer(services, self.escort),
+        )
+        self.watchman = Monitor(services, ProbeState(), speaks=False, others=self._with_app)
         self._noted: dict[str, bool] = {}  # what is missing, a worker before us may have noted
         self._leading = asyncio.Event()
         self._something_queued, self._something_taken = asyncio.Event(), asyncio.Event()
@@ -107,31 +112,33 @@ class Worker:
 
     async def __aenter__(self) -> "Worker":
         jobs: tuple[tuple[Callable[[], Awaitable[None]], float], ...] = (
-            (self._witness, LOOK),
+            (self._witness, POLL_INTERVAL),
             (self._reviews, REVIEWS),
-            (Courier(self.services, self.client).exchange, DISPATCHES),
+            (DispatchSync(self.services, self.client).exchange, DISPATCHES),
             (self._index, PEOPLE),
-            (self.comparing.when_due, REVIEWS),
-            (self.forwarding.when_due, PEOPLE),
+            (self.comparing.run_if_due, REVIEWS),
+            (self.forwarding.run_if_due, PEOPLE),
             (self.tending.send_due, PEOPLE),
-            (self.tending.look, PEOPLE),
+            (self.tending.check_next_due, PEOPLE),
             (self.tending.remind, REVIEWS),
             (self._announce, REVIEWS),
-            (self.keeper.look, REVIEWS),
+            (self.keeper.poll, REVIEWS),
             (self._check_archive, REVIEWS),
             (self._dispose, REVIEWS),
             (self._film, PEOPLE),
             (self._email, PEOPLE),
             (self._sms, PEOPLE),
             (self._back_up, REVIEWS),
-            (self._hand_over, LOOK),
+            (self._hand_over, POLL_INTERVAL),
             (self._keep_recordings, RETRY),
             (self._words, PEOPLE),
         )
         woken = ((self._prepare, self._something_taken), (self._send, self._something_queued))
         self._tasks = [asyncio.create_task(self._lead())]
         self._tasks += [asyncio.create_task(self._forever(job, every)) for job, every in jobs]
-        self._tasks += [asyncio.create_task(self._forever(job, LOOK, by)) for job, by in woken]
+        self._tasks += [
+            asyncio.create_task(self._forever(job, POLL_INTERVAL, by)) for job, by in woken
+        ]
         self.watchman.start()
         return self
 
@@ -141,12 +148,12 @@ class Worker:
         await asyncio.gather(*self._tasks, return_exceptions=True)
         await self.watchman.stop()
         if self._leading.is_set():
-            await self.services.database.write(leases.give_up, "worker", self.holder)
+            await self.services.database.write(leases.release, "worker", self.holder)
         await self.client.close()
         await self.app.close()
 
-    async def _with_app(self, seen: Condition) -> Condition:
-        return seen if await self.app.answers() else replace(seen, app="away")
+    async def _with_app(self, seen: HealthStatus) -> HealthStatus:
+        return seen if await self.app.is_healthy() else replace(seen, app="away")
 
     async def _lead(self) -> None:
         while True:
@@ -154,7 +161,7 @@ class Worker:
                 # Later than this the lease may have run out, and another process have it.
                 async with asyncio.timeout(LEASE - RENEW):
                     held = await self.services.database.write(
-                        leases.take, "worker", self.holder, LEASE, self.seat
+                        leases.acquire, "worker", self.holder, LEASE, self.seat
                     )
             except Exception:
                 log.exception("lease_failed")
@@ -174,9 +181,9 @@ class Worker:
             await self._leading.wait()
             try:
                 await job()
-            except AppAway as error:
+            except AppUnavailable as error:
                 log.warning("app_away", reason=str(error))
-                await asyncio.sleep(LOOK)
+                await asyncio.sleep(POLL_INTERVAL)
             except Exception:
                 log.exception("job_failed", job=job.__name__)
                 await asyncio.sleep(RETRY)
@@ -207,16 +214,16 @@ class Worker:
             await self.indexer.index()
 
     async def _check_archive(self) -> None:
-        await check_due(self.services)
+        await run_due_fixity_checks(self.services)
 
     async def _dispose(self) -> None:
         await dispose_due(self.services, self.client)
 
     async def _film(self) -> None:
-        await make_next(self.services)
+        await render_next_film(self.services)
 
     async def _words(self) -> None:
-        await handing.hand_over(self.services, self.client)
+        await handing.send_next_transcript(self.services, self.client)
 
     async def _email(self) -> None:
         await send_due(self.services, "email")
@@ -225,10 +232,10 @@ class Worker:
         await send_due(self.services, "sms")
 
     async def _reviews(self) -> None:
-        await ask_reviews(self.services, self.client, self.app)
+        await poll_reviews(self.services, self.client, self.app)
 
     async def _announce(self) -> None:
-        await announce(self.services, self.client)
+        await announce_rotations(self.services, self.client)
 
     async def _hand_over(self) -> None:
         """The key before the files, so that what arrives can be played."""
@@ -253,7 +260,7 @@ class Worker:
         for gone in set(followers) - {*running, *ended}:
             del followers[gone]
         for session_id in ended:
-            await self.witness.hurry(session_id)
+            await self.witness.expedite_recording_end(session_id)
         due = [s for s in (*running, *ended) if self._is_due(s)]
         unlinked = bool(due) and await database.read(submission.committee) is None
         if unlinked or not (running or ended):
@@ -265,7 +272,7 @@ class Worker:
     async def _note(self, name: str, stands: bool) -> None:
         """Stores a flag for the monitors: the one that alerts may be in another process."""
         if stands != self._noted.get(name):
-            await self.services.database.write(upkeep.note, name, stands, self.services.clock())
+            await self.services.database.write(upkeep.set_flag, name, stands, self.services.clock())
             self._noted[name] = stands
 
     def _is_due(self, session_id: str) -> bool:
@@ -280,12 +287,12 @@ class Worker:
         problem: Exception | None = None
         try:
             await self.witness.send(session_id)
-        except (PeerAway, PeerRefused, BadCountersignature, AppAway) as error:
+        except (PeerUnavailable, PeerRefused, BadCountersignature, AppUnavailable) as error:
             log.warning("not_witnessed", session=session_id, reason=str(error))
             problem = error
         differs = isinstance(problem, PeerRefused) and problem.code == "history_differs"
         if follower := self.witness.followers.get(session_id):
-            follower.again(self.services.clock(), problem is not None)
+            follower.schedule_next(self.services.clock(), problem is not None)
             follower.differs = differs or (follower.differs and problem is not None)
-        if not isinstance(problem, AppAway):
+        if not isinstance(problem, AppUnavailable):
             await self._note("committee_away", problem is not None and not differs)

@@ -8,17 +8,17 @@ from pydantic import Field
 from starlette.responses import HTMLResponse, Response
 
 from server.archive import disposal
-from server.archive.describing import KINDS, Retention, retention
-from server.archive.dossier import holdings_of, write_dossier
-from server.archive.package import package_of
+from server.archive.describing import KINDS, Retention, retention_schedule
+from server.archive.dossier import load_dossier_source, write_dossier
+from server.archive.package import build_filing_package
 from server.archive.page import verifier_page
-from server.archive.rounds import ASKED, EVERY
-from server.aside import aside
-from server.desk.sheets import FORMS, Value, as_xlsx
+from server.archive.rounds import CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY
+from server.aside import in_thread_pool
+from server.desk.sheets import SHEET_FORMATS, Value, as_xlsx
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict
 from server.http.model import Model
-from server.portal.dossiers import received
+from server.portal.dossiers import access_dossier
 from server.recordings import accesses
 from server.reports.api import zip_response
 from server.reports.downloads import record_download, wants_recording
@@ -33,7 +33,7 @@ from server.vault.keys import is_cell
 from server.written import one_line
 from voting.ruleset import RuleSet
 
-MOST_ENTRIES = 50  # of one session
+MAX_FILINGS = 50  # of one session
 Place = Literal["handbook", "office", "archive", "other"]
 
 
@@ -79,37 +79,37 @@ class StoreChecked(Model):
 
 async def show_verifier(call: Call) -> Response:
     """The page bears its own policy, which then holds for a saved copy too."""
-    page = await aside(verifier_page, call.services.config.web_dist)
+    page = await in_thread_pool(verifier_page, call.services.config.web_dist)
     return HTMLResponse(page, headers={"Content-Security-Policy": "frame-ancestors 'none'"})
 
 
-async def take_dossier(call: Call) -> Response:
+async def download_dossier(call: Call) -> Response:
     """`?recording=1` puts the media in, which is opening the recording."""
     row = await _received(call)
     with_recording = await record_download(call)
-    held = await holdings_of(call.services, call.path["session_id"], row, call.now)
+    held = await load_dossier_source(call.services, call.path["session_id"], row, call.now)
     return zip_response(await write_dossier(held, with_recording), f"ho-so-{held.session}")
 
 
-async def take_package(call: Call) -> Response:
+async def download_filing_package(call: Call) -> Response:
     session_id = call.path["session_id"]
-    data = await package_of(call.services, session_id, call.now)
-    await accesses.record(call, "exported")
+    data = await build_filing_package(call.services, session_id, call.now)
+    await accesses.log_access(call, "exported")
     return _download(data, f"van-ban-{session_id}.zip", "application/zip")
 
 
-async def show(call: Call) -> Archived:
+async def show_archive_status(call: Call) -> Archived:
     """`?recording=1` asks beforehand whether a dossier with the recording would be given: a
     download cannot ask for the second factor."""
     row, read = await _received(call), call.services.database.read
     await wants_recording(call)
-    kept = await read(store.of_session, call.path["session_id"])
+    kept = await read(store.get_session, call.path["session_id"])
     if kept is None:
         raise Conflict("archive_not_ended")
     filings = await read(store.filings, kept["session_id"])
     owner = "officer" if row else f"cells/{kept['cell_id']}"
     return Archived(
-        retention=retention(await read(_rules, call.now), kept["starts_at"]),
+        retention=retention_schedule(await read(_rules, call.now), kept["starts_at"]),
         disposals=await read(disposal.of_session, kept["session_id"], call.actor),
         filings=[Filing(**{name: one[name] for name in Filing.model_fields}) for one in filings],
         checked_at=kept["checked_at"],
@@ -118,40 +118,42 @@ async def show(call: Call) -> Archived:
     )
 
 
-async def note_filing(call: Call) -> Archived:
+async def record_filing(call: Call) -> Archived:
     """Entries are only added; the same one twice is one."""
-    before, reference = await show(call), one_line(call.body.reference)
+    before, reference = await show_archive_status(call), one_line(call.body.reference)
     if not reference:
         raise BadInput("filing_without_reference")
-    if len(before.filings) >= MOST_ENTRIES:
-        raise Conflict("filings_too_many", most=MOST_ENTRIES)
+    if len(before.filings) >= MAX_FILINGS:
+        raise Conflict("filings_too_many", most=MAX_FILINGS)
     by = await call.services.database.read(name_of, call.principal.account_id or "")
     told = {"place": call.body.place, "reference": reference[:300], "by": by, "at": call.now}
     await call.services.database.write(store.add_filing, call.path["session_id"], told)
-    return await show(call)
+    return await show_archive_status(call)
 
 
 async def dispose(call: Call) -> disposal.Disposal:
     """Holds a kind or lets it go; asks for, approves or calls off its destruction."""
     await _received(call)
     asked = call.path["session_id"], call.body, call.actor, False
-    return await call.services.database.write(disposal.act, *asked)
+    return await call.services.database.write(disposal.apply_disposal_action, *asked)
 
 
-async def second_disposal(call: Call) -> disposal.Disposal:
+async def decide_disposal_as_admin(call: Call) -> disposal.Disposal:
     """An administrator as the second person."""
     asked = call.path["session_id"], call.body, call.actor, True
-    return await call.services.database.write(disposal.act, *asked)
+    return await call.services.database.write(disposal.apply_disposal_action, *asked)
 
 
-async def take_transfer_list(call: Call) -> Response:
+async def download_transfer_list(call: Call) -> Response:
     """Of the cell in the path, or of all that the officer may see."""
 
     def rows(conn: Connection) -> list[list[Value]]:
         kept = store.sessions(conn, call.path.get("cell_id"))
         if "cell_id" not in call.path:
             today = call.now.astimezone(VIETNAM).date()
-            sees = need_to_know.sight(conn, call.principal.account_id or "", today).sees
+            sees = need_to_know.access_scope(
+                conn, call.principal.account_id or "", today
+            ).covers_session
             kept = [
                 s
                 for s in kept
@@ -166,8 +168,8 @@ async def take_transfer_list(call: Call) -> Response:
     head += [say("archive.field.kept", label=say(f"archive.kind.{kind}")) for kind in KINDS]
     head += [say(f"archive.field.{name}") for name in ("checked", "transferred")]
     listed: list[Sequence[Value]] = [head, *await call.services.database.read(rows)]
-    data = await aside(as_xlsx, listed, (7, 28, 30, 40, 12, 26, 26, 26, 30, 40))
-    return _download(data, "muc-luc-ho-so-nop-luu.xlsx", FORMS["xlsx"][0])
+    data = await in_thread_pool(as_xlsx, listed, (7, 28, 30, 40, 12, 26, 26, 26, 30, 40))
+    return _download(data, "muc-luc-ho-so-nop-luu.xlsx", SHEET_FORMATS["xlsx"][0])
 
 
 def _listed(kept: RowMapping, rules: RuleSet, gone: RowMapping | None) -> list[Value]:
@@ -175,23 +177,26 @@ def _listed(kept: RowMapping, rules: RuleSet, gone: RowMapping | None) -> list[V
     return [
         *(one_line(kept[name]) for name in ("session_id", "cell_name", "title")),
         kept["starts_at"].astimezone(VIETNAM).date(),
-        *(one.words for one in retention(rules, kept["starts_at"]) if one.kind in KINDS),
+        *(one.words for one in retention_schedule(rules, kept["starts_at"]) if one.kind in KINDS),
         say(found, day=date_vi(kept["checked_at"])) if kept["checked_at"] else None,
         f"{date_vi(gone['at'])}, {gone['by']}: {gone['reference']}" if gone else None,
     ]
 
 
-async def show_checks(call: Call) -> StoreChecked:
+async def show_fixity_status(call: Call) -> StoreChecked:
     def read(conn: Connection) -> StoreChecked:
-        asked = upkeep.get(conn, ASKED)
+        asked = upkeep.get(conn, CHECK_REQUESTED_KEY)
         damaged = [Damaged(**{n: s[n] for n in Damaged.model_fields}) for s in store.damaged(conn)]
-        sums = store.sums(conn, asked[1] if asked else None)
-        whole, named = store.swept(conn), {fault for one in damaged for fault in one.faults}
+        sums = store.archive_totals(conn, asked[1] if asked else None)
+        whole, named = (
+            store.last_full_fixity_check(conn),
+            {fault for one in damaged for fault in one.faults},
+        )
         return StoreChecked(
             disposals=disposal.pending(conn, call.actor),
             stored=whole["files"] if whole else 0,
             faults=[one for one in whole["faults"] if one not in named] if whole else [],
-            every_days=_rules(conn, call.now).number(EVERY),
+            every_days=_rules(conn, call.now).number(CHECK_PERIOD_RULE),
             damaged=damaged,
             **sums,
         )
@@ -199,9 +204,9 @@ async def show_checks(call: Call) -> StoreChecked:
     return await call.services.database.read(read)
 
 
-async def check_now(call: Call) -> StoreChecked:
-    await call.services.database.write(upkeep.put, ASKED, {}, call.now)
-    return await show_checks(call)
+async def request_fixity_check(call: Call) -> StoreChecked:
+    await call.services.database.write(upkeep.put, CHECK_REQUESTED_KEY, {}, call.now)
+    return await show_fixity_status(call)
 
 
 def _rules(conn: Connection, now: datetime) -> RuleSet:
@@ -209,7 +214,7 @@ def _rules(conn: Connection, now: datetime) -> RuleSet:
 
 
 async def _received(call: Call) -> RowMapping | None:
-    return None if is_cell(call.services) else await received(call)
+    return None if is_cell(call.services) else await access_dossier(call)
 
 
 def _download(data: bytes, name: str, media_type: str) -> Response:

@@ -23,7 +23,7 @@ class Bag:
         self._payload.append(self._write(PAYLOAD + name, data))
         self._bytes += len(data)
 
-    def seal(
+    def sign_and_finish(
         self,
         info: Mapping[str, str],
         record: Mapping[str, Any],

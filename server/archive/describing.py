@@ -8,9 +8,9 @@ from server.http.model import Model
 from server.minutes.numbers import term_began
 from server.session.log.times import VIETNAM
 from server.texts import say
-from server.vault.retention import Term
-from server.verify.chain import Line
-from server.verify.enclosed import described, papers_of
+from server.vault.retention import RetentionPeriod
+from server.verify.chain import VerifiedEntry
+from server.verify.enclosed import attachments_of, metadata_from_log
 from voting.ruleset import RuleSet
 
 PROFILE = "chibo-dc/1"
@@ -26,7 +26,7 @@ class Retention(Model):
     uncertain: bool
 
 
-def retention(rules: RuleSet, ended: datetime) -> list[Retention]:
+def retention_schedule(rules: RuleSet, ended: datetime) -> list[Retention]:
     """Years count from the end of the session's year, as archives count them."""
     found = []
     for kind in KINDS:
@@ -36,7 +36,7 @@ def retention(rules: RuleSet, ended: datetime) -> list[Retention]:
             year = min(ended.astimezone(VIETNAM).year + rules.number(rule.key), date.max.year)
             until, words = date(year, 12, 31), say("archive.years", n=rule.value, year=year)
         found.append(_kept(kind, words, until, rule.source, rule.to_be_confirmed))
-    term = Term.of(rules)
+    term = RetentionPeriod.from_rules(rules)
     words = say("archive.months", n=term.months) if term.months else say("archive.until_accepted")
     return [*found, _kept("recording", words, None, term.source, term.uncertain)]
 
@@ -48,15 +48,17 @@ def _kept(kind: str, words: str, until: date | None, source: str, uncertain: boo
     )
 
 
-def times_of(metadata: Mapping[str, Any]) -> tuple[datetime, datetime]:
+def session_times(metadata: Mapping[str, Any]) -> tuple[datetime, datetime]:
     began, ended = map(datetime.fromisoformat, metadata["date"].split("/"))
     return began, ended
 
 
-def metadata_of(log: Sequence[Line], keeper: str, then: RuleSet, now: RuleSet) -> dict[str, Any]:
+def metadata_of(
+    log: Sequence[VerifiedEntry], keeper: str, then: RuleSet, now: RuleSet
+) -> dict[str, Any]:
     """The term by the rules of the session's day; retention by today's."""
-    told = described(log)
-    ended = times_of(told)[1]
+    told = metadata_from_log(log)
+    ended = session_times(told)[1]
     return {
         **told,
         "conformsTo": PROFILE,
@@ -64,8 +66,8 @@ def metadata_of(log: Sequence[Line], keeper: str, then: RuleSet, now: RuleSet) -
         "language": "vi",
         "temporal": _term(then, ended),
         "accessRights": say("archive.internal"),
-        "hasPart": {part: paper["name"] for part, paper in papers_of(log).items()},
-        "retention": [one.model_dump(mode="json") for one in retention(now, ended)],
+        "hasPart": {part: paper["name"] for part, paper in attachments_of(log).items()},
+        "retention": [one.model_dump(mode="json") for one in retention_schedule(now, ended)],
     }
 
 

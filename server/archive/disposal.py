@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any, Literal, get_args
 
-from server.archive.describing import Retention, retention
+from server.archive.describing import Retention, retention_schedule
 from server.caller import Actor
 from server.http.errors import Conflict
 from server.session.log.times import date_vi, from_text
@@ -19,7 +19,7 @@ from server.store.rulings import rules_on
 from server.texts import say
 from server.vault import keeping
 from server.vault.models import Keeping, KeepingBody
-from server.vault.retention import Standing, decide
+from server.vault.retention import RetentionState, changes_for_action
 
 Kind = Literal["documents", "papers"]
 
@@ -34,8 +34,9 @@ class Disposal(Keeping):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class OfKind(Standing):
+class DisposalState(RetentionState):
     """The retention state of a session's attachments or of its lesser documents."""
+
     kept: Retention
     recording_held: bool  # which holds all of its session
 
@@ -44,7 +45,7 @@ class OfKind(Standing):
         last = self.kept.until
         return last + timedelta(days=1) if last and last < date.max else None
 
-    def obstacle(self, today: date) -> Conflict | None:
+    def destruction_blocker(self, today: date) -> Conflict | None:
         if self.hold or self.recording_held:
             return Conflict("disposal_held")
         if self.until is None or today < self.until:
@@ -54,19 +55,19 @@ class OfKind(Standing):
         return None if self.accepted else Conflict("disposal_not_accepted")
 
 
-def standing(
+def load_disposal_state(
     conn: Connection, session_id: str, kind: str, today: date
-) -> tuple[OfKind, RowMapping]:
+) -> tuple[DisposalState, RowMapping]:
     """With the session's row of `vault.subject`. Raises Conflict."""
-    ended = archive.of_session(conn, session_id)
+    ended = archive.get_session(conn, session_id)
     if ended is None:
         raise Conflict("archive_not_ended")
-    recording, subject = keeping.standing(conn, session_id, today)
+    recording, subject = keeping.load_retention_state(conn, session_id, today)
     terms, row = (
-        retention(rules_on(conn, today), ended["starts_at"]),
-        store.row(conn, session_id, kind),
+        retention_schedule(rules_on(conn, today), ended["starts_at"]),
+        store.get_disposal(conn, session_id, kind),
     )
-    now = OfKind(
+    now = DisposalState(
         term=recording.term,
         since=ended["since"],
         accepted=recording.accepted,
@@ -80,54 +81,66 @@ def standing(
     return now, subject
 
 
-def act(
+def apply_disposal_action(
     conn: Connection, session_id: str, body: DisposalBody, actor: Actor, admin: bool
 ) -> Disposal:
     """Raises Refused."""
-    standing(conn, session_id, body.kind, actor.today)  # no row for what is no session
-    vault.locked(conn, session_id)
-    now, row = standing(conn, session_id, body.kind, actor.today)
+    load_disposal_state(conn, session_id, body.kind, actor.today)  # no row for what is no session
+    vault.lock_row(conn, session_id)
+    now, row = load_disposal_state(conn, session_id, body.kind, actor.today)
     if now.destroyed:
         raise Conflict("disposal_done")
-    deed = keeping.deed_of(conn, actor, body)
-    role = keeping.role_of(conn, row, deed["account"], admin)
-    store.change(conn, session_id, body.kind, decide(now, body.act, role, deed, actor.today))
-    keeping.announce(conn, actor, row, f"disposal.{body.act}", subject_of(now, row), deed)
-    return shown(conn, session_id, body.kind, actor, admin)
+    deed = keeping.build_action_record(conn, actor, body)
+    role = keeping.retention_role(conn, row, deed["account"], admin)
+    store.change(
+        conn, session_id, body.kind, changes_for_action(now, body.act, role, deed, actor.today)
+    )
+    keeping.audit_and_notify(conn, actor, row, f"disposal.{body.act}", subject_of(now, row), deed)
+    return describe_disposal(conn, session_id, body.kind, actor, admin)
 
 
-def subject_of(now: OfKind, row: RowMapping) -> str:
+def subject_of(now: DisposalState, row: RowMapping) -> str:
     return say(
         "archive.disposal.subject", what=now.kept.label, title=row["title"], cell=row["cell_name"]
     )
 
 
-def shown(conn: Connection, session_id: str, kind: Kind, actor: Actor, admin: bool) -> Disposal:
-    now, row = standing(conn, session_id, kind, actor.today)
-    said = _sentences(now, store.row(conn, session_id, kind), actor.today)
-    told = keeping.in_words(conn, now, row, actor, admin, said)
+def describe_disposal(
+    conn: Connection, session_id: str, kind: Kind, actor: Actor, admin: bool
+) -> Disposal:
+    now, row = load_disposal_state(conn, session_id, kind, actor.today)
+    said = _sentences(now, store.get_disposal(conn, session_id, kind), actor.today)
+    told = keeping.build_retention_view(conn, now, row, actor, admin, said)
     return Disposal(**dict(told) | {"ended_at": now.since}, kind=kind, label=now.kept.label)
 
 
 def of_session(conn: Connection, session_id: str, actor: Actor) -> list[Disposal]:
     """Of what is kept for ever there is nothing to decide."""
-    found = (shown(conn, session_id, kind, actor, False) for kind in get_args(Kind))
+    found = (describe_disposal(conn, session_id, kind, actor, False) for kind in get_args(Kind))
     return [one for one in found if one.kept_until or one.state != "kept"]
 
 
 def pending(conn: Connection, actor: Actor) -> list[Disposal]:
     """For an administrator, who may be the second person."""
-    return [shown(conn, row["session_id"], row["kind"], actor, True) for row in store.pending(conn)]
+    return [
+        describe_disposal(conn, row["session_id"], row["kind"], actor, True)
+        for row in store.pending(conn)
+    ]
 
 
-def _sentences(now: OfKind, row: Mapping[str, Any], today: date) -> Iterator[str]:
+def _sentences(now: DisposalState, row: Mapping[str, Any], today: date) -> Iterator[str]:
     if done := row.get("destroyed"):
         yield say("archive.disposal.done", day=date_vi(from_text(done["time"])), rule=done["rule"])
         if not row["wiped_at"]:
             yield say("archive.disposal.wiping")
         return
-    yield from keeping.deeds(now)
+    yield from keeping.describe_actions(now)
     if now.approved and row["waits"]:
         yield row["waits"]
-    elif not now.hold and now.until and now.until <= today and (obstacle := now.obstacle(today)):
+    elif (
+        not now.hold
+        and now.until
+        and now.until <= today
+        and (obstacle := now.destruction_blocker(today))
+    ):
         yield obstacle.message

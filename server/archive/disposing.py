@@ -8,20 +8,20 @@ from contextlib import suppress
 from datetime import datetime
 from typing import Any
 
-from server.archive.disposal import standing, subject_of
+from server.archive.disposal import load_disposal_state, subject_of
 from server.blobs import BlobMissing
 from server.convening.files import file_blob, page_blob
 from server.core import CoreServices
 from server.http.errors import Conflict, Refused
-from server.issuing.kinds import LESSER
-from server.issuing.owed import sum_up
+from server.issuing.kinds import DISPOSABLE_DOCUMENTS
+from server.issuing.owed import update_signature_summary
 from server.issuing.record import Record, sha256_of
 from server.search.issued import index_issued
 from server.session.log.times import VIETNAM, to_text
 from server.store import convening, issuing, papers, people, submission, vault
 from server.store import disposals as store
 from server.store.database import Connection
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.submission.models import Holdings
 from server.texts import say
 from server.vault.keys import is_cell
@@ -36,9 +36,9 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> None:
         try:
             if not done:
                 await _require_no_hold_above(services, client, row["session_id"])
-                done = await database.write(_strike, *of, services.clock())
+                done = await database.write(_mark_destroyed, *of, services.clock())
             await _wipe(services, row["session_id"], done)
-        except (Refused, PeerAway) as error:
+        except (Refused, PeerUnavailable) as error:
             why = error.message if isinstance(error, Refused) else say("vault.waits.away")
             await database.write(store.change, *of, {"waits": why})
         else:
@@ -53,35 +53,37 @@ async def _require_no_hold_above(
         return
     try:
         held = await client.get(
-            To(committee["id"], committee["url"]), "/api/peer/holdings", Holdings
+            PeerAddress(committee["id"], committee["url"]), "/api/peer/holdings", Holdings
         )
     except PeerRefused as refusal:
         if refusal.status == 404:
             return  # a version that knows no holds
-        raise PeerAway(refusal.code) from None
+        raise PeerUnavailable(refusal.code) from None
     if session_id in held.on_hold:
         raise Conflict("disposal_held_above")
 
 
-def _strike(conn: Connection, session_id: str, kind: str, at: datetime) -> dict[str, Any]:
+def _mark_destroyed(conn: Connection, session_id: str, kind: str, at: datetime) -> dict[str, Any]:
     """If the rules and the two people still say so. Raises Conflict."""
-    vault.locked(conn, session_id)
+    vault.lock_row(conn, session_id)
     today = at.astimezone(VIETNAM).date()
-    now, row = standing(conn, session_id, kind, today)
-    if obstacle := now.obstacle(today):
+    now, row = load_disposal_state(conn, session_id, kind, today)
+    if obstacle := now.destruction_blocker(today):
         raise obstacle
     if not (now.asked and now.approved) or now.destroyed:
         raise Conflict("keeping_changed")
     who = {"asked": now.asked["name"], "approved": now.approved["name"]}
     rule = say("archive.disposal.rule", source=now.kept.source, words=now.kept.words, **who)
-    struck = (_papers if kind == "papers" else _documents)(conn, row["peer_id"], session_id)
+    struck = (_drop_attachments if kind == "papers" else _drop_documents)(
+        conn, row["peer_id"], session_id
+    )
     done = {"time": to_text(at), "rule": rule, "until": str(now.kept.until), **struck}
     store.change(conn, session_id, kind, {"destroyed": done, "waits": ""})
     people.write_audit(conn, at, None, "disposal.destroy", subject_of(now, row))
     return done
 
 
-def _papers(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
+def _drop_attachments(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
     blobs = list(papers.received(conn, peer_id, session_id).values())
     for one in () if peer_id else convening.documents(conn, session_id, None):
         blobs += [file_blob(one["id"]), *(page_blob(one["id"], n + 1) for n in range(one["pages"]))]
@@ -89,14 +91,14 @@ def _papers(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
     return {"blobs": blobs, "documents": {}}
 
 
-def _documents(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
+def _drop_documents(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
     rows = issuing.versions(conn, peer_id, session_id)
-    records = [Record.of(row) for row in rows if row["name"] in LESSER]
-    issuing.drop(conn, peer_id, session_id, LESSER)
+    records = [Record.from_row(row) for row in rows if row["name"] in DISPOSABLE_DOCUMENTS]
+    issuing.drop(conn, peer_id, session_id, DISPOSABLE_DOCUMENTS)
     index_issued(conn, peer_id, session_id)
-    sum_up(conn, peer_id, session_id)
+    update_signature_summary(conn, peer_id, session_id)
     return {
-        "blobs": [one.blob(form) for one in records for form in ("pdf", "html", "docx")],
+        "blobs": [one.blob_name(form) for one in records for form in ("pdf", "html", "docx")],
         "documents": {
             one.file_name("pdf"): [one.unsigned_size, one.unsigned_sha256] for one in records
         },
@@ -109,13 +111,13 @@ async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -
     Those copies are recognised by starting with the unsigned document's bytes.
     """
     blobs, doomed = services.blobs, set(done["blobs"])
-    for name in await blobs.under("issued") if done["documents"] else ():
+    for name in await blobs.list_folder("issued") if done["documents"] else ():
         if name.startswith(f"issued/{session_id}-"):
             with suppress(BlobMissing):
                 data = await blobs.get(name)
                 if any(sha256_of(data[:size]) == one for size, one in done["documents"].values()):
                     doomed.add(name)
-    rows = await services.database.read(issuing.of_session, session_id)
+    rows = await services.database.read(issuing.session_versions, session_id)
     # What a sender said of one document's bytes must not take another document along.
-    for name in doomed - {Record.of(row).blob() for row in rows}:
+    for name in doomed - {Record.from_row(row).blob_name() for row in rows}:
         await blobs.delete(name)

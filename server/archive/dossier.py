@@ -10,12 +10,12 @@ from pathlib import Path
 from typing import Any
 
 from server.archive.bagging import Bag
-from server.archive.describing import metadata_of, times_of
-from server.aside import aside
-from server.blobs import BlobMissing, local_faults
+from server.archive.describing import metadata_of, session_times
+from server.aside import in_thread_pool
+from server.blobs import BlobMissing, translate_os_errors
 from server.convening.files import file_blob
 from server.http.errors import Unavailable
-from server.issuing.files import files_of
+from server.issuing.files import issued_files
 from server.portal import export as of_committee
 from server.reports import export as of_cell
 from server.services import Services
@@ -29,7 +29,7 @@ from server.submission.inbox import report_status
 from server.submission.models import ReportReceipt
 from server.vault.exported import recording_files
 from server.verify import enclosed as parts
-from server.verify.chain import Line, read_log
+from server.verify.chain import VerifiedEntry, read_log
 from server.verify.dossier import FORMAT
 from server.verify.export import KEYS
 from server.verify.findings import Findings
@@ -43,20 +43,20 @@ Part = tuple[str, Content]
 LOST = {"reason": "lost"}
 
 
-class Holdings:
+class DossierSource:
     """Reads a session's dossier parts. `row` is the received report, or None at the cell."""
 
     def __init__(
         self, services: Services, row: RowMapping | None, export: dict[str, bytes], now: datetime
     ) -> None:
         self.services, self.row, self.export, self.now = services, row, export, now
-        self.log: Sequence[Line] = read_log(export[LOG].split(b"\n")[:-1], Findings())
+        self.log: Sequence[VerifiedEntry] = read_log(export[LOG].split(b"\n")[:-1], Findings())
         if not self.log:
             raise Unavailable("archive_log_damaged")
         self.session = self.log[0].session
 
     async def metadata(self) -> dict[str, Any]:
-        days = times_of(parts.described(self.log))[1], self.now
+        days = session_times(parts.metadata_from_log(self.log))[1], self.now
         read = self.services.database.read
         then, now = [await read(rules_on, day.astimezone(VIETNAM).date()) for day in days]
         return metadata_of(self.log, self.services.config.name, then, now)
@@ -67,7 +67,7 @@ class Holdings:
             yield parts.EVIDENCE + name, data
         for part in await self._reports():
             yield part
-        issued = await files_of(self.services, self.session)
+        issued = await issued_files(self.services, self.session)
         for stem in (name.removesuffix("json") for name in issued if name.endswith(".json")):
             for name in (f"{stem}json", f"{stem}pdf"):
                 yield parts.DOCUMENTS + name, issued.get(name, LOST)
@@ -76,8 +76,8 @@ class Holdings:
         ):
             for name in done["documents"]:
                 yield parts.DOCUMENTS + name, _destroyed(done)
-        for name, paper in parts.papers_of(self.log).items():
-            yield name, await self._paper(paper)
+        for name, paper in parts.attachments_of(self.log).items():
+            yield name, await self._attachment(paper)
         if self.row:
             yield parts.RECEIPTS, canonical_bytes(await self._receipts(self.row))
         async for name, data in recording_files(self.services, self.session, with_recording):
@@ -105,15 +105,15 @@ class Holdings:
         received = {}
         if self.row:
             of = self.row["peer_id"], self.session
-            rows = await self.services.database.read(submission.former, *of)
+            rows = await self.services.database.read(submission.returned_reports, *of)
             received = {one["sha256"]: one["blob"] for one in rows}
-        for correction in parts.said(self.log, "report-corrected"):
+        for correction in parts.payloads_of(self.log, "report-corrected"):
             version = correction["version"] - 1
             blob = received.get(correction["corrects"], package_blob(self.session, version))
             found.append((parts.former_report(version), await self._stored(blob)))
         return found
 
-    async def _paper(self, paper: dict[str, Any]) -> Content:
+    async def _attachment(self, paper: dict[str, Any]) -> Content:
         blob = file_blob(paper["id"])
         if self.row:
             here = await self.services.database.read(
@@ -147,15 +147,15 @@ def _destroyed(done: dict[str, Any]) -> dict[str, str]:
     return {"reason": "destroyed"} | {key: done[key] for key in ("rule", "until") if key in done}
 
 
-async def holdings_of(
+async def load_dossier_source(
     services: Services, session_id: str, row: RowMapping | None, now: datetime
-) -> Holdings:
+) -> DossierSource:
     """Raises NotFound or Unavailable."""
     if row is None:
-        path = await of_cell.export(services, session_id, now, with_recording=False)
+        path = await of_cell.write_export(services, session_id, now, with_recording=False)
     else:
         path = await of_committee.export(services, row, with_recording=False)
-    return await aside(lambda: Holdings(services, row, _taken_from(path), now))
+    return await in_thread_pool(lambda: DossierSource(services, row, _taken_from(path), now))
 
 
 def _taken_from(path: Path) -> dict[str, bytes]:
@@ -166,9 +166,9 @@ def _taken_from(path: Path) -> dict[str, bytes]:
         path.unlink()
 
 
-async def write_dossier(held: Holdings, with_recording: bool) -> Path:
+async def write_dossier(held: DossierSource, with_recording: bool) -> Path:
     """To a temporary file, which the caller removes. Raises Unavailable."""
-    with local_faults(), tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target:
+    with translate_os_errors(), tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target:
         try:
             with zipfile.ZipFile(target, "w") as archive:
                 await _fill(Bag(archive, f"ho-so-{held.session}"), held, with_recording)
@@ -178,7 +178,7 @@ async def write_dossier(held: Holdings, with_recording: bool) -> Path:
     return Path(target.name)
 
 
-async def _fill(bag: Bag, held: Holdings, with_recording: bool) -> None:
+async def _fill(bag: Bag, held: DossierSource, with_recording: bool) -> None:
     metadata, keys, absent = await held.metadata(), held.services.keys, []
     bag.add(parts.METADATA, canonical_bytes(metadata))
     async for name, content in held.parts(with_recording):
@@ -201,4 +201,4 @@ async def _fill(bag: Bag, held: Holdings, with_recording: bool) -> None:
         "made_at": to_text(held.now),
         "absent": absent,
     }
-    bag.seal(info, record, keys.seal, keys.rotations)
+    bag.sign_and_finish(info, record, keys.seal, keys.rotations)

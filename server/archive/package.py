@@ -11,17 +11,17 @@ from contextlib import suppress
 from datetime import datetime
 from typing import Any
 
-from server.archive.describing import times_of
-from server.archive.dossier import holdings_of
-from server.aside import aside
+from server.archive.describing import session_times
+from server.archive.dossier import load_dossier_source
+from server.aside import in_thread_pool
 from server.desk.sheets import Rows, Value, as_xlsx
 from server.http.errors import Conflict, NotFound
-from server.issuing.files import file_of
-from server.issuing.folder import folder_of
+from server.issuing.files import read_version_file
+from server.issuing.folder import load_session_documents
 from server.issuing.record import Record
-from server.minutes.facts import Facts
-from server.minutes.numbers import shown
-from server.people.names import plain
+from server.minutes.facts import SessionFacts
+from server.minutes.numbers import format_document_number
+from server.people.names import fold_for_matching
 from server.services import Services
 from server.session.log.times import VIETNAM, stamp_vi
 from server.texts import say
@@ -29,23 +29,25 @@ from server.texts import say
 SHEET, CHECKLIST = "phieu-thong-tin.xlsx", "viec-can-lam.txt"
 
 
-async def package_of(services: Services, session_id: str, now: datetime) -> bytes:
+async def build_filing_package(services: Services, session_id: str, now: datetime) -> bytes:
     """The newest version of each document, with a sheet and a checklist. Raises Refused."""
-    folder = await folder_of(services, session_id)
-    if folder.course.facts is None or folder.sealing:
+    folder = await load_session_documents(services, session_id)
+    if folder.course.facts is None or folder.awaits_sealed_report:
         raise NotFound("report_not_ready")
-    metadata = await (await holdings_of(services, session_id, None, now)).metadata()
+    metadata = await (await load_dossier_source(services, session_id, None, now)).metadata()
     files, records = dict[str, bytes](), dict[str, Record]()
     for number, (*_, version) in enumerate(filter(None, folder.versions.values()), 1):
-        stem = "-".join([f"{number:02}", *plain(version.record.title).split()])
+        stem = "-".join([f"{number:02}", *fold_for_matching(version.record.title).split()])
         records[f"{stem}.pdf"] = version.record
-        files[f"{stem}.pdf"] = await file_of(services, folder.course, version, "pdf")
+        files[f"{stem}.pdf"] = await read_version_file(services, folder.course, version, "pdf")
         with suppress(Conflict):  # sealed in words that this version no longer has
-            files[f"{stem}.docx"] = await file_of(services, folder.course, version, "docx")
+            files[f"{stem}.docx"] = await read_version_file(
+                services, folder.course, version, "docx"
+            )
     rows = [*_session_rows(metadata, folder.course.facts)]
     for name, record in records.items():
         rows += [[], *_document_rows(name, record, files[name])]
-    files[SHEET] = await aside(as_xlsx, rows, (44, 80))
+    files[SHEET] = await in_thread_pool(as_xlsx, rows, (44, 80))
     files[CHECKLIST] = _checklist(records).replace("\n", "\r\n").encode("utf-8-sig")
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w") as archive:
@@ -58,8 +60,8 @@ def _labelled(**values: Value) -> Rows:
     return [[say(f"archive.field.{name}"), value] for name, value in values.items()]
 
 
-def _session_rows(metadata: Mapping[str, Any], facts: Facts) -> Rows:
-    began, ended = map(stamp_vi, times_of(metadata))
+def _session_rows(metadata: Mapping[str, Any], facts: SessionFacts) -> Rows:
+    began, ended = map(stamp_vi, session_times(metadata))
     told = ("identifier", "title", "creator", "audience", "temporal", "accessRights")
     return [
         *_labelled(head=say("archive.field.value"), **{name: metadata[name] for name in told}),
@@ -73,7 +75,7 @@ def _document_rows(name: str, record: Record, pdf: bytes) -> Rows:
     signed = ", ".join(one.name for one in record.signers[: record.signed])
     return _labelled(
         document=record.title,
-        number=shown(kind, [(kind, record.number)]) if record.number else None,
+        number=format_document_number(kind, [(kind, record.number)]) if record.number else None,
         version=record.version,
         issued=record.issued_at.astimezone(VIETNAM).date(),
         signed=signed or say("archive.unsigned"),

@@ -2,7 +2,7 @@
 
 from datetime import datetime, timedelta
 
-from server.archive.sweeping import sweep
+from server.archive.sweeping import check_store_fixity
 from server.core import CoreServices
 from server.session.log.times import VIETNAM
 from server.store import archive as store
@@ -11,11 +11,11 @@ from server.store.database import Connection
 from server.store.rulings import rules_on
 from server.texts import say
 
-EVERY, ASKED = "archive.check_days", "archive_check_asked"
-DAY, MOST_NAMED = timedelta(days=1), 20
+CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY = "archive.check_days", "archive_check_asked"
+DAY, MAX_LISTED = timedelta(days=1), 20
 
 
-async def check_due(services: CoreServices) -> None:
+async def run_due_fixity_checks(services: CoreServices) -> None:
     """Run the due fixity checks: session by session, then the whole store.
 
     A store that does not answer is not counted as a loss: this raises Unavailable, and the
@@ -23,42 +23,50 @@ async def check_due(services: CoreServices) -> None:
     """
     database = services.database
     while due := await database.read(_due, services.clock()):
-        from server.archive.checking import Check  # which a worker need not wait for as it starts
+        from server.archive.checking import (
+            SessionFixityCheck,  # which a worker need not wait for as it starts
+        )
 
         for session_id in due:
-            check, began = Check(services, session_id), services.clock()
+            check, began = SessionFixityCheck(services, session_id), services.clock()
             await check.run()
-            await database.write(store.checked, session_id, check.files, _few(check.faults), began)
+            await database.write(
+                store.record_fixity_check, session_id, check.files, _few(check.faults), began
+            )
 
     async def goes_on() -> bool:
-        return await database.read(_sweep_due, services.clock()) is not None
+        return await database.read(_store_check_due, services.clock()) is not None
 
     began = services.clock()
-    before = await database.read(_sweep_due, began)
-    if before and (faults := await sweep(services, before, goes_on)) is not None:
+    before = await database.read(_store_check_due, began)
+    if before and (faults := await check_store_fixity(services, before, goes_on)) is not None:
         files = await database.read(stored_files.count)
-        await database.write(store.checked, store.WHOLE, files, _few(faults), began)
+        await database.write(store.record_fixity_check, store.WHOLE, files, _few(faults), began)
 
 
 def _few(faults: list[str]) -> list[str]:
-    more = len(faults) - MOST_NAMED
-    return [*faults[:MOST_NAMED], say("archive.fault.more", n=more)] if more > 0 else faults
+    more = len(faults) - MAX_LISTED
+    return [*faults[:MAX_LISTED], say("archive.fault.more", n=more)] if more > 0 else faults
 
 
 def _due(conn: Connection, now: datetime) -> list[str]:
     """Return the sessions to check: at once on request, else only while none is running."""
-    asked = upkeep.get(conn, ASKED)
-    if asked and asked[1] <= now and (due := store.unchecked(conn, asked[1], asked[1], asked[1])):
+    asked = upkeep.get(conn, CHECK_REQUESTED_KEY)
+    if (
+        asked
+        and asked[1] <= now
+        and (due := store.due_for_fixity_check(conn, asked[1], asked[1], asked[1]))
+    ):
         return due
     if reports.running(conn):
         return []
-    return store.unchecked(conn, now - DAY, now - _period(conn, now), now - DAY)
+    return store.due_for_fixity_check(conn, now - DAY, now - _period(conn, now), now - DAY)
 
 
-def _sweep_due(conn: Connection, now: datetime) -> datetime | None:
+def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
     """Since when a file must have been read, if it is time to look: daily, for those that are new,
     damaged or due."""
-    asked, last = upkeep.get(conn, ASKED), store.swept(conn)
+    asked, last = upkeep.get(conn, CHECK_REQUESTED_KEY), store.last_full_fixity_check(conn)
     if asked and asked[1] <= now and (last is None or last["checked_at"] < asked[1]):
         return asked[1]
     if reports.running(conn) or (last and now - DAY <= last["checked_at"]):
@@ -67,4 +75,4 @@ def _sweep_due(conn: Connection, now: datetime) -> datetime | None:
 
 
 def _period(conn: Connection, now: datetime) -> timedelta:
-    return min(rules_on(conn, now.astimezone(VIETNAM).date()).number(EVERY), 3650) * DAY
+    return min(rules_on(conn, now.astimezone(VIETNAM).date()).number(CHECK_PERIOD_RULE), 3650) * DAY

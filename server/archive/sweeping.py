@@ -4,23 +4,23 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from datetime import datetime
 
-from server.aside import at_leisure
+from server.aside import in_long_task_pool
 from server.blobs import BlobMissing
 from server.core import CoreServices
-from server.dispatches.envelopes import intact
-from server.ledger import digest_of
+from server.dispatches.envelopes import has_valid_signature
+from server.ledger import stream_sha256
 from server.store import dispatches, submission
 from server.store import stored_files as store
 from server.texts import say
 
-AT_ONCE = 100  # files
+BATCH_SIZE = 100  # files
 # What versions without a ledger wrote. Only these: the bucket may hold others' files too.
-EARLIER = (
+LEGACY_PREFIXES = (
     "document", "report", "inbox", "issued", "enclosure", "manifest", "statements", "key", "derived"
 )  # fmt: skip
 
 
-async def sweep(
+async def check_store_fixity(
     services: CoreServices, before: datetime, goes_on: Callable[[], Awaitable[bool]]
 ) -> list[str] | None:
     """Check the store and return its faults; None if it paused, to resume later.
@@ -28,13 +28,13 @@ async def sweep(
     Files found intact since `before` are skipped. Raises Unavailable.
     """
     database, after = services.database, ""
-    for kind in EARLIER:
-        await _adopt(services, await services.blobs.under(kind))
-    while rows := await database.read(store.due, before, after, AT_ONCE):
+    for kind in LEGACY_PREFIXES:
+        await _adopt(services, await services.blobs.list_folder(kind))
+    while rows := await database.read(store.due_for_fixity_check, before, after, BATCH_SIZE):
         if not await goes_on():
             return None
         found = [(row, await _fault(services, row["name"], row["sha256"])) for row in rows]
-        await database.write(store.checked, found, services.clock())
+        await database.write(store.record_fixity_checks, found, services.clock())
         after = rows[-1]["name"]
     faults = await database.read(store.faults)
     for peer in await database.read(submission.peers):
@@ -46,11 +46,11 @@ async def sweep(
 async def _adopt(services: CoreServices, names: list[str]) -> None:
     """Register files that have no recorded hash yet, with their current hash."""
     database, blobs = services.database, services.blobs
-    for begin in range(0, len(names), AT_ONCE):
-        some = set(names[begin : begin + AT_ONCE])
+    for begin in range(0, len(names), BATCH_SIZE):
+        some = set(names[begin : begin + BATCH_SIZE])
         for name in some - await database.read(store.known, some):
             with suppress(BlobMissing):
-                sha256 = await digest_of(await blobs.read(name))
+                sha256 = await stream_sha256(await blobs.read(name))
                 await database.write(store.add, name, sha256)
                 if await _fault(services, name, sha256):  # deleted or replaced meanwhile
                     await database.write(store.forget, name)
@@ -58,7 +58,7 @@ async def _adopt(services: CoreServices, names: list[str]) -> None:
 
 async def _fault(services: CoreServices, name: str, sha256: str) -> str:
     try:
-        found = await digest_of(await services.blobs.read(name))
+        found = await stream_sha256(await services.blobs.read(name))
     except BlobMissing:
         return "lost"
     return "" if found == sha256 else "damaged"
@@ -69,4 +69,4 @@ async def _dispatches_hold(services: CoreServices, peer_id: str) -> bool:
         kept = await services.database.read(lambda conn: dispatches.find(conn, peer_id=peer_id))
     except ValueError:
         return False
-    return await at_leisure(lambda: all(map(intact, kept)))
+    return await in_long_task_pool(lambda: all(map(has_valid_signature, kept)))

@@ -20,7 +20,7 @@ YEARS = range(2023, 2101)  # online sessions begin with 03-HD/TW; what is later 
 MAX_MINUTES = 600
 
 
-def checked_session(body: SessionBody) -> dict[str, Any]:
+def validate_session(body: SessionBody) -> dict[str, Any]:
     title, place = one_line(body.title), one_line(body.place)
     if not 3 <= len(title) <= 200:
         raise BadInput("bad_title")
@@ -37,7 +37,7 @@ def checked_session(body: SessionBody) -> dict[str, Any]:
     }
 
 
-def checked_items(
+def validate_items(
     draft: SessionBody, known: Iterable[str], rules: RuleSet, new_id: Callable[[], str]
 ) -> list[dict[str, Any]]:
     """Rows of the agenda in order; `known` are the ids the draft already has.

@@ -7,24 +7,24 @@ from starlette.responses import Response
 
 from server.convening import documents as papers
 from server.convening import models as m
-from server.convening.agenda import checked_items, checked_session
-from server.convening.kinds import checked_participants
+from server.convening.agenda import validate_items, validate_session
+from server.convening.kinds import validate_participants
 from server.convening.preparation import (
     Preparation,
-    convened,
-    obstacles,
-    prepare,
-    take_hour,
+    convened_event,
+    convening_obstacles,
+    load_preparation,
+    reserve_capacity,
     vietnamese_day,
     with_open_work,
 )
 from server.convening.telling import queue_schedule
-from server.convening.views import detail, documents, listed
+from server.convening.views import attachment_views, session_detail, session_list_item
 from server.http.authorise import leads
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound
 from server.http.model import Done
-from server.outgoing.queue import tell
+from server.outgoing.queue import enqueue_notifications
 from server.session.log.events import CONVENER
 from server.session.log.stages import GATHERING, RUNNING, Stage
 from server.session.log.state import State
@@ -44,7 +44,7 @@ async def list_sessions(call: Call) -> m.Sessions:
     led = [cell for _, cell in viewer.roles if cell is not None and leads(viewer, cell)]
     rows = await database.read(store.sessions_for, viewer.account_id, led)
     receipts = await database.read(store.receipts, [row["id"] for row in rows])
-    shown = [listed(row, receipts.get(row["id"], ("", None)), viewer) for row in rows]
+    shown = [session_list_item(row, receipts.get(row["id"], ("", None)), viewer) for row in rows]
     held = [one.id for one in shown if one.stage in _HELD]
     out = await database.read(access.removed_from, held, viewer.account_id)
     shown = [one.model_copy(update={"removed": one.id in out}) for one in shown]
@@ -58,12 +58,12 @@ _HELD = (Stage.WAITING, *RUNNING)
 
 async def create_session(call: Call) -> m.SessionDetail:
     body, session_id = call.body, call.services.new_id()
-    values, day = checked_session(body), vietnamese_day(body.starts_at)
+    values, day = validate_session(body), vietnamese_day(body.starts_at)
     values |= {"id": session_id, "cell_id": call.path["cell_id"], "stage": "draft"}
 
     def create(conn: Connection) -> None:
-        items = checked_items(body, (), rules_on(conn, day), call.services.new_id)
-        values["participants"] = checked_participants(conn, values["cell_id"], body)
+        items = validate_items(body, (), rules_on(conn, day), call.services.new_id)
+        values["participants"] = validate_participants(conn, values["cell_id"], body)
         store.create_session(conn, {**values, "created_at": call.now})
         store.put_agenda(conn, session_id, items)
         call.actor.audit(conn, "session.create", values["title"])
@@ -74,14 +74,14 @@ async def create_session(call: Call) -> m.SessionDetail:
 
 async def change_session(call: Call) -> m.SessionDetail:
     body, session_id = call.body, call.path["session_id"]
-    values, day = checked_session(body), vietnamese_day(body.starts_at)
+    values, day = validate_session(body), vietnamese_day(body.starts_at)
 
     def change(conn: Connection) -> None:
         papers.require_draft(store.lock_session(conn, session_id))
         known = [row["id"] for row in store.agenda(conn, session_id)]
-        items = checked_items(body, known, rules_on(conn, day), call.services.new_id)
+        items = validate_items(body, known, rules_on(conn, day), call.services.new_id)
         papers.require_none_secret(conn, session_id, items)
-        values["participants"] = checked_participants(conn, call.principal.cell_id or "", body)
+        values["participants"] = validate_participants(conn, call.principal.cell_id or "", body)
         store.change_session(conn, session_id, values)
         store.put_agenda(conn, session_id, items)
         call.actor.audit(conn, "session.change", values["title"])
@@ -94,21 +94,21 @@ async def show_session(call: Call) -> m.SessionDetail:
     """Opening it marks the caller's summons as seen."""
     session_id, member_id = call.path["session_id"], call.principal.member_id
     if member_id is not None:
-        await call.services.database.write(store.see_summons, session_id, member_id, call.now)
+        await call.services.database.write(store.mark_summons_seen, session_id, member_id, call.now)
     return await _detail(call, session_id)
 
 
 async def upload_document(call: Call) -> m.Document:
     assert isinstance(call.request, Request)
-    async with papers.uploaded(call.request) as upload:
-        document_id = await papers.take_document(call, upload)
+    async with papers.parse_upload(call.request) as upload:
+        document_id = await papers.store_attachment(call, upload)
     session_id, member_id = call.path["session_id"], call.principal.member_id
     rows = await call.services.database.read(store.documents, session_id, member_id)
-    return next(shown for shown in documents(rows) if shown.id == document_id)
+    return next(shown for shown in attachment_views(rows) if shown.id == document_id)
 
 
 async def delete_document(call: Call) -> Done:
-    await papers.drop_document(call)
+    await papers.delete_attachment(call)
     return Done()
 
 
@@ -121,7 +121,7 @@ async def download_document(call: Call) -> Response:
 
 
 async def mark_read(call: Call) -> Done:
-    document, member_id = await papers.find_document(call), call.principal.member_id
+    document, member_id = await papers.find_attachment(call), call.principal.member_id
     if not 1 <= call.body.page <= document["pages"]:
         raise BadInput("page_unknown", pages=document["pages"])
     if member_id is None:
@@ -140,7 +140,7 @@ async def convene(call: Call) -> m.SessionDetail:
     services, session_id = call.services, call.path["session_id"]
     prepared = await services.database.write(_begin_convening, call)
     if prepared is not None:
-        first = convened(
+        first = convened_event(
             prepared,
             installation=services.keys.installation_id,
             seal_key=services.keys.seal.key_id,
@@ -150,13 +150,15 @@ async def convene(call: Call) -> m.SessionDetail:
         actor = prepared.pseudonyms.get(call.principal.member_id or "", CONVENER)
 
         def beside(conn: Connection, _state: State) -> None:
-            take_hour(conn, prepared, call.now, services.config.sessions_at_once, "cannot_convene")
+            reserve_capacity(
+                conn, prepared, call.now, services.config.sessions_at_once, "cannot_convene"
+            )
 
         try:
             await services.session.convene(session_id, first, actor, call.now, beside)
         except Conflict as refusal:
             if refusal.code == "cannot_convene":
-                await services.database.write(store.take_back_summonses, session_id)
+                await services.database.write(store.delete_summonses, session_id)
             raise
     await services.database.write(_finish_convening, call)
     return await _detail(call, session_id)
@@ -188,7 +190,7 @@ async def _detail(call: Call, session_id: str) -> m.SessionDetail:
     stage = await services.database.read(store.stage_of, session_id)
     begun = stage is not None and stage != "draft"
     state = await services.session.state(session_id) if begun else None
-    return await detail(call, session_id, state)
+    return await session_detail(call, session_id, state)
 
 
 def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
@@ -202,8 +204,10 @@ def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
         raise Conflict("already_convened")
     if session["head_seq"] > 0:
         return None
-    prepared = prepare(conn, session)
-    if found := obstacles(conn, prepared, call.now, call.services.config.sessions_at_once):
+    prepared = load_preparation(conn, session)
+    if found := convening_obstacles(
+        conn, prepared, call.now, call.services.config.sessions_at_once
+    ):
         raise Conflict("cannot_convene", why=" ".join(found))
     names = prepared.pseudonyms
     rows = [
@@ -234,5 +238,5 @@ def _finish_convening(conn: Connection, call: Call) -> None:
         stage="convened",
     )
     queue_schedule(conn, call.actor, message)
-    tell(conn, call.actor, session_id, session["starts_at"], "summons")
+    enqueue_notifications(conn, call.actor, session_id, session["starts_at"], "summons")
     call.actor.audit(conn, "session.convene", session["title"])

@@ -8,20 +8,25 @@ from server.convening.agenda import YEARS
 from server.convening.models import SessionDetail
 from server.convening.preparation import (
     Preparation,
-    against_the_rules,
-    as_noted,
     authorisation_line,
-    changed_since,
+    capacity_obstacles,
     eligibility_sum,
-    prepare,
-    take_hour,
-    too_many,
+    load_preparation,
+    members_changed_since,
+    reserve_capacity,
+    rule_violations,
+    with_noted_standings,
 )
-from server.convening.telling import Told, tell_committees, tell_ending, tell_summoned
-from server.convening.views import detail
+from server.convening.telling import (
+    SessionNotice,
+    notify_committees,
+    notify_session_ending,
+    notify_summoned,
+)
+from server.convening.views import session_detail
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound
-from server.outgoing.queue import tell
+from server.outgoing.queue import enqueue_notifications
 from server.session.law import convened as law
 from server.session.law.case import Events
 from server.session.log import events as e
@@ -37,7 +42,7 @@ from voting.electorate import barred_from_attending
 
 async def reschedule(call: Call) -> SessionDetail:
     """Another time or place, with a reason: everybody is summoned anew and told."""
-    body, place, reason = call.body, one_line(call.body.place), checked_reason(call.body.reason)
+    body, place, reason = call.body, one_line(call.body.place), validate_reason(call.body.reason)
     if not 2 <= len(place) <= 200:
         raise BadInput("bad_place")
     if body.starts_at.tzinfo is None or body.starts_at.year not in YEARS:
@@ -45,12 +50,12 @@ async def reschedule(call: Call) -> SessionDetail:
     session_id = call.path["session_id"]
     before = await _state(call)
     roster = await call.services.database.read(_prepared, session_id, body.starts_at)
-    prepared = as_noted(roster, before)
+    prepared = with_noted_standings(roster, before)
     ahead = before.stage is Stage.CONVENED  # otherwise the law says what is wrong
     keeps_hour = body.starts_at == before.starts_at  # it has its room, whatever the limit is now
     at_once = 0 if keeps_hour else call.services.config.sessions_at_once
-    crowded = await call.services.database.read(too_many, prepared, call.now, at_once)
-    if ahead and (found := [*crowded, *obstacles_to_move(prepared, before)]):
+    crowded = await call.services.database.read(capacity_obstacles, prepared, call.now, at_once)
+    if ahead and (found := [*crowded, *reschedule_obstacles(prepared, before)]):
         raise Conflict("cannot_reschedule", why=" ".join(found))
 
     def to(state: State) -> e.Rescheduled:
@@ -65,8 +70,8 @@ async def reschedule(call: Call) -> SessionDetail:
             rules.to_data() if rules else None,
         )
 
-    def told(state: State) -> Told:
-        return Told(
+    def told(state: State) -> SessionNotice:
+        return SessionNotice(
             "session_moved_rules" if state.moves[-1].rule_version else "session_moved",
             {
                 "version": state.rules.version,
@@ -81,11 +86,11 @@ async def reschedule(call: Call) -> SessionDetail:
         )
 
     def beside(conn: Connection, state: State) -> None:
-        take_hour(conn, prepared, call.now, at_once, "cannot_reschedule")
+        reserve_capacity(conn, prepared, call.now, at_once, "cannot_reschedule")
         store.renew_summonses(conn, session_id, call.now)
-        tell_summoned(conn, call.actor, session_id, told(state))
-        tell(conn, call.actor, session_id, state.starts_at, "moved")
-        tell_committees(conn, call.actor, state)
+        notify_summoned(conn, call.actor, session_id, told(state))
+        enqueue_notifications(conn, call.actor, session_id, state.starts_at, "moved")
+        notify_committees(conn, call.actor, state)
         call.actor.audit(conn, "session.reschedule", state.convened.title)
 
     return await _change(
@@ -93,16 +98,18 @@ async def reschedule(call: Call) -> SessionDetail:
     )
 
 
-def obstacles_to_move(prepared: Preparation, state: State) -> list[str]:
+def reschedule_obstacles(prepared: Preparation, state: State) -> list[str]:
     """What on the new day, or in the cell since the convening, asks for a new convening.
 
     Other rules do not by themselves: the session is measured by those of the new day.
     """
-    found = against_the_rules(prepared)
-    if names := sorted({*changed_since(prepared, state), *_called_otherwise(prepared, state)}):
+    found = rule_violations(prepared)
+    if names := sorted(
+        {*members_changed_since(prepared, state), *_called_otherwise(prepared, state)}
+    ):
         found.append(say("convening.roster_changed", names=", ".join(names)))
     for document in prepared.documents:
-        if prepared.late(document) and not document["late_reason"]:
+        if prepared.is_late(document) and not document["late_reason"]:
             found.append(say("convening.document_would_be_late", name=document["name"]))
     return found
 
@@ -120,10 +127,10 @@ def _called_otherwise(prepared: Preparation, state: State) -> list[str]:
 
 async def cancel(call: Call) -> SessionDetail:
     """The session is not held. Everybody summoned is told why."""
-    reason = checked_reason(call.body.reason)
+    reason = validate_reason(call.body.reason)
 
     def beside(conn: Connection, state: State) -> None:
-        tell_ending(conn, call.actor, state)
+        notify_session_ending(conn, call.actor, state)
         call.actor.audit(conn, "session.cancel", state.convened.title)
 
     return await _change(call, lambda state, actor: law.cancel(state, actor, reason), beside)
@@ -132,14 +139,14 @@ async def cancel(call: Call) -> SessionDetail:
 async def withdraw_document(call: Call) -> SessionDetail:
     """Destroys a paper that was a mistake; its name, hash and the reason stay in the log."""
     session_id, document_id = call.path["session_id"], call.path["document_id"]
-    reason = checked_reason(call.body.reason)
-    document = await papers.find_document(call)
+    reason = validate_reason(call.body.reason)
+    document = await papers.find_attachment(call)
 
     def beside(conn: Connection, state: State) -> None:
         store.delete_document(conn, document_id)
         words = {"title": state.convened.title, "name": document["name"], "reason": reason}
-        told = Told("document_withdrawn", words)
-        tell_summoned(conn, call.actor, session_id, told)
+        told = SessionNotice("document_withdrawn", words)
+        notify_summoned(conn, call.actor, session_id, told)
         call.actor.audit(conn, "document.withdraw", document["name"])
 
     detail = await _change(
@@ -149,7 +156,7 @@ async def withdraw_document(call: Call) -> SessionDetail:
     return detail
 
 
-def checked_reason(text: str) -> str:
+def validate_reason(text: str) -> str:
     reason = one_line(text)
     if not 3 <= len(reason) <= 500:
         raise BadInput("bad_reason")
@@ -171,7 +178,7 @@ def _prepared(conn: Connection, session_id: str, starts_at: datetime) -> Prepara
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()
-    return prepare(conn, {**session, "starts_at": starts_at})
+    return load_preparation(conn, {**session, "starts_at": starts_at})
 
 
 async def _change(
@@ -183,4 +190,4 @@ async def _change(
     services, session_id = call.services, call.path["session_id"]
     member_id = call.principal.member_id
     state = await services.session.change_convened(session_id, member_id, call.now, decided, beside)
-    return await detail(call, session_id, state)
+    return await session_detail(call, session_id, state)

@@ -6,10 +6,10 @@ The draft has the same agenda and attachments, for another day.
 from typing import Any
 
 from server.convening import documents as papers
-from server.convening.agenda import checked_items, checked_session
+from server.convening.agenda import validate_items, validate_session
 from server.convening.models import AgendaItemBody, CopyBody, SessionBody, SessionDetail
 from server.convening.preparation import vietnamese_day
-from server.convening.views import detail
+from server.convening.views import session_detail
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound
 from server.session.law.convened import needs_late_reason
@@ -26,10 +26,10 @@ async def copy_session(call: Call) -> SessionDetail:
     services, old_id, body = call.services, call.path["session_id"], call.body
     old, agenda, documents = await services.database.read(_called_off, old_id)
     draft = _as_body(old, agenda, body)
-    values = checked_session(draft) | {"participants": old["participants"]}
+    values = validate_session(draft) | {"participants": old["participants"]}
     rules = await services.database.read(rules_on, vietnamese_day(body.starts_at))
     late = _late_reason(body, documents, rules, call)
-    items = checked_items(draft, (), rules, services.new_id)
+    items = validate_items(draft, (), rules, services.new_id)
     new_id = services.new_id()
     values |= {"id": new_id, "cell_id": old["cell_id"], "stage": "draft", "created_at": call.now}
     item_ids = {row["id"]: item["id"] for row, item in zip(agenda, items, strict=True)}
@@ -50,7 +50,7 @@ async def copy_session(call: Call) -> SessionDetail:
         for copied in copies:
             await papers.delete_blobs(services, copied["id"], copied["pages"])
         raise
-    return await detail(call, new_id, None)
+    return await session_detail(call, new_id, None)
 
 
 def _called_off(conn: Connection, session_id: str) -> tuple[Line, list[Line], list[Line]]:

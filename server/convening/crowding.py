@@ -12,52 +12,58 @@ from datetime import datetime, timedelta
 
 from server.session.log.times import VIETNAM
 
-EARLY = timedelta(minutes=15)  # people come before the hour
-LONGER = timedelta(minutes=15)  # and sessions last longer than planned
+MARGIN_BEFORE = timedelta(minutes=15)  # people come before the hour
+MARGIN_AFTER = timedelta(minutes=15)  # and sessions last longer than planned
 STEP = timedelta(minutes=30)  # between the hours proposed
-REACH = timedelta(days=1)  # how far from the wanted hour
-DAY = range(7, 21)  # hours in Vietnam at which a session may be proposed to begin
-PROPOSED = 3
+SEARCH_RANGE = timedelta(days=1)  # how far from the wanted hour
+START_HOURS = range(7, 21)  # hours in Vietnam at which a session may be proposed to begin
+MAX_PROPOSALS = 3
 
 
 @dataclass(frozen=True, slots=True)
-class Span:
+class CapacitySlot:
     """The period in which a session uses the machine, with a margin at both ends."""
 
     begins: datetime
     ends: datetime
 
     @classmethod
-    def of(cls, starts_at: datetime, minutes: int) -> "Span":
-        return cls(starts_at - EARLY, starts_at + timedelta(minutes=minutes) + LONGER)
+    def for_session(cls, starts_at: datetime, minutes: int) -> "CapacitySlot":
+        return cls(starts_at - MARGIN_BEFORE, starts_at + timedelta(minutes=minutes) + MARGIN_AFTER)
 
 
-def most_at_once(spans: Sequence[Span], during: Span) -> int:
+def peak_concurrency(spans: Sequence[CapacitySlot], during: CapacitySlot) -> int:
     """The highest number of slots that overlap at any moment of `during`."""
     beginnings = [during.begins, *(s.begins for s in spans)]
     moments = [at for at in beginnings if during.begins <= at < during.ends]
     return max(sum(s.begins <= at < s.ends for s in spans) for at in moments)
 
 
-def has_room(spans: Sequence[Span], starts_at: datetime, minutes: int, limit: int) -> bool:
-    return most_at_once(spans, Span.of(starts_at, minutes)) < limit
+def has_capacity(
+    spans: Sequence[CapacitySlot], starts_at: datetime, minutes: int, limit: int
+) -> bool:
+    return peak_concurrency(spans, CapacitySlot.for_session(starts_at, minutes)) < limit
 
 
-def other_hours(
-    spans: Sequence[Span], starts_at: datetime, minutes: int, limit: int, now: datetime
+def alternative_start_times(
+    spans: Sequence[CapacitySlot], starts_at: datetime, minutes: int, limit: int, now: datetime
 ) -> list[datetime]:
     """The nearest start times with free capacity, in chronological order."""
     found: list[datetime] = []
     for at in _around(starts_at):
-        if now < at and at.astimezone(VIETNAM).hour in DAY and has_room(spans, at, minutes, limit):
+        if (
+            now < at
+            and at.astimezone(VIETNAM).hour in START_HOURS
+            and has_capacity(spans, at, minutes, limit)
+        ):
             found.append(at)
-            if len(found) == PROPOSED:
+            if len(found) == MAX_PROPOSALS:
                 break
     return sorted(found)
 
 
 def _around(starts_at: datetime) -> Iterator[datetime]:
     """Sooner and later, ever further away."""
-    for steps in range(1, REACH // STEP + 1):
+    for steps in range(1, SEARCH_RANGE // STEP + 1):
         yield starts_at - steps * STEP
         yield starts_at + steps * STEP

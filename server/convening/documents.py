@@ -19,17 +19,17 @@ from starlette.formparsers import MultiPartException
 from starlette.requests import Request
 from starlette.responses import Response
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.blobs import BlobMissing
 from server.convening.files import file_blob, page_blob
 from server.convening.models import DocumentOptions
-from server.convening.pdf import drawn
+from server.convening.pdf import render_attachment
 from server.convening.preparation import document_line, vietnamese_day
 from server.convening.rendering import MAX_PHOTOS
-from server.convening.telling import Told, tell_summoned
+from server.convening.telling import SessionNotice, notify_summoned
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound
-from server.http.ranges import file_answer
+from server.http.ranges import blob_response
 from server.services import Services
 from server.session.law.case import Events
 from server.session.law.convened import add_document, needs_late_reason
@@ -65,7 +65,7 @@ class Upload:
 
 
 @asynccontextmanager
-async def uploaded(request: Request) -> AsyncIterator[Upload]:
+async def parse_upload(request: Request) -> AsyncIterator[Upload]:
     """The files of a multipart form that make one paper, and the fields beside them. Raises
     BadInput."""
     try:
@@ -108,7 +108,7 @@ def _checked(form: FormData) -> Upload:
     )
 
 
-async def take_document(call: Call, upload: Upload) -> str:
+async def store_attachment(call: Call, upload: Upload) -> str:
     """Validates, renders and stores an attachment, and returns its id.
 
     The attachment is listed only if every step succeeded.
@@ -160,11 +160,11 @@ async def take_document(call: Call, upload: Upload) -> str:
 
 async def _store(services: Services, document_id: str, files: list[bytes]) -> dict[str, Any]:
     """The file and its pages; what is listed of them."""
-    data, pictures = await drawn(files)
+    data, pictures = await render_attachment(files)
     for number, picture in enumerate(pictures, 1):
         await services.blobs.put(page_blob(document_id, number), picture)
     await services.blobs.put(file_blob(document_id), data)
-    digest = await aside(hashlib.sha256, data)
+    digest = await in_thread_pool(hashlib.sha256, data)
     return {"pages": len(pictures), "size": len(data), "sha256": digest.hexdigest()}
 
 
@@ -185,8 +185,8 @@ async def _add_to_convened(
         if old is not None:
             store.delete_document(conn, old["id"])
             words = {"title": state.convened.title, "name": old["name"], "reason": upload.reason}
-            told = Told("document_replaced", words)
-            tell_summoned(conn, call.actor, session_id, told)
+            told = SessionNotice("document_replaced", words)
+            notify_summoned(conn, call.actor, session_id, told)
         add(conn)
 
     member_id = call.principal.member_id
@@ -195,7 +195,7 @@ async def _add_to_convened(
         await delete_blobs(call.services, old["id"], old["pages"])
 
 
-async def drop_document(call: Call) -> None:
+async def delete_attachment(call: Call) -> None:
     session_id, document_id = call.path["session_id"], call.path["document_id"]
 
     def drop(conn: Connection) -> int:
@@ -212,7 +212,7 @@ async def drop_document(call: Call) -> None:
 
 
 async def page_response(call: Call) -> Response:
-    document, page = await find_document(call), call.path["page"]
+    document, page = await find_attachment(call), call.path["page"]
     if not page.isdecimal() or not 1 <= int(page) <= document["pages"]:
         raise NotFound()
     data = await _blob(call.services, page_blob(document["id"], int(page)))
@@ -224,17 +224,17 @@ async def page_response(call: Call) -> Response:
 async def file_response(call: Call) -> Response:
     """The PDF as it came, always to be saved, never opened inside our own origin."""
     assert isinstance(call.request, Request)
-    document = await find_document(call)
-    blob, headers = file_blob(document["id"]), saved_as(document["name"])
+    document = await find_attachment(call)
+    blob, headers = file_blob(document["id"]), download_headers(document["name"])
     try:
-        return await file_answer(
+        return await blob_response(
             call.request, call.services.blobs, blob, "application/pdf", headers
         )
     except BlobMissing:
         raise NotFound() from None
 
 
-def saved_as(name: str) -> dict[str, str]:
+def download_headers(name: str) -> dict[str, str]:
     """Headers that make the browser download an untrusted PDF instead of opening it."""
     name = quote(f"{name}.pdf", safe="")
     return _INERT | {
@@ -246,7 +246,7 @@ def saved_as(name: str) -> dict[str, str]:
 _INERT = {"X-Content-Type-Options": "nosniff"}
 
 
-async def find_document(call: Call) -> Line:
+async def find_attachment(call: Call) -> Line:
     session_id, document_id = call.path["session_id"], call.path["document_id"]
     found = await call.services.database.read(store.document_by_id, session_id, document_id)
     if found is None:

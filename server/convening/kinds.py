@@ -18,7 +18,7 @@ from voting.kinds import PARTIAL
 from voting.ruleset import RuleSet
 
 
-def checked_participants(conn: Connection, cell_id: str, body: SessionBody) -> list[str]:
+def validate_participants(conn: Connection, cell_id: str, body: SessionBody) -> list[str]:
     """Raises BadInput when one of them is not of the cell."""
     if body.kind not in PARTIAL:
         return []
@@ -27,7 +27,9 @@ def checked_participants(conn: Connection, cell_id: str, body: SessionBody) -> l
     return list(dict.fromkeys(body.participants))
 
 
-def taking_part(session: Line, members: Sequence[Line], roles: Sequence[Line]) -> list[Line]:
+def participating_members(
+    session: Line, members: Sequence[Line], roles: Sequence[Line]
+) -> list[Line]:
     """The members who take part in this kind of session.
 
     Secretary and deputy belong to the cell's committee without being named.
@@ -50,12 +52,12 @@ def group_months(conn: Connection, session: Line, day: date) -> frozenset[int]:
     one time."""
     if session["kind"] != "group":
         return frozenset()
-    hours = store.by_groups(conn, session["cell_id"], session["id"])
+    hours = store.group_session_times(conn, session["cell_id"], session["id"])
     days = [at.astimezone(VIETNAM) for at in hours]
     return frozenset(one.month for one in days if one.year == day.year) - {day.month}
 
 
-def against_groups(members: int, months: frozenset[int], rules: RuleSet) -> list[str]:
+def group_rule_violations(members: int, months: frozenset[int], rules: RuleSet) -> list[str]:
     found = []
     if members < (least := rules.number("eligibility.party_group_min_members")):
         found.append(

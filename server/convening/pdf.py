@@ -11,14 +11,16 @@ import structlog
 
 from server.convening import rendering
 from server.http.errors import BadInput, TooLarge, Unavailable
-from server.priority import stand_back
+from server.priority import lower_priority
 
 MAX_PDF = 50 * 1024 * 1024  # bytes, of all files of a paper
-PATIENCE = 600.0  # seconds of wall clock: beside a meeting the drawing is slow, and not broken
+RENDER_TIMEOUT = (
+    600.0  # seconds of wall clock: beside a meeting the drawing is slow, and not broken
+)
 log = structlog.get_logger()
 
 
-async def drawn(files: list[bytes]) -> tuple[bytes, list[bytes]]:
+async def render_attachment(files: list[bytes]) -> tuple[bytes, list[bytes]]:
     """The paper as a PDF, and each page as WebP of at most 60 KB.
 
     `files` are one PDF, which stays as it came, or photographs. Raises BadInput with the reason
@@ -53,13 +55,13 @@ async def _run(data: bytes) -> bytes:
             stdout=asyncio.subprocess.PIPE,
             stderr=asyncio.subprocess.DEVNULL,
             env={"LANG": "C.UTF-8"},  # none of our secrets
-            preexec_fn=stand_back,
+            preexec_fn=lower_priority,
         )
     except OSError as error:
         log.error("renderer_not_started", exc_info=error)
         raise Unavailable("renderer_away") from None
     try:
-        answer, _ = await asyncio.wait_for(child.communicate(data), PATIENCE)
+        answer, _ = await asyncio.wait_for(child.communicate(data), RENDER_TIMEOUT)
     except TimeoutError:
         log.warning("renderer_too_slow", size=len(data))
         raise Unavailable("renderer_busy") from None

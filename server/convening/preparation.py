@@ -9,8 +9,13 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 
 from server.convening.agenda import item_bars
-from server.convening.crowding import REACH, Span, has_room, other_hours
-from server.convening.kinds import against_groups, group_months, taking_part
+from server.convening.crowding import (
+    SEARCH_RANGE,
+    CapacitySlot,
+    alternative_start_times,
+    has_capacity,
+)
+from server.convening.kinds import group_months, group_rule_violations, participating_members
 from server.followup.open_work import answers_for, tasks_for
 from server.http.errors import Conflict
 from server.people.roster import (
@@ -23,7 +28,7 @@ from server.people.roster import (
 from server.session.law.convened import needs_late_reason
 from server.session.law.kinds import content_bars, kind_bars
 from server.session.log import events as e
-from server.session.log.rosters import COUNTING, compared
+from server.session.log.rosters import COUNTED_FIELDS, compare_rosters
 from server.session.log.state import State
 from server.session.log.times import VIETNAM, hour_vi, to_text
 from server.store import convening as store
@@ -42,7 +47,7 @@ from voting.eligibility import Eligibility
 from voting.kinds import ONE_ROOM, PARTIAL, held_under
 from voting.rules import RuleSet
 
-_STANDING = ("title", *COUNTING)  # who counts and votes, and who presides
+_STANDING = ("title", *COUNTED_FIELDS)  # who counts and votes, and who presides
 TITLES = {"secretary": "Bí thư", "deputy": "Phó Bí thư"}
 
 
@@ -63,7 +68,7 @@ class Preparation:
     answers: tuple[e.AnswerLine, ...] = ()
 
     @property
-    def held(self) -> RuleSet:
+    def applicable_rules(self) -> RuleSet:
         return held_under(self.rules, self.session["kind"], self.session["mode"])
 
     @property
@@ -84,9 +89,11 @@ class Preparation:
 
     @property
     def authorised(self) -> bool:
-        return self.authorisation is not None or not self.held.flag("online.authorisation_required")
+        return self.authorisation is not None or not self.applicable_rules.flag(
+            "online.authorisation_required"
+        )
 
-    def holds(self, row: Line, role: str) -> bool:
+    def holds_role(self, row: Line, role: str) -> bool:
         return any(
             held["role"] == role
             and held["account_id"] == row["account_id"]
@@ -96,7 +103,7 @@ class Preparation:
 
     def leaders(self, role: str) -> list[Line]:
         """Members who hold that role and can act in it."""
-        return [row for row in self.summoned if self.holds(row, role)]
+        return [row for row in self.summoned if self.holds_role(row, role)]
 
     @property
     def presiding(self) -> list[Line]:
@@ -116,7 +123,7 @@ class Preparation:
     def barred(self, row: Line) -> Exclusion | None:
         return barred_from_attending(standing_of(row), self.rules)
 
-    def late(self, document: Line) -> bool:
+    def is_late(self, document: Line) -> bool:
         return needs_late_reason(self.rules, self.session["starts_at"], document["uploaded_at"])
 
     @property
@@ -130,7 +137,7 @@ def vietnamese_day(time: datetime) -> date:
     return time.astimezone(VIETNAM).date()
 
 
-def prepare(conn: Connection, session: Line) -> Preparation:
+def load_preparation(conn: Connection, session: Line) -> Preparation:
     members = people.current_members(conn, session["cell_id"])
     roles = people.roles_of(conn, {row["account_id"] for row in members if row["account_id"]})
     day = vietnamese_day(session["starts_at"])
@@ -138,7 +145,7 @@ def prepare(conn: Connection, session: Line) -> Preparation:
         session=session,
         items=store.agenda(conn, session["id"]),
         documents=store.documents(conn, session["id"], None),
-        members=in_roster_order(taking_part(session, members, roles), roles),
+        members=in_roster_order(participating_members(session, members, roles), roles),
         roles=roles,
         authorisation=people.authorisation_on(conn, session["cell_id"], day),
         rules=rules_on(conn, day),
@@ -152,7 +159,9 @@ def with_open_work(conn: Connection, prepared: Preparation) -> Preparation:
     return replace(prepared, tasks=tasks, answers=answers_for(conn, prepared.session))
 
 
-def obstacles(conn: Connection, prepared: Preparation, now: datetime, at_once: int) -> list[str]:
+def convening_obstacles(
+    conn: Connection, prepared: Preparation, now: datetime, at_once: int
+) -> list[str]:
     """Everything that forbids convening, each a sentence with what to do; empty when nothing.
 
     `at_once` is how many sessions the installation carries at the same time; 0: any number.
@@ -161,47 +170,58 @@ def obstacles(conn: Connection, prepared: Preparation, now: datetime, at_once: i
     found: list[str] = []
     if session["starts_at"] <= now:
         found.append(say("convening.time_past"))
-    found += too_many(conn, prepared, now, at_once)
+    found += capacity_obstacles(conn, prepared, now, at_once)
     if not prepared.items:
         found.append(say("convening.no_items"))
-    found += against_the_rules(prepared)
+    found += rule_violations(prepared)
     if not prepared.presiding:
         group = session["kind"] == "group"
         found.append(say("course.no_group_chair" if group else "convening.no_chair"))
     for document in prepared.documents:
-        if prepared.late(document) and not document["late_reason"]:
+        if prepared.is_late(document) and not document["late_reason"]:
             found.append(say("convening.document_late", name=document["name"]))
     return found
 
 
-def too_many(conn: Connection, prepared: Preparation, now: datetime, at_once: int) -> list[str]:
+def capacity_obstacles(
+    conn: Connection, prepared: Preparation, now: datetime, at_once: int
+) -> list[str]:
     """An obstacle if capacity is exhausted at that time, naming other start times."""
     if not at_once or prepared.one_room:
         return []
     session, minutes = prepared.session, sum(item["minutes"] for item in prepared.items)
     starts_at = session["starts_at"]
-    others = [Span.of(*one) for one in store.held_around(conn, starts_at, 2 * REACH, session["id"])]
-    if has_room(others, starts_at, minutes, at_once):
+    others = [
+        CapacitySlot.for_session(*one)
+        for one in store.sessions_near(conn, starts_at, 2 * SEARCH_RANGE, session["id"])
+    ]
+    if has_capacity(others, starts_at, minutes, at_once):
         return []
-    told = "; ".join(map(hour_vi, other_hours(others, starts_at, minutes, at_once, now)))
+    told = "; ".join(
+        map(hour_vi, alternative_start_times(others, starts_at, minutes, at_once, now))
+    )
     return [say("convening.full" if told else "convening.full_all_day", n=at_once, hours=told)]
 
 
-def take_hour(
+def reserve_capacity(
     conn: Connection, prepared: Preparation, now: datetime, at_once: int, refusal: str
 ) -> None:
     """Checks capacity under a lock, in the transaction that stores the start time.
 
     Raises Conflict if other sessions have taken the capacity meanwhile.
     """
-    store.lock_hours(conn)
-    if found := too_many(conn, prepared, now, at_once):
+    store.lock_schedule(conn)
+    if found := capacity_obstacles(conn, prepared, now, at_once):
         raise Conflict(refusal, why=" ".join(found))
 
 
-def against_the_rules(prepared: Preparation) -> list[str]:
+def rule_violations(prepared: Preparation) -> list[str]:
     """How the agenda, the cell or the authorisation break the rules of the session's day."""
-    rules, kind, mode = prepared.held, prepared.session["kind"], prepared.session["mode"]
+    rules, kind, mode = (
+        prepared.applicable_rules,
+        prepared.session["kind"],
+        prepared.session["mode"],
+    )
     found = [
         say("convening.item", number=item["number"], why=why)
         for item in prepared.items
@@ -214,7 +234,7 @@ def against_the_rules(prepared: Preparation) -> list[str]:
     ]
     found += [say("course.kind_barred", why=bar.text_vi) for bar in kind_bars(kind, mode, rules)]
     if kind == "group":
-        found += against_groups(prepared.cell_members, prepared.group_months, rules)
+        found += group_rule_violations(prepared.cell_members, prepared.group_months, rules)
     if not prepared.eligible:
         found.append(eligibility_sentence(prepared.eligibility))
     if not prepared.authorised:
@@ -228,7 +248,7 @@ def against_the_rules(prepared: Preparation) -> list[str]:
     return found
 
 
-def convened(
+def convened_event(
     prepared: Preparation, *, installation: str, seal_key: str, seal_spki: str, web_bundle: str
 ) -> e.Convened:
     """The first event of the log. Call it only when nothing stands in the way."""
@@ -263,7 +283,7 @@ def convened(
     )
 
 
-def as_noted(prepared: Preparation, state: State) -> Preparation:
+def with_noted_standings(prepared: Preparation, state: State) -> Preparation:
     """With the standings that the log has noted since the convening."""
     noted = {m.line.member_id: m.standing for m in state.members.values() if m.noted}
     members = [
@@ -275,18 +295,18 @@ def as_noted(prepared: Preparation, state: State) -> Preparation:
     return replace(prepared, members=members)
 
 
-def changed_since(
+def members_changed_since(
     prepared: Preparation, state: State, fields: Sequence[str] = _STANDING
 ) -> list[str]:
     """Names of members who came, left, or stand otherwise than when they were convened."""
     then = [member.line for member in state.members.values()]
-    now = [roster_line(prepared, row, "") for row in as_noted(prepared, state).members]
-    changes = compared(then, now, fields)
+    now = [roster_line(prepared, row, "") for row in with_noted_standings(prepared, state).members]
+    changes = compare_rosters(then, now, fields)
     return sorted((*changes.gone, *changes.new, *changes.other))
 
 
 def roster_line(prepared: Preparation, row: Line, person: str) -> e.RosterLine:
-    held = next((role for role in TITLES if prepared.holds(row, role)), None)
+    held = next((role for role in TITLES if prepared.holds_role(row, role)), None)
     return e.RosterLine(
         id=person,
         member_id=row["id"],

@@ -39,11 +39,11 @@ A4 = (595, 842)  # points
 OFFICE = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
 
 
-class Unfit(Exception):
+class RejectedFile(Exception):
     """The file is refused; the message is the code."""
 
 
-def limit() -> None:
+def set_resource_limits() -> None:
     resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
     resource.setrlimit(resource.RLIMIT_CPU, (CPU, CPU))
     resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
@@ -51,21 +51,21 @@ def limit() -> None:
 
 
 def open_pdf(data: bytes) -> pypdfium2.PdfDocument:
-    """Raises Unfit for what is no PDF, broken, locked, empty or too long.
+    """Raises RejectedFile for what is no PDF, broken, locked, empty or too long.
 
     One that opens without a password is no locked one, whatever it forbids its readers.
     """
     if not is_pdf(data):
-        raise Unfit("paper_office" if data.startswith(OFFICE) else "pdf_not")
+        raise RejectedFile("paper_office" if data.startswith(OFFICE) else "pdf_not")
     try:
         pdf = pypdfium2.PdfDocument(data)
     except pypdfium2.PdfiumError as error:
         locked = error.err_code == pypdfium2.raw.FPDF_ERR_PASSWORD
-        raise Unfit("pdf_locked" if locked else "pdf_broken") from None
+        raise RejectedFile("pdf_locked" if locked else "pdf_broken") from None
     if len(pdf) == 0:
-        raise Unfit("pdf_broken")
+        raise RejectedFile("pdf_broken")
     if len(pdf) > MAX_PAGES:
-        raise Unfit("pdf_too_long")
+        raise RejectedFile("pdf_too_long")
     pdf.init_forms()  # else what people typed into a form is not drawn
     return pdf
 
@@ -74,12 +74,12 @@ def is_pdf(data: bytes) -> bool:
     return b"%PDF-" in data[:1024]
 
 
-def photographed(files: list[bytes]) -> bytes:
-    """A PDF with a page for each photograph, upright. Raises Unfit for what is none."""
+def photos_to_pdf(files: list[bytes]) -> bytes:
+    """A PDF with a page for each photograph, upright. Raises RejectedFile for what is none."""
     if any(is_pdf(data) for data in files):
-        raise Unfit("papers_mixed")
+        raise RejectedFile("papers_mixed")
     if len(files) > MAX_PHOTOS:
-        raise Unfit("too_many_photos")
+        raise RejectedFile("too_many_photos")
     pi_heif.register_heif_opener()
     pages = []
     for data in files:
@@ -88,7 +88,7 @@ def photographed(files: list[bytes]) -> bytes:
                 photo.thumbnail((PHOTO, PHOTO))
                 pages.append(ImageOps.exif_transpose(photo).convert("RGB"))
         except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
-            raise Unfit("paper_office" if data.startswith(OFFICE) else "pdf_not") from None
+            raise RejectedFile("paper_office" if data.startswith(OFFICE) else "pdf_not") from None
     out = io.BytesIO()
     longest = max(max(page.size) for page in pages)
     pages[0].save(
@@ -102,23 +102,23 @@ def photographed(files: list[bytes]) -> bytes:
     return out.getvalue()
 
 
-def draw(pdf: pypdfium2.PdfDocument, number: int) -> Image.Image:
+def render_page(pdf: pypdfium2.PdfDocument, number: int) -> Image.Image:
     """One page, as wide as a phone's screen."""
     try:
         page = pdf[number]
         width, height = page.get_size()
         if width <= 0 or height <= 0:
-            raise Unfit("pdf_broken")
+            raise RejectedFile("pdf_broken")
         scale = min(WIDTH / width, TALLEST * WIDTH / height)
         drawn = page.render(scale=scale, rev_byteorder=True).to_pil()
         image: Image.Image = drawn.convert("RGB")
         page.close()
     except (pypdfium2.PdfiumError, ValueError) as error:
-        raise Unfit("pdf_broken") from error
+        raise RejectedFile("pdf_broken") from error
     return image
 
 
-class Packer:
+class PageCompressor:
     """Loses colours or quality first, then size, until a picture is small enough.
 
     The pages of a paper are much alike, and each try takes a fifth of a second: the next page
@@ -179,15 +179,15 @@ TEXT, SCAN = 0, len(COLOURS)  # the first step for each kind of page
 
 
 def main() -> None:
-    limit()
+    set_resource_limits()
     out = sys.stdout.buffer
     try:
         files = unpack(sys.stdin.buffer.read())
-        made = b"" if len(files) == 1 and is_pdf(files[0]) else photographed(files)
+        made = b"" if len(files) == 1 and is_pdf(files[0]) else photos_to_pdf(files)
         pdf = open_pdf(made or files[0])
-        packer = Packer()
-        pictures = [packer.compress(draw(pdf, number)) for number in range(len(pdf))]
-    except Unfit as refusal:
+        packer = PageCompressor()
+        pictures = [packer.compress(render_page(pdf, number)) for number in range(len(pdf))]
+    except RejectedFile as refusal:
         out.write(json.dumps({"error": str(refusal)}).encode() + b"\n")
         return
     out.write(json.dumps({"pages": len(pictures)}).encode() + b"\n" + pack([made, *pictures]))

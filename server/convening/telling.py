@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from server.caller import Actor
-from server.outgoing.queue import tell
+from server.outgoing.queue import enqueue_notifications
 from server.session.log.stages import ENDED, Stage
 from server.session.log.state import State
 from server.session.log.times import clock_vi, date_vi, from_text
@@ -18,7 +18,7 @@ from server.store.database import Connection
 from server.submission.models import ScheduleBody
 
 # Each says when or whether a session is held; what was said before is then no longer so.
-WHEN_HELD = (
+SCHEDULE_NOTICE_CODES = (
     "session_moved",
     "session_moved_rules",
     "session_cancelled",
@@ -28,20 +28,20 @@ WHEN_HELD = (
 
 
 @dataclass(frozen=True, slots=True)
-class Told:
+class SessionNotice:
     """A notice: its code in the `[notice]` texts, and the parameters of that text."""
 
     code: str
     words: dict[str, Any]
 
 
-def tell_summoned(conn: Connection, actor: Actor, session_id: str, told: Told) -> None:
+def notify_summoned(conn: Connection, actor: Actor, session_id: str, told: SessionNotice) -> None:
     """Notifies everybody summoned, except the person who made the change.
 
     A notice about the session's time replaces earlier unread ones about it.
     """
-    if told.code in WHEN_HELD:
-        accounts.drop_unseen_notices(conn, session_id, WHEN_HELD)
+    if told.code in SCHEDULE_NOTICE_CODES:
+        accounts.drop_unseen_notices(conn, session_id, SCHEDULE_NOTICE_CODES)
     accounts.notify(
         conn,
         [
@@ -58,25 +58,25 @@ def tell_summoned(conn: Connection, actor: Actor, session_id: str, told: Told) -
     )
 
 
-def tell_ending(conn: Connection, actor: Actor, state: State) -> None:
+def notify_session_ending(conn: Connection, actor: Actor, state: State) -> None:
     """Notifies that the session was cancelled, adjourned or ended as leaderless."""
     words = {"title": state.convened.title, "reason": state.end_reason}
     if state.stage is Stage.ADJOURNED:
         until = from_text(state.adjourned_until)
         words |= {"time": clock_vi(until), "day": date_vi(until)}
-        tell_summoned(conn, actor, state.session, Told("session_adjourned", words))
+        notify_summoned(conn, actor, state.session, SessionNotice("session_adjourned", words))
     elif state.stage is Stage.ABANDONED and state.opened_at is None:
         words |= {"time": clock_vi(state.starts_at), "day": date_vi(state.starts_at)}
-        tell_summoned(conn, actor, state.session, Told("session_cancelled", words))
+        notify_summoned(conn, actor, state.session, SessionNotice("session_cancelled", words))
     elif state.leaderless_since and state.ended_at is not None:
         words |= {"time": clock_vi(state.ended_at), "day": date_vi(state.ended_at)}
-        tell_summoned(conn, actor, state.session, Told("session_leaderless", words))
+        notify_summoned(conn, actor, state.session, SessionNotice("session_leaderless", words))
     if state.opened_at is None:
-        tell(conn, actor, state.session, state.starts_at, "cancelled")
-        tell_committees(conn, actor, state)
+        enqueue_notifications(conn, actor, state.session, state.starts_at, "cancelled")
+        notify_committees(conn, actor, state)
 
 
-def tell_committees(conn: Connection, actor: Actor, state: State) -> None:
+def notify_committees(conn: Connection, actor: Actor, state: State) -> None:
     """Queues the session's appointed time, or that it is not held, for each upper committee."""
     convened = state.convened
     message = ScheduleBody(

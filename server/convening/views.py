@@ -8,16 +8,16 @@ from server.caller import Principal
 from server.convening import models as m
 from server.convening.preparation import (
     Preparation,
-    changed_since,
-    obstacles,
-    prepare,
+    convening_obstacles,
+    load_preparation,
+    members_changed_since,
     with_open_work,
 )
 from server.http.authorise import leads
 from server.http.call import Call
 from server.http.errors import NotFound
 from server.session.log.stages import GATHERING, Stage
-from server.session.log.state import Move, State, Withdrawal
+from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
 from server.store import convening as store
 from server.store import messages
 from server.store.database import Connection
@@ -26,7 +26,7 @@ from server.texts import say
 from voting.electorate import Exclusion, barred_from_attending
 
 
-async def detail(call: Call, session_id: str, state: State | None) -> m.SessionDetail:
+async def session_detail(call: Call, session_id: str, state: State | None) -> m.SessionDetail:
     """A session as its caller sees it. `state` is the fold of a convened one, None of a draft."""
     at_once = call.services.config.sessions_at_once
     return await call.services.database.read(
@@ -47,9 +47,9 @@ def _detail(
     if session is None:
         raise NotFound()
     i_lead = leads(viewer, session["cell_id"])
-    prepared = prepare(conn, session) if session["stage"] == "draft" else None
+    prepared = load_preparation(conn, session) if session["stage"] == "draft" else None
     work = with_open_work(conn, prepared) if prepared else state and state.convened
-    news = messages.newest_news(conn, session_id)
+    news = messages.latest_notifications(conn, session_id)
     summonses = [
         row
         for row in store.summonses(conn, session_id)
@@ -60,7 +60,7 @@ def _detail(
         {
             **{name: session[name] for name in (*own, "stage", "kind", "participants")},
             "items": agenda_items(store.agenda(conn, session_id)),
-            "documents": documents(store.documents(conn, session_id, viewer.member_id)),
+            "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),
             "summons": [_summons(row, news) for row in summonses],
             **_readiness(conn, prepared, now, at_once),
             **_since_convening(conn, session, state, i_lead),
@@ -83,7 +83,9 @@ def _since_convening(
         "end_reason": state.end_reason,
         "rescheduled": [_move(state, move) for move in state.moves],
         "withdrawn": [_withdrawal(state, gone) for gone in state.withdrawn],
-        "roster_changed": changed_since(prepare(conn, session), state) if ahead else [],
+        "roster_changed": members_changed_since(load_preparation(conn, session), state)
+        if ahead
+        else [],
     }
 
 
@@ -97,7 +99,7 @@ def _not_summoned(prepared: Preparation | None, state: State | None) -> list[str
     return [say("convening.not_summoned", name=n, why=why.text_vi) for n, why in barred if why]
 
 
-def _move(state: State, move: Move) -> m.Rescheduling:
+def _move(state: State, move: ScheduleChange) -> m.Rescheduling:
     return m.Rescheduling(
         starts_at=move.starts_at,
         place=move.place,
@@ -108,7 +110,7 @@ def _move(state: State, move: Move) -> m.Rescheduling:
     )
 
 
-def _withdrawal(state: State, gone: Withdrawal) -> m.WithdrawnDocument:
+def _withdrawal(state: State, gone: AttachmentWithdrawal) -> m.WithdrawnDocument:
     return m.WithdrawnDocument(
         id=gone.document.id,
         name=gone.document.name,
@@ -132,7 +134,7 @@ def _readiness(
     return {
         "eligible": prepared.eligible,
         "authorised": prepared.authorised,
-        "obstacles": obstacles(conn, prepared, now, at_once),
+        "obstacles": convening_obstacles(conn, prepared, now, at_once),
     }
 
 
@@ -141,12 +143,14 @@ def agenda_items(rows: Sequence[Line]) -> list[m.AgendaItem]:
     return [m.AgendaItem.model_validate({name: row[name] for name in names}) for row in rows]
 
 
-def documents(rows: Sequence[Line]) -> list[m.Document]:
+def attachment_views(rows: Sequence[Line]) -> list[m.Document]:
     names = m.Document.model_fields
     return [m.Document.model_validate({name: row[name] for name in names}) for row in rows]
 
 
-def listed(row: Line, known: tuple[str, str | None], viewer: Principal) -> m.SessionListed:
+def session_list_item(
+    row: Line, known: tuple[str, str | None], viewer: Principal
+) -> m.SessionListed:
     """`known`: the committee's receipt of the report and its answer to it, if any, as JSON."""
     receipt, answer = known
     ours = {"i_chair", "report_received_at", "report_returned", "cancelled", "removed"}

@@ -17,8 +17,8 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, WebSocketException
 from websockets.typing import Origin
 
-from server.session.view.patch import patched
-from server.witnessing import HistoryChanged, Watch
+from server.session.view.patch import apply_patch
+from server.witnessing import HistoryChanged, LogVerifier
 from voting.ballot import Ballot
 from voting.signing import PrivateKey, statement_hash, to_base64url
 
@@ -84,7 +84,7 @@ class HeadlessMember:
         self.path = f"/api/sessions/{session_id}"
         self.key = PrivateKey.generate()
         self.view: dict[str, Any] = {}
-        self.watch = Watch.of(session_id, account.me["installation"])
+        self.watch = LogVerifier.for_session(session_id, account.me["installation"])
         self.broken: HistoryChanged | None = None  # nothing is signed or believed any more
         self.microphone = self.camera = False
         self._counter = 0
@@ -147,7 +147,7 @@ class HeadlessMember:
                 assert isinstance(ack, dict)
                 ballot = body.get("ballot")
                 subject = statement_hash(ballot) if ballot else body["command_id"]
-                self.watch.answered(ack, subject)
+                self.watch.verify_ack(ack, subject)
                 return ack
             except (httpx.TransportError, ServerRefused) as error:
                 if isinstance(error, ServerRefused) and error.status < 500:
@@ -247,20 +247,22 @@ class HeadlessMember:
                 case "snapshot":
                     self.view = message["view"]
                 case "update":
-                    self.view = patched(self.view, message["patch"])
+                    self.view = apply_patch(self.view, message["patch"])
                 case "beat":
                     return
                 case other:
                     raise ValueError(f"unknown live message {other}")
             await self._know(self.view["witnessed"])
             try:
-                self.watch.take(message["headers"], self.view["head"], self.view["witnessed"])
+                self.watch.verify_update(
+                    message["headers"], self.view["head"], self.view["witnessed"]
+                )
             except HistoryChanged as fault:
                 self.broken = self.broken or fault
             self._changed.notify_all()
 
     async def _know(self, witnessed: dict[str, Any] | None) -> None:
         """A committee may change its key while the session runs: then it is asked for again."""
-        if witnessed and not self.watch.knows(witnessed["key_id"]):
+        if witnessed and not self.watch.knows_key(witnessed["key_id"]):
             with contextlib.suppress(httpx.TransportError, ServerRefused):
-                self.watch.renewed(await self.account.get("/api/installation"))
+                self.watch.update_keys(await self.account.get("/api/installation"))

@@ -13,12 +13,12 @@ from typing import Any
 from server.config import Config
 from server.demo.seed import CELL
 from server.keys import Keyring, new_id
-from server.session.law.case import Case, Facts
+from server.session.law.case import CommandContext, ExternalFacts
 from server.session.law.commands import LAWS, decide
-from server.session.law.scoring import sheet
+from server.session.law.scoring import score_sheet
 from server.session.log import events as e
-from server.session.log.chain import GENESIS, entry
-from server.session.log.fold import apply, begin
+from server.session.log.chain import GENESIS, make_entry
+from server.session.log.fold import apply, initial_state
 from server.session.log.times import VIETNAM, to_text
 from server.store import convening, events, people
 from server.store.database import Connection, Database
@@ -49,52 +49,57 @@ CHAIR, SECRETARY = "p01", "p03"
 MONTHS = 12
 
 
-class Played:
+class SimulatedSession:
     """One session's log, as the law lets it grow."""
 
     def __init__(self, first: e.Convened, starts_at: datetime) -> None:
         self.id, self.now = new_id(), starts_at
         summoned = to_text(starts_at - timedelta(days=3))
-        self.entries = [entry(self.id, 1, GENESIS, summoned, CHAIR, first, None, os.urandom(32))]
-        self.state = begin(self.id, self.entries[0].logged())
+        self.entries = [
+            make_entry(self.id, 1, GENESIS, summoned, CHAIR, first, None, os.urandom(32))
+        ]
+        self.state = initial_state(self.id, self.entries[0].logged())
 
-    def give(self, actor: str, command: str, **said: Any) -> None:
+    def run_command(self, actor: str, command: str, **said: Any) -> None:
         self.now += timedelta(seconds=10)
         name = new_id()
         body = LAWS[command].carries.model_validate({"command_id": name, **said})
         for event in decide(
-            command, Case(self.state, body, actor, self.now, Facts(self.now, True))
+            command,
+            CommandContext(self.state, body, actor, self.now, ExternalFacts(self.now, True)),
         ):
             self.append(actor, event, name)
 
     def append(self, actor: str, event: e.Event, command: str | None = None) -> None:
         place = self.id, self.state.seq + 1, self.state.head, to_text(self.now)
-        self.entries.append(entry(*place, actor, event, command, os.urandom(32)))
+        self.entries.append(make_entry(*place, actor, event, command, os.urandom(32)))
         self.state = apply(self.state, self.entries[-1].logged())
 
 
 def seed_history(config: Config) -> None:
     database = Database(config.database_url)
     try:
-        if database.write_now(people.cell_named, NEIGHBOUR["name"]) is None:
-            year = played(Keyring.open(config.keys_dir), datetime.now(VIETNAM), MONTHS)
-            database.write_now(keep, year)
+        if database.write_blocking(people.cell_named, NEIGHBOUR["name"]) is None:
+            year = simulate_sessions(Keyring.open(config.keys_dir), datetime.now(VIETNAM), MONTHS)
+            database.write_blocking(store_sessions, year)
     finally:
         database.close()
 
 
-def played(keys: Keyring, now: datetime, months: int) -> list[Played]:
-    cell_id, found = new_id(), list[Played]()
+def simulate_sessions(keys: Keyring, now: datetime, months: int) -> list[SimulatedSession]:
+    cell_id, found = new_id(), list[SimulatedSession]()
     for back in range(months, 0, -1):
         year, month = divmod(now.year * 12 + now.month - 1 - back, 12)
         at, matter = datetime(year, month + 1, 3, 19, tzinfo=VIETNAM), MATTERS[back % len(MATTERS)]
-        one = Played(_convened(keys, cell_id, at, matter, _given(found[-1]) if found else ()), at)
+        one = SimulatedSession(
+            _convened(keys, cell_id, at, matter, _given(found[-1]) if found else ()), at
+        )
         _hold(one, matter, random.Random(back))
         found.append(one)
     return found
 
 
-def keep(conn: Connection, sessions: list[Played]) -> None:
+def store_sessions(conn: Connection, sessions: list[SimulatedSession]) -> None:
     cell_id = sessions[0].state.convened.cell_id
     people.create_cell(conn, {**NEIGHBOUR, "id": cell_id, "created_at": sessions[0].now})
     for one in sessions:
@@ -105,7 +110,7 @@ def keep(conn: Connection, sessions: list[Played]) -> None:
         events.append(conn, one.id, one.entries, state.stage.value, state.opened_at, state.ended_at)
 
 
-def _given(before: Played) -> tuple[e.TaskLine, ...]:
+def _given(before: SimulatedSession) -> tuple[e.TaskLine, ...]:
     return tuple(
         e.TaskLine(
             id=f"{before.id}:{task.id}",
@@ -176,49 +181,51 @@ def _convened(
     )
 
 
-def _hold(one: Played, matter: str, chance: random.Random) -> None:
+def _hold(one: SimulatedSession, matter: str, chance: random.Random) -> None:
     came = list(one.state.members)[: chance.choice((9, 11, 11, 12, 12, 12))]
     _open(one, came)
     for task in one.state.convened.tasks:
         outcome, result = ("done", "") if chance.random() < 0.85 else ("dropped", "Thiếu kinh phí")
-        one.give(SECRETARY, "review-task", task=task.id, outcome=outcome, result=result)
+        one.run_command(SECRETARY, "review-task", task=task.id, outcome=outcome, result=result)
     for person in chance.sample(came, chance.randint(4, 8)):
         one.now += timedelta(minutes=chance.randint(14, 22))
         text = chance.choice(OPINIONS).format(matter)
-        one.give(SECRETARY, "note", item="i1", person=person, text=text)
-    one.give(CHAIR, "open-vote", motion="m1")
+        one.run_command(SECRETARY, "note", item="i1", person=person, text=text)
+    one.run_command(CHAIR, "open-vote", motion="m1")
     for person in came:
         by = CHAIR if person == SECRETARY else SECRETARY
-        one.give(by, "enter-hand", motion="m1", person=person, choice="approve")
-    one.give(CHAIR, "close-vote", motion="m1", despite_disconnected=True)
-    one.give(CHAIR, "announce", motion="m1")
-    one.give(CHAIR, "finish-item", item="i1")
+        one.run_command(by, "enter-hand", motion="m1", person=person, choice="approve")
+    one.run_command(CHAIR, "close-vote", motion="m1", despite_disconnected=True)
+    one.run_command(CHAIR, "announce", motion="m1")
+    one.run_command(CHAIR, "finish-item", item="i1")
     due = f"{one.now + timedelta(days=20):%F}"
     for part in ("Lập kế hoạch", "Kiểm tra việc"):
-        one.give(CHAIR, "give-task", person=chance.choice(came), text=f"{part} {matter}", due=due)
+        one.run_command(
+            CHAIR, "give-task", person=chance.choice(came), text=f"{part} {matter}", due=due
+        )
     _close(one)
 
 
-def _open(one: Played, came: list[str]) -> None:
+def _open(one: SimulatedSession, came: list[str]) -> None:
     one.append(e.SYSTEM, e.WaitingOpened())
     for person in (CHAIR, SECRETARY):
         one.append(e.SYSTEM, e.Connected(person))
-    one.give(CHAIR, "open")
-    one.give(CHAIR, "name-secretary", person=SECRETARY)
-    one.give(CHAIR, "start-roll-call")
+    one.run_command(CHAIR, "open")
+    one.run_command(CHAIR, "name-secretary", person=SECRETARY)
+    one.run_command(CHAIR, "start-roll-call")
     for person in came:
-        one.give(CHAIR if person == SECRETARY else SECRETARY, "mark-in-room", person=person)
-    one.give(CHAIR, "finish-roll-call")
-    one.give(CHAIR, "approve-agenda")
-    one.give(CHAIR, "start-item", item="i1")
+        one.run_command(CHAIR if person == SECRETARY else SECRETARY, "mark-in-room", person=person)
+    one.run_command(CHAIR, "finish-roll-call")
+    one.run_command(CHAIR, "approve-agenda")
+    one.run_command(CHAIR, "start-item", item="i1")
 
 
-def _close(one: Played) -> None:
-    one.give(CHAIR, "conclude", text="Thực hiện như đã biểu quyết.")
-    judged = {line.key: line.most for line in sheet(one.state, one.now, {}) if not line.whole}
-    one.give(SECRETARY, "claim-score", points=judged)
+def _close(one: SimulatedSession) -> None:
+    one.run_command(CHAIR, "conclude", text="Thực hiện như đã biểu quyết.")
+    judged = {line.key: line.most for line in score_sheet(one.state, one.now, {}) if not line.whole}
+    one.run_command(SECRETARY, "claim-score", points=judged)
     assert one.state.work.score is not None
-    one.give(CHAIR, "agree-score", total=one.state.work.score.total)
-    one.give(CHAIR, "read-minutes")
-    one.give(CHAIR, "agree-minutes", minutes_hash=one.state.minutes_hash)
-    one.give(CHAIR, "close")
+    one.run_command(CHAIR, "agree-score", total=one.state.work.score.total)
+    one.run_command(CHAIR, "read-minutes")
+    one.run_command(CHAIR, "agree-minutes", minutes_hash=one.state.minutes_hash)
+    one.run_command(CHAIR, "close")

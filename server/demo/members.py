@@ -14,7 +14,7 @@ import structlog
 from recording import synthetic
 from server.config import Config
 from server.demo.headless import Account, HeadlessMember, ServerRefused
-from server.demo.people import PEOPLE, Fictional
+from server.demo.people import PEOPLE, FictionalPerson
 from server.demo.seed import signed_in
 from signaling.client.member import SyntheticMember
 
@@ -25,27 +25,27 @@ log = structlog.get_logger()
 
 
 @dataclass(frozen=True, slots=True)
-class Looks:
+class MediaAssets:
     """What a synthetic member shows and says: asset files, made once."""
 
     video: Path
     audio: Path
 
 
-async def keep_members(config: Config, count: int) -> None:
+async def run_members(config: Config, count: int) -> None:
     """Keeps `count` members in whichever session is to be held, until cancelled."""
     chosen = [p for p in PEOPLE if p.kind == "official" and p.slug not in PLAYED_BY_PEOPLE]
     faces = config.data_dir / "synthetic"
     async with asyncio.TaskGroup() as group:
         for n, person in enumerate(chosen[:count]):
-            looks = await asyncio.to_thread(make_looks, faces, person, n)
-            group.create_task(keep_one(config, person, looks, random.Random(n)))
+            looks = await asyncio.to_thread(make_media_assets, faces, person, n)
+            group.create_task(run_member(config, person, looks, random.Random(n)))
 
 
-def make_looks(folder: Path, person: Fictional, n: int) -> Looks:
+def make_media_assets(folder: Path, person: FictionalPerson, n: int) -> MediaAssets:
     """The person's moving card and a voice; kept in `folder` for the next start."""
     folder.mkdir(parents=True, exist_ok=True)
-    looks = Looks(folder / f"{person.slug}.video", folder / "voice.audio")
+    looks = MediaAssets(folder / f"{person.slug}.video", folder / "voice.audio")
     if not looks.video.exists():
         synthetic.portrait(looks.video, person.name, hue=n * 47 % 360)
     if not looks.audio.exists():
@@ -54,7 +54,9 @@ def make_looks(folder: Path, person: Fictional, n: int) -> Looks:
     return looks
 
 
-async def keep_one(config: Config, person: Fictional, looks: Looks, chance: random.Random) -> None:
+async def run_member(
+    config: Config, person: FictionalPerson, looks: MediaAssets, chance: random.Random
+) -> None:
     """Signs in once, and again only when the application asks for it: each sign-in costs a code."""
     account: Account | None = None
     try:
@@ -78,7 +80,7 @@ def _is_over(refused: ServerRefused) -> bool:
     return refused.status == 401 or refused.code == "factor_stale"
 
 
-async def attend(account: Account, looks: Looks, chance: random.Random) -> None:
+async def attend(account: Account, looks: MediaAssets, chance: random.Random) -> None:
     """Takes part in the session to be held, and returns when it is over."""
     listed = (await account.get("/api/sessions"))["sessions"]
     held = [one for one in listed if one["stage"] not in ("draft", "closed", "abandoned")]

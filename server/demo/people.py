@@ -17,7 +17,7 @@ from server.store.database import Connection
 
 
 @dataclass(frozen=True, slots=True)
-class Fictional:
+class FictionalPerson:
     """One person; `slug` stands before `.localhost` in their address."""
 
     slug: str
@@ -35,17 +35,17 @@ class Fictional:
         return f"demo-{self.slug}-2026"
 
 
-def _member(n: int, slug: str, name: str, circumstance: str = "none") -> Fictional:
-    return Fictional(slug, name, f"0900000{100 + n}", "Đảng viên", circumstance=circumstance)
+def _member(n: int, slug: str, name: str, circumstance: str = "none") -> FictionalPerson:
+    return FictionalPerson(slug, name, f"0900000{100 + n}", "Đảng viên", circumstance=circumstance)
 
 
-PEOPLE: tuple[Fictional, ...] = (
-    Fictional(
+PEOPLE: tuple[FictionalPerson, ...] = (
+    FictionalPerson(
         "chung", "Lò Văn Chung", "0900000101", "Bí thư chi bộ, chủ trì", roles=("secretary",)
     ),
-    Fictional("men", "Hà Thị Mến", "0900000102", "Phó Bí thư chi bộ", roles=("deputy",)),
-    Fictional("duyen", "Vi Thị Duyên", "0900000103", "Đảng viên, thường làm thư ký buổi họp"),
-    Fictional(
+    FictionalPerson("men", "Hà Thị Mến", "0900000102", "Phó Bí thư chi bộ", roles=("deputy",)),
+    FictionalPerson("duyen", "Vi Thị Duyên", "0900000103", "Đảng viên, thường làm thư ký buổi họp"),
+    FictionalPerson(
         "sen",
         "Lường Thị Sen",
         "0900000104",
@@ -68,30 +68,30 @@ PEOPLE: tuple[Fictional, ...] = (
     _member(18, "son", "Hoàng Văn Sơn"),
     _member(19, "mai", "Tòng Thị Mai", "work_far_from_home"),
     _member(20, "tam", "Lò Văn Tâm", "health_duty"),
-    Fictional(
+    FictionalPerson(
         "lan", "Hà Thị Lan", "0900000121", "Đảng viên dự bị", "probationary",
         circumstance="work_far_from_home",
     ),
-    Fictional(
+    FictionalPerson(
         "kien", "Bạc Văn Kiên", "0900000122", "Đảng viên dự bị", "probationary",
         circumstance="work_far_from_home",
     ),
-    Fictional(
+    FictionalPerson(
         "van", "Đinh Thị Vân", "0900000131", "Quản trị máy chủ của chi bộ", "outside",
         roles=("administrator",),
     ),
-    Fictional(
+    FictionalPerson(
         "quyet", "Điêu Chính Quyết", "0900000141", "Cán bộ Đảng ủy xã theo dõi các chi bộ",
         "outside", roles=("officer",), installation="committee",
     ),
-    Fictional(
+    FictionalPerson(
         "phong", "Mùa A Phong", "0900000142", "Quản trị máy chủ của Đảng ủy xã", "outside",
         roles=("administrator",), installation="committee",
     ),
 )  # fmt: skip
 
 
-def elsewhere(host: str, kind: str, other_url: str) -> str | None:
+def other_installation_url(host: str, kind: str, other_url: str) -> str | None:
     """The URL at the other installation if `host` belongs to one of its people."""
     slug = host.partition(".")[0]
     theirs = any(person.slug == slug and person.installation != kind for person in PEOPLE)
@@ -134,11 +134,11 @@ def _people_here(conn: Connection, services: Services, now: datetime) -> list[mo
     return shown
 
 
-def _messages(conn: Connection, person: Fictional, public_url: str) -> list[str]:
+def _messages(conn: Connection, person: FictionalPerson, public_url: str) -> list[str]:
     """With links that lead to their own address."""
     shown, base = [], address(person.slug, public_url)
     for message in messages.sent_lately(conn, person.phone):
-        written = words.short if message["way"] == "sms" else words.letter
+        written = words.sms_text if message["way"] == "sms" else words.email_body
         shown.append(written(message["kind"], message["starts_at"], link_to(base, message)))
     return shown
 

@@ -11,7 +11,14 @@ from typing import BinaryIO
 from server.demo import seed
 from server.demo.lan import LanAddress, prepare_lan
 from server.demo.people import PEOPLE, address
-from server.launch import CannotStart, Plan, check_ports, prepare, run_until_told, with_secrets
+from server.launch import (
+    CannotStart,
+    Plan,
+    check_ports,
+    prepare_database,
+    run_until_stopped,
+    with_secrets,
+)
 from server.logs import configure
 from server.texts import say
 from signaling.config import default_workers
@@ -78,7 +85,7 @@ async def _run(
 ) -> int:
     plans = make_plans(root, os.environ, network)
     for plan in plans:
-        prepare(plan.config)
+        prepare_database(plan.config)
         seed.seed_accounts(plan.config)
 
     async def when_healthy() -> None:
@@ -89,13 +96,13 @@ async def _run(
 
             await asyncio.to_thread(seed_history, plans[0].config)
         if members:
-            from server.demo.members import keep_members
+            from server.demo.members import run_members
 
-            background.append(asyncio.create_task(keep_members(plans[0].config, members)))
+            background.append(asyncio.create_task(run_members(plans[0].config, members)))
 
     background: list[asyncio.Task[None]] = []
     try:
-        return await run_until_told(plans, output, when_healthy)
+        return await run_until_stopped(plans, output, when_healthy)
     finally:
         for task in background:
             task.cancel()
@@ -107,15 +114,15 @@ def check_settings(env: Mapping[str, str], fresh: bool) -> None:
     if shared := [name for name in REFUSED if env.get(name)]:
         raise CannotStart(say("demo.shared_setting", names=", ".join(shared)))
     for setting in OF_EACH:
-        given = [url for kind in NAMES if (url := env.get(own_name(setting, kind)))]
-        names = " và ".join(own_name(setting, kind) for kind in NAMES)
+        given = [url for kind in NAMES if (url := env.get(per_installation_setting(setting, kind)))]
+        names = " và ".join(per_installation_setting(setting, kind) for kind in NAMES)
         if len(given) == 1 or len(set(given)) < len(given):
             raise CannotStart(say("demo.one_each", names=names))
         if fresh and given:
             raise CannotStart(say("demo.fresh_elsewhere", names=names))
 
 
-def own_name(setting: str, kind: str) -> str:
+def per_installation_setting(setting: str, kind: str) -> str:
     """CHIBO_DATABASE_URL of the cell's installation is CHIBO_CELL_DATABASE_URL."""
     return setting.replace("CHIBO_", f"CHIBO_{kind.upper()}_")
 
@@ -138,8 +145,8 @@ def make_plans(root: Path, env: Mapping[str, str], network: LanAddress | None) -
             "CHIBO_MEDIA_WORKERS": str(max(1, default_workers() // 2)),
             **passed,
             # Named here in any case: the processes also inherit the surrounding environment.
-            "CHIBO_DATABASE_URL": env.get(own_name("CHIBO_DATABASE_URL", kind), ""),
-            "CHIBO_BLOB_URL": env.get(own_name("CHIBO_BLOB_URL", kind), ""),
+            "CHIBO_DATABASE_URL": env.get(per_installation_setting("CHIBO_DATABASE_URL", kind), ""),
+            "CHIBO_BLOB_URL": env.get(per_installation_setting("CHIBO_BLOB_URL", kind), ""),
             **NAMES[kind],
             **HELPER,
             **(network.env(int(passed.get("CHIBO_MEDIA_PORT", "7880"))) if network else {}),

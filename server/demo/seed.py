@@ -12,9 +12,9 @@ import typst
 
 from server.config import Config
 from server.demo.headless import Account, ServerRefused
-from server.demo.people import PEOPLE, Fictional
+from server.demo.people import PEOPLE, FictionalPerson
 from server.identity import codes
-from server.identity.passwords import hash_now
+from server.identity.passwords import hash_blocking
 from server.identity.signing_in import add_factor, secret_of
 from server.keys import Keyring, new_id
 from server.session.log.times import VIETNAM
@@ -205,11 +205,11 @@ async def put(account: Account, path: str, **body: Any) -> Any:
     return answer.json()
 
 
-def _person(slug: str) -> Fictional:
+def _person(slug: str) -> FictionalPerson:
     return next(person for person in PEOPLE if person.slug == slug)
 
 
-async def signed_in(config: Config, person: Fictional) -> Account:
+async def signed_in(config: Config, person: FictionalPerson) -> Account:
     account = Account(config.public_url)
     if config.tls:  # the demo's own authority
         await account.http.aclose()
@@ -227,7 +227,7 @@ async def signed_in(config: Config, person: Fictional) -> Account:
     return account
 
 
-async def _enter(account: Account, config: Config, person: Fictional) -> None:
+async def _enter(account: Account, config: Config, person: FictionalPerson) -> None:
     """With a code that nobody else uses: whoever tries the demo may sign in as the same person."""
     for _ in range(TRIES):
         try:
@@ -238,7 +238,7 @@ async def _enter(account: Account, config: Config, person: Fictional) -> None:
     return await _enter_once(account, config, person)
 
 
-async def _enter_once(account: Account, config: Config, person: Fictional) -> None:
+async def _enter_once(account: Account, config: Config, person: FictionalPerson) -> None:
     step, code = await asyncio.to_thread(next_code, config, person.phone)
     await asyncio.sleep(max(0.0, (step - 1) * codes.STEP - time.time()))  # it is good from then on
     await account.sign_in(person.phone, person.password, lambda: code)
@@ -258,7 +258,7 @@ def next_code(config: Config, phone: str) -> tuple[int, str]:
         database.close()
 
 
-def _give_accounts(config: Config, wanted: list[Fictional]) -> None:
+def _give_accounts(config: Config, wanted: list[FictionalPerson]) -> None:
     """Password and authenticator for whoever has none yet, and roles outside a cell."""
     keys, database = Keyring.open(config.keys_dir), Database(config.database_url)
     try:
@@ -266,13 +266,13 @@ def _give_accounts(config: Config, wanted: list[Fictional]) -> None:
             with database.engine.connect() as conn:
                 known = people.account_by_phone(conn, person.phone)
             if known is None or known["password_hash"] is None:
-                hashed = hash_now(person.password)
-                database.write_now(_give_account, keys, person, hashed)
+                hashed = hash_blocking(person.password)
+                database.write_blocking(_give_account, keys, person, hashed)
     finally:
         database.close()
 
 
-def _give_account(conn: Connection, keys: Keyring, person: Fictional, hashed: str) -> None:
+def _give_account(conn: Connection, keys: Keyring, person: FictionalPerson, hashed: str) -> None:
     now = datetime.now(UTC)
     known = people.account_by_phone(conn, person.phone)
     account_id = str(known["id"]) if known else new_id()
@@ -284,6 +284,6 @@ def _give_account(conn: Connection, keys: Keyring, person: Fictional, hashed: st
     accounts.set_password(conn, account_id, hashed)
     # What they were told while the demo was made is no news to whoever plays them.
     told = [notice["id"] for notice in accounts.unseen_notices(conn, account_id)]
-    accounts.see_notices(conn, account_id, told, now)
+    accounts.mark_notices_seen(conn, account_id, told, now)
     secret = codes.new_secret()
     add_factor(conn, keys, account_id, new_id(), "totp", secret, now, confirmed=True)

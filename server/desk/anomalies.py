@@ -12,12 +12,12 @@ from server.minutes.document import percent_vi
 from server.texts import say
 from voting.ruleset import RuleSet
 
-LOOK_BACK = timedelta(days=190)  # the half year that a session is compared with
-USUAL_FROM = 3  # earlier sessions; fewer say nothing about what is usual
+BASELINE_PERIOD = timedelta(days=190)  # the half year that a session is compared with
+MIN_BASELINE_SESSIONS = 3  # earlier sessions; fewer say nothing about what is usual
 
 
 @dataclass(frozen=True, slots=True)
-class Limits:
+class AnomalyThresholds:
     """The committee's current thresholds: percentages, except for the count `absences`."""
 
     attendance: int
@@ -27,7 +27,7 @@ class Limits:
     absences: int
 
     @classmethod
-    def of(cls, rules: RuleSet) -> Self:
+    def from_rules(cls, rules: RuleSet) -> Self:
         return cls(
             rules.number("desk.attendance_percent"),
             rules.number("desk.fall_percent"),
@@ -37,9 +37,9 @@ class Limits:
         )
 
 
-def anomalies(one: Kept, earlier: Sequence[Kept], limits: Limits) -> list[Anomaly]:
+def find_anomalies(one: Kept, earlier: Sequence[Kept], limits: AnomalyThresholds) -> list[Anomaly]:
     """`earlier` are the same cell's sessions, the oldest first."""
-    lately = [old for old in earlier if one.opened_at - old.opened_at <= LOOK_BACK]
+    lately = [old for old in earlier if one.opened_at - old.opened_at <= BASELINE_PERIOD]
     alike = [old for old in lately if old.whole_cell and one.whole_cell]
     found = [*_attendance(one, alike, limits), *_course(one, limits), *_outcome(one)]
     return found if one.recorded else [each.model_copy(update={"at": None}) for each in found]
@@ -53,13 +53,13 @@ def _share(part: int, whole: int) -> str:
     return f"{part}/{whole} = {percent_vi(part, whole)}"
 
 
-def _attendance(one: Kept, lately: Sequence[Kept], limits: Limits) -> Iterator[Anomaly]:
+def _attendance(one: Kept, lately: Sequence[Kept], limits: AnomalyThresholds) -> Iterator[Anomaly]:
     came, of, at = one.figures.attended, one.figures.expected, one.roll_at or one.opened_at
     if came * 100 < limits.attendance * of:
         yield _found("attendance", at, share=_share(came, of), limit=limits.attendance)
     came_then = sum(old.figures.attended for old in lately)
     of_then = sum(old.figures.expected for old in lately)
-    comparable = len(lately) >= USUAL_FROM and of and of_then
+    comparable = len(lately) >= MIN_BASELINE_SESSIONS and of and of_then
     if comparable and (Fraction(came_then, of_then) - Fraction(came, of)) * 100 > limits.fall:
         shares = {"share": _share(came, of), "before": _share(came_then, of_then)}
         yield _found("fall", at, **shares, count=len(lately), limit=limits.fall)
@@ -71,7 +71,7 @@ def _attendance(one: Kept, lately: Sequence[Kept], limits: Limits) -> Iterator[A
         yield _found("left", one.left[0], share=_share(len(one.left), came), limit=limits.left)
 
 
-def _course(one: Kept, limits: Limits) -> Iterator[Anomaly]:
+def _course(one: Kept, limits: AnomalyThresholds) -> Iterator[Anomaly]:
     figures = one.figures
     if (short := one.least_minutes - figures.minutes) > 0:
         told = {"minutes": figures.minutes, "least": one.least_minutes}

@@ -10,9 +10,9 @@ from datetime import datetime
 
 from starlette.responses import Response
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.desk import sheets
-from server.desk.anomalies import LOOK_BACK, Limits, anomalies
+from server.desk.anomalies import BASELINE_PERIOD, AnomalyThresholds, find_anomalies
 from server.desk.figures import Kept
 from server.desk.models import Anomaly, History, SessionSummary
 from server.http.call import Call
@@ -20,13 +20,13 @@ from server.http.errors import BadInput, NotFound
 from server.portal import dossiers
 from server.recordings import accesses
 from server.session.log.times import VIETNAM
-from server.sight import Cell, Sight
+from server.sight import AccessScope, Cell
 from server.store import need_to_know, summaries
 from server.store.database import Connection, RowMapping
 from server.store.rulings import rules_on
 from server.texts import say
 
-MOST = 50_000  # sessions read for one answer, with those that they are compared with
+MAX_SESSIONS = 50_000  # sessions read for one answer, with those that they are compared with
 _PERIOD = re.compile(r"(2[0-9]{3})(?:-(0[1-9]|1[0-2]))?")
 
 
@@ -41,7 +41,10 @@ async def show_period(call: Call) -> History:
 
 async def show_session(call: Call) -> History:
     """That session alone; none in the seconds before the worker has read its log."""
-    session_id, read = (await dossiers.received(call))["session_id"], call.services.database.read
+    session_id, read = (
+        (await dossiers.access_dossier(call))["session_id"],
+        call.services.database.read,
+    )
     cell = await read(need_to_know.cell_of, session_id)
     assert cell is not None
     whole = await read(_of_cell, call, cell)
@@ -59,27 +62,27 @@ async def export_period(call: Call) -> Response:
 
 
 async def _sheet(call: Call, history: History, name: str) -> Response:
-    if (form := call.path["form"]) not in sheets.FORMS:
+    if (form := call.path["form"]) not in sheets.SHEET_FORMATS:
         raise NotFound
-    await accesses.record_across(call, "tabled", history.name)
-    kind, write = sheets.FORMS[form]
+    await accesses.log_cross_session_access(call, "tabled", history.name)
+    kind, write = sheets.SHEET_FORMATS[form]
     headers = {
         "Content-Disposition": f'attachment; filename="so-lieu-{name}.{form}"',
         "Cache-Control": "no-store",
     }
-    data = await aside(lambda: write(sheets.rows_of(history.sessions)))
+    data = await in_thread_pool(lambda: write(sheets.rows_of(history.sessions)))
     return Response(data, headers=headers, media_type=kind)
 
 
-def _sight(conn: Connection, call: Call) -> Sight:
-    return need_to_know.sight(conn, call.principal.account_id or "", call.actor.today)
+def _sight(conn: Connection, call: Call) -> AccessScope:
+    return need_to_know.access_scope(conn, call.principal.account_id or "", call.actor.today)
 
 
 def _of_cell(conn: Connection, call: Call, cell: Cell) -> History:
     if (name := need_to_know.cells(conn, cell[0]).get(cell)) is None:
         raise NotFound
-    rows = summaries.of_cell(conn, _sight(conn, call), cell)
-    return History(name=name, sessions=_judged(conn, call, rows))
+    rows = summaries.cell_summaries(conn, _sight(conn, call), cell)
+    return History(name=name, sessions=_summarise(conn, call, rows))
 
 
 def _of_period(conn: Connection, call: Call) -> History:
@@ -88,17 +91,19 @@ def _of_period(conn: Connection, call: Call) -> History:
     year, first, last = int(named[1]), int(named[2] or 1), int(named[2] or 12)
     begin = datetime(year, first, 1, tzinfo=VIETNAM)
     end = datetime(year + last // 12, last % 12 + 1, 1, tzinfo=VIETNAM)
-    rows = summaries.between(conn, _sight(conn, call), begin - LOOK_BACK, end, MOST + 1)
-    if len(rows) > MOST:
+    rows = summaries.summaries_between(
+        conn, _sight(conn, call), begin - BASELINE_PERIOD, end, MAX_SESSIONS + 1
+    )
+    if len(rows) > MAX_SESSIONS:
         raise BadInput("period_too_large")
     return History(
         name=say("desk.month" if named[2] else "desk.year", month=first, year=year),
-        sessions=[one for one in _judged(conn, call, rows) if one.starts_at >= begin],
+        sessions=[one for one in _summarise(conn, call, rows) if one.starts_at >= begin],
     )
 
 
-def _judged(conn: Connection, call: Call, rows: Sequence[RowMapping]) -> list[SessionSummary]:
-    limits = Limits.of(rules_on(conn, call.actor.today))
+def _summarise(conn: Connection, call: Call, rows: Sequence[RowMapping]) -> list[SessionSummary]:
+    limits = AnomalyThresholds.from_rules(rules_on(conn, call.actor.today))
     earlier, shown = defaultdict[Cell, list[Kept]](list), []
     unreadable = [Anomaly(kind="unreadable", sentence=say("desk.anomaly.unreadable"), at=None)]
     for row in rows:
@@ -106,7 +111,7 @@ def _judged(conn: Connection, call: Call, rows: Sequence[RowMapping]) -> list[Se
         if row["figures"] is not None:
             kept = Kept.model_validate(row["figures"])
             before = earlier[row["peer_id"], row["cell_id"]]
-            figures, found = kept.figures, anomalies(kept, before, limits)
+            figures, found = kept.figures, find_anomalies(kept, before, limits)
             before.append(kept)
         named = {name: row[name] for name in summaries.NAMED}
         shown.append(SessionSummary(**named, figures=figures, anomalies=found))

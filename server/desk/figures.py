@@ -7,7 +7,7 @@ from pydantic import Field
 from server.desk.models import SessionFigures
 from server.followup.roll import Roll, roll_of
 from server.http.model import Model
-from server.session.law.scoring import sheet
+from server.session.law.scoring import score_sheet
 from server.session.log.state import Attendance, Member, State
 from server.session.log.times import from_text
 from voting.kinds import PARTIAL, least_minutes
@@ -31,7 +31,7 @@ class Kept(Model):
     undiscussed: list[tuple[datetime, int, int]] = Field(default=[])  # vote, item, its seconds
 
 
-def kept_of(state: State) -> Kept:
+def compute_figures(state: State) -> Kept:
     """Of a session that was opened and has ended."""
     opened, ended = state.opened_at, state.ended_at
     assert opened is not None
@@ -69,7 +69,9 @@ def _outcome(state: State, ended: datetime) -> dict[str, int]:
     """The score is reckoned from the log at its end; what only people can judge stays theirs."""
     claim, found = state.work.score, dict[str, int]()
     lines = (
-        sheet(state, ended, claim.points if claim else {}) if claim or state.convened.tasks else ()
+        score_sheet(state, ended, claim.points if claim else {})
+        if claim or state.convened.tasks
+        else ()
     )
     if claim:
         reckoned = sum(min(line.points, line.most) for line in lines)

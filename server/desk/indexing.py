@@ -11,15 +11,15 @@ from typing import Any
 
 import structlog
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.blobs import BlobMissing
 from server.core import CoreServices
-from server.desk.figures import kept_of
+from server.desk.figures import compute_figures
 from server.http.errors import Unavailable
-from server.issuing.kinds import Course
-from server.issuing.owed import Owed, owed_by, sum_up
-from server.minutes.facts import told_by
-from server.reports.bundle import LOG, PackageUnusable, unpacked
+from server.issuing.kinds import SessionHistory
+from server.issuing.owed import RequiredDocuments, required_documents, update_signature_summary
+from server.minutes.facts import fold_ended_log
+from server.reports.bundle import LOG, PackageUnusable, unpack_report
 from server.search.issued import index_issued
 from server.search.passage import Passage
 from server.search.written import passages_of
@@ -28,18 +28,18 @@ from server.store import events, issuing, passages, submission, summaries
 from server.store.database import Connection, RowMapping
 from server.written import one_line
 
-RECKONING = 3  # raised when figures or passages are made otherwise: all are then made again
-AT_ONCE = 20  # sessions, before the worker's other jobs have it to themselves again
-AGAIN = timedelta(minutes=10)  # until a report whose file was away is looked for again
+INDEX_VERSION = 3  # raised when figures or passages are made otherwise: all are then made again
+BATCH_SIZE = 20  # sessions, before the worker's other jobs have it to themselves again
+RETRY_DELAY = timedelta(minutes=10)  # until a report whose file was away is looked for again
 log = structlog.get_logger()
 
 
 @dataclass(frozen=True, slots=True)
-class Derived:
+class IndexEntry:
     figures: Any = None
     passages: list[Passage] = field(default_factory=list)
     petitions: dict[str, str] = field(default_factory=dict)
-    owed: Owed | None = None
+    owed: RequiredDocuments | None = None
 
 
 class Indexer:
@@ -49,16 +49,22 @@ class Indexer:
 
     async def index(self) -> None:
         database = self.services.database
-        for row in await database.read(summaries.own_without, RECKONING, AT_ONCE):
+        for row in await database.read(
+            summaries.own_sessions_without_summary, INDEX_VERSION, BATCH_SIZE
+        ):
             await self._keep(row, await database.read(events.entries_after, row["session_id"], 0))
-        if self.services.clock() - self._since > AGAIN:
+        if self.services.clock() - self._since > RETRY_DELAY:
             self._after, self._since = 0, self.services.clock()
         last = await database.read(submission.next_number) - 1
-        rows = await database.read(summaries.reports_without, RECKONING, self._after, AT_ONCE)
+        rows = await database.read(
+            summaries.reports_without_summary, INDEX_VERSION, self._after, BATCH_SIZE
+        )
         for row in rows:
             self._after = row["version"]
             try:
-                package = await aside(unpacked, await self.services.blobs.get(row["blob"]))
+                package = await in_thread_pool(
+                    unpack_report, await self.services.blobs.get(row["blob"])
+                )
             except (BlobMissing, PackageUnusable, Unavailable):
                 log.warning("report_not_indexed", session=row["session_id"])
                 continue
@@ -69,29 +75,29 @@ class Indexer:
 
     async def _keep(self, row: RowMapping, entries: Iterable[Entry]) -> None:
         session_id = row["session_id"]
-        found = await aside(_derived, session_id, entries)
+        found = await in_thread_pool(_derived, session_id, entries)
 
         def write(conn: Connection) -> None:
-            summaries.put(conn, row, RECKONING, found.figures)
+            summaries.put(conn, row, INDEX_VERSION, found.figures)
             summaries.put_petitions(conn, session_id, found.petitions if row["peer_id"] else {})
             passages.put(conn, session_id, found.passages)
             index_issued(conn, row["peer_id"], session_id)
             if row["peer_id"] and found.owed:
                 issuing.put_owed(conn, session_id, found.owed.versions, found.owed.due)
-                sum_up(conn, row["peer_id"], session_id)
+                update_signature_summary(conn, row["peer_id"], session_id)
 
         await self.services.database.write(write)
 
 
-def _derived(session_id: str, entries: Iterable[Entry]) -> Derived:
+def _derived(session_id: str, entries: Iterable[Entry]) -> IndexEntry:
     try:
         lines = [entry.logged() for entry in entries]
-        told = told_by(session_id, lines)
-        state, owed = told.whole, owed_by(Course(told.whole, told.ended))
+        told = fold_ended_log(session_id, lines)
+        state, owed = told.whole, required_documents(SessionHistory(told.whole, told.ended))
         asked = {one_line(one.id)[:40]: one_line(one.text) for one in state.work.petitions.values()}
-        return Derived(
-            kept_of(state).model_dump(mode="json"), passages_of(state, lines), asked, owed
+        return IndexEntry(
+            compute_figures(state).model_dump(mode="json"), passages_of(state, lines), asked, owed
         )
     except Exception as error:  # another server wrote it; the desk says that it cannot be read
         log.warning("log_not_indexed", session=session_id, reason=type(error).__name__)
-        return Derived()
+        return IndexEntry()

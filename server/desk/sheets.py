@@ -14,7 +14,7 @@ Value = str | int | date | None
 Rows = Sequence[Sequence[Value]]
 FIGURES = tuple(SessionFigures.model_fields)
 WIDTHS = (30, 12, 40, *(13 for _ in FIGURES), 90)
-FORMULA = tuple("=+-@＝＋－＠")
+FORMULA_PREFIXES = tuple("=+-@＝＋－＠")
 
 
 def rows_of(sessions: Sequence[SessionSummary]) -> Rows:
@@ -35,16 +35,20 @@ def _row(one: SessionSummary) -> list[Value]:
 def as_csv(rows: Rows) -> bytes:
     """Encode as CSV with a byte order mark, by which Excel recognises UTF-8."""
     out = io.StringIO()
-    csv.writer(out, quoting=csv.QUOTE_NONNUMERIC).writerows(map(_inert, row) for row in rows)
+    csv.writer(out, quoting=csv.QUOTE_NONNUMERIC).writerows(
+        map(_escape_formula, row) for row in rows
+    )
     return out.getvalue().encode("utf-8-sig")
 
 
-def _inert(value: Value) -> Value:
+def _escape_formula(value: Value) -> Value:
     """Escape formulas, also after semicolons, where a Vietnamese Excel splits cells."""
     if not isinstance(value, str):
         return value
     parts = value.split(";")
-    return ";".join(f"'{part}" if part.lstrip(' "').startswith(FORMULA) else part for part in parts)
+    return ";".join(
+        f"'{part}" if part.lstrip(' "').startswith(FORMULA_PREFIXES) else part for part in parts
+    )
 
 
 def as_xlsx(rows: Rows, widths: Sequence[int] = WIDTHS) -> bytes:
@@ -69,7 +73,7 @@ def as_xlsx(rows: Rows, widths: Sequence[int] = WIDTHS) -> bytes:
     return out.getvalue()
 
 
-FORMS: dict[str, tuple[str, Callable[[Rows], bytes]]] = {
+SHEET_FORMATS: dict[str, tuple[str, Callable[[Rows], bytes]]] = {
     "csv": ("text/csv; charset=utf-8", as_csv),
     "xlsx": ("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", as_xlsx),
 }

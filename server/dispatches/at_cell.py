@@ -1,7 +1,7 @@
 """HTTP handlers with which a cell's leaders read and answer dispatches."""
 
 from server.dispatches import envelopes
-from server.dispatches.exchange import require_room
+from server.dispatches.exchange import require_reply_quota
 from server.dispatches.models import Threads
 from server.http.call import Call
 from server.http.errors import BadInput, NotFound
@@ -15,10 +15,10 @@ async def list_dispatches(call: Call) -> Threads:
 
 
 def _threads(conn: Connection, cell_id: str) -> Threads:
-    return Threads(threads=envelopes.threads(store.find(conn, cell_id=cell_id)))
+    return Threads(threads=envelopes.build_threads(store.find(conn, cell_id=cell_id)))
 
 
-async def answer(call: Call) -> Threads:
+async def answer_finding(call: Call) -> Threads:
     """Sign and store an answer; the worker sends it once the committee is reachable."""
     cell_id, about = call.path["cell_id"], call.path["dispatch_id"]
     if not call.body.text:
@@ -29,11 +29,11 @@ async def answer(call: Call) -> Threads:
         cell = people.cell_by_id(conn, cell_id)
         if not found or cell is None:
             raise NotFound
-        require_room(conn, about, "answer")
+        require_reply_quota(conn, about, "answer")
         by = accesses.name_of(conn, call.principal.account_id or "")
         said = {"kind": "answer", "text": call.body.text, "issuer": cell["name"], "by": by}
-        made = envelopes.reply(call.services.keys, call.now, found[0], **said)
-        store.put(conn, envelopes.read(made).receiver, made, call.now)
+        made = envelopes.sign_reply(call.services.keys, call.now, found[0], **said)
+        store.put(conn, envelopes.parse_dispatch(made).receiver, made, call.now)
         return _threads(conn, cell_id)
 
     return await call.services.database.write(write)

@@ -17,11 +17,11 @@ from voting.signing import PublicKey, to_base64url
 REPLIES: tuple[str, ...] = get_args(Reply)
 
 
-class Unbelievable(Exception):
+class InvalidDispatch(Exception):
     """The dispatch has a bad signature, another addressee, or content we cannot accept."""
 
 
-def signed(keys: Keyring, now: datetime, **said: Any) -> Envelope:
+def sign_dispatch(keys: Keyring, now: datetime, **said: Any) -> Envelope:
     """Sign a dispatch. Its id is an idempotency key.
 
     The same content from the same person on the same day gets the same id, so a retry after
@@ -34,30 +34,34 @@ def signed(keys: Keyring, now: datetime, **said: Any) -> Envelope:
     return Envelope(body=body, spki=spki, signature=keys.seal.sign(_statement(body)))
 
 
-def reply(keys: Keyring, now: datetime, to: Envelope, **said: Any) -> Envelope:
-    one = read(to)
+def sign_reply(keys: Keyring, now: datetime, to: Envelope, **said: Any) -> Envelope:
+    one = parse_dispatch(to)
     same = {"receiver": one.sender, "cell_id": one.cell_id, "session_id": one.session_id}
-    return signed(keys, now, **same, about=one.id, rests_on={one.id: digest([to.body])}, **said)
+    return sign_dispatch(
+        keys, now, **same, about=one.id, rests_on={one.id: digest([to.body])}, **said
+    )
 
 
-def read(envelope: Envelope) -> Dispatch:
+def parse_dispatch(envelope: Envelope) -> Dispatch:
     """Parse an envelope without verifying it, ignoring fields of newer versions."""
     return Dispatch.model_validate_json(envelope.body, extra="ignore")
 
 
-def believed(envelope: Envelope, sender: str, keys: Collection[str], receiver: str) -> Dispatch:
+def verify_dispatch(
+    envelope: Envelope, sender: str, keys: Collection[str], receiver: str
+) -> Dispatch:
     """Verify signature, sender and receiver, and return the dispatch.
 
     `keys` are the sender's, including former ones. Raises InvalidDispatch.
     """
-    if envelope.spki not in keys or not intact(envelope):
-        raise Unbelievable("signature")
+    if envelope.spki not in keys or not has_valid_signature(envelope):
+        raise InvalidDispatch("signature")
     try:
-        one = read(envelope)
+        one = parse_dispatch(envelope)
     except ValidationError:
-        raise Unbelievable("shape") from None
+        raise InvalidDispatch("shape") from None
     if (one.sender, one.receiver) != (sender, receiver):
-        raise Unbelievable("address")
+        raise InvalidDispatch("address")
     return one
 
 
@@ -65,11 +69,11 @@ def digest(texts: Iterable[str]) -> str:
     return hashlib.sha256("\n".join(sorted(texts)).encode()).hexdigest()
 
 
-def blob_of(sha256: str) -> str:
+def enclosure_blob(sha256: str) -> str:
     return f"enclosure/{sha256}.pdf"
 
 
-def threads(envelopes: Sequence[Envelope]) -> list[Thread]:
+def build_threads(envelopes: Sequence[Envelope]) -> list[Thread]:
     """The newest first."""
     every = sorted(map(_shown, envelopes), key=lambda one: one.at)
     settled = {name for one in every if one.kind == "conclusion" for name in one.rests_on}
@@ -92,7 +96,7 @@ def _statement(body: str) -> dict[str, Any]:
     return {"purpose": "dispatch", "body": body}
 
 
-def intact(envelope: Envelope) -> bool:
+def has_valid_signature(envelope: Envelope) -> bool:
     try:
         key = PublicKey.from_text(envelope.spki)
         return key.verify(_statement(envelope.body), envelope.signature)
@@ -102,4 +106,6 @@ def intact(envelope: Envelope) -> bool:
 
 def _shown(envelope: Envelope) -> DispatchShown:
     key_id = PublicKey.from_text(envelope.spki).key_id
-    return DispatchShown(**dict(read(envelope)), key_id=key_id, intact=intact(envelope))
+    return DispatchShown(
+        **dict(parse_dispatch(envelope)), key_id=key_id, intact=has_valid_signature(envelope)
+    )

@@ -19,16 +19,16 @@ from server.store import dispatches as store
 from server.store import peer_keys
 from server.store.database import Connection
 
-MOST_REPLIES = 20  # of one kind to one dispatch
+MAX_REPLIES = 20  # of one kind to one dispatch
 
 
-async def compare(call: Call) -> DispatchesThere:
+async def compare_dispatches(call: Call) -> DispatchesThere:
     """List the dispatches and replies we hold for the caller, if its digest differs.
 
     There is no queue cursor, so a cell restored from a backup gets everything again.
     """
     database, peer_id = call.services.database, call.principal.peer_id or ""
-    if await database.read(store.cells_told, peer_id) != call.body.cells:
+    if await database.read(store.reported_cells, peer_id) != call.body.cells:
         await database.write(store.put_cells, peer_id, call.body.cells)
     kinds = await database.read(store.kinds, peer_id)
     if envelopes.digest(kinds) == call.body.digest:
@@ -49,28 +49,30 @@ async def download(call: Call) -> Response:
     found = await call.services.database.read(store.find, id=name, **whose)
     if not found:
         raise NotFound
-    one = envelopes.read(found[0])
+    one = envelopes.parse_dispatch(found[0])
     if one.session_id and "peer_id" in call.path:  # an officer, at a part of that dossier
-        await accesses.record_sitting(replace(call, path={"session_id": one.session_id}), "looked")
+        await accesses.log_access_once(replace(call, path={"session_id": one.session_id}), "looked")
     if form == "json":
         return file_response(f"{name}.json", found[0].model_dump_json().encode())
     if form != "pdf" or not one.file:
         raise NotFound
     with suppress(BlobMissing):
-        data = await call.services.blobs.get(envelopes.blob_of(one.file))
+        data = await call.services.blobs.get(envelopes.enclosure_blob(one.file))
         if hashlib.sha256(data).hexdigest() == one.file:
             return file_response(f"{name}.pdf", data)
     raise Unavailable("dispatch_file_damaged")
 
 
-async def take_reply(call: Call) -> Done:
+async def receive_reply(call: Call) -> Done:
     """Only to something that we sent to that very cell."""
     peer_id, ours = call.principal.peer_id or "", call.services.keys.installation_id
 
     def write(conn: Connection) -> None:
         try:
-            one = envelopes.believed(call.body, peer_id, peer_keys.keys_of(conn, peer_id), ours)
-        except envelopes.Unbelievable:
+            one = envelopes.verify_dispatch(
+                call.body, peer_id, peer_keys.keys_of(conn, peer_id), ours
+            )
+        except envelopes.InvalidDispatch:
             raise BadInput("dispatch_unsigned") from None
         same = {"peer_id": peer_id, "cell_id": one.cell_id, "session_id": one.session_id}
         sent = store.find(conn, id=one.about, **same)
@@ -78,16 +80,16 @@ async def take_reply(call: Call) -> Done:
             one.kind not in REPLIES
             or one.file
             or not sent
-            or envelopes.read(sent[0]).kind in REPLIES
+            or envelopes.parse_dispatch(sent[0]).kind in REPLIES
         ):
             raise NotFound
-        require_room(conn, one.about, one.kind)
+        require_reply_quota(conn, one.about, one.kind)
         store.put(conn, peer_id, call.body, call.now)
 
     await call.services.database.write(write)
     return Done()
 
 
-def require_room(conn: Connection, about: str, kind: str) -> None:
-    if len(store.find(conn, about=about, kind=kind)) >= MOST_REPLIES:
-        raise Conflict("dispatch_answers", most=MOST_REPLIES)
+def require_reply_quota(conn: Connection, about: str, kind: str) -> None:
+    if len(store.find(conn, about=about, kind=kind)) >= MAX_REPLIES:
+        raise Conflict("dispatch_answers", most=MAX_REPLIES)

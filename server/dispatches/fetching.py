@@ -11,21 +11,23 @@ import structlog
 
 from server.core import CoreServices
 from server.dispatches import envelopes
-from server.dispatches.envelopes import REPLIES, Unbelievable
+from server.dispatches.envelopes import REPLIES, InvalidDispatch
 from server.dispatches.models import Dispatch, DispatchesHere, DispatchesThere, Envelope
 from server.http.model import Done
 from server.session.log.times import VIETNAM
 from server.store import accounts, peer_keys, people, submission
 from server.store import dispatches as store
 from server.store.database import Connection
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 
 PATH = "/api/peer/dispatches"
-AGAIN = timedelta(minutes=5)  # until one that failed is tried again; the others pass it meanwhile
+RETRY_DELAY = timedelta(
+    minutes=5
+)  # until one that failed is tried again; the others pass it meanwhile
 log = structlog.get_logger()
 
 
-class Courier:
+class DispatchSync:
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
         self._failed: dict[str, datetime] = {}
@@ -35,67 +37,73 @@ class Courier:
         read = self.services.database.read
         if (committee := await read(submission.committee)) is None:
             return
-        to = To(committee["id"], committee["url"])
+        to = PeerAddress(committee["id"], committee["url"])
         here = await read(store.kinds, to.installation)
         cells = {row["id"]: row["name"] for row in await read(people.cells)}
         try:
             told = DispatchesHere(cells=cells, digest=envelopes.digest(here))
             there = await self.client.post_model(to, PATH, told, DispatchesThere)
-        except (PeerAway, PeerRefused):  # also a version that sends none
+        except (PeerUnavailable, PeerRefused):  # also a version that sends none
             return
         if there.same:
             return
         await self._each(self._fetch, to, [one for one in there.sent if one not in here])
         here, taken = await read(store.kinds, to.installation), set(there.replies)
         ours = [one for one in here if here[one] in REPLIES and one not in taken]
-        await self._each(self._bring, to, ours)
+        await self._each(self._upload_reply, to, ours)
 
-    async def _each(self, do: Callable[[To, str], Awaitable[None]], to: To, ids: list[str]) -> None:
+    async def _each(
+        self, do: Callable[[PeerAddress, str], Awaitable[None]], to: PeerAddress, ids: list[str]
+    ) -> None:
         now = self.services.clock()
-        self._failed = {one: at for one, at in self._failed.items() if now - at < AGAIN}
+        self._failed = {one: at for one, at in self._failed.items() if now - at < RETRY_DELAY}
         for one in ids:
             try:
                 if one not in self._failed:
                     await do(to, one)
-            except (PeerAway, PeerRefused, Unbelievable) as error:
+            except (PeerUnavailable, PeerRefused, InvalidDispatch) as error:
                 log.warning("dispatch_not_passed", dispatch=one, reason=str(error))
                 self._failed[one] = self.services.clock()
 
-    async def _bring(self, to: To, name: str) -> None:
+    async def _upload_reply(self, to: PeerAddress, name: str) -> None:
         (envelope,) = await self.services.database.read(store.find, id=name)
         await self.client.post_model(to, "/api/peer/replies", envelope, Done)
 
-    async def _fetch(self, to: To, name: str) -> None:
+    async def _fetch(self, to: PeerAddress, name: str) -> None:
         services = self.services
         envelope = await self.client.get(to, f"{PATH}/{name}.json", Envelope)
         keys = await services.database.read(peer_keys.keys_of, to.installation)
-        one = envelopes.believed(envelope, to.installation, keys, services.keys.installation_id)
+        one = envelopes.verify_dispatch(
+            envelope, to.installation, keys, services.keys.installation_id
+        )
         if one.id != name or one.kind in REPLIES:
-            raise Unbelievable("another")
+            raise InvalidDispatch("another")
         if one.file:
             data = await self.client.fetch(to, f"{PATH}/{name}.pdf")
             if hashlib.sha256(data).hexdigest() != one.file:
-                raise Unbelievable("enclosure")
-            await services.blobs.put(envelopes.blob_of(one.file), data)
-        await services.database.write(self._keep, envelope, one)
+                raise InvalidDispatch("enclosure")
+            await services.blobs.put(envelopes.enclosure_blob(one.file), data)
+        await services.database.write(self._store_dispatch, envelope, one)
 
-    def _keep(self, conn: Connection, envelope: Envelope, one: Dispatch) -> None:
+    def _store_dispatch(self, conn: Connection, envelope: Envelope, one: Dispatch) -> None:
         """In one transaction, store a dispatch, sign its receipt, apply it and notify leaders."""
         now, keys = self.services.clock(), self.services.keys
         if (cell := people.cell_by_id(conn, one.cell_id)) is None:
-            raise Unbelievable("cell")
+            raise InvalidDispatch("cell")
         if not store.put(conn, one.sender, envelope, now):
             return
-        receipt = envelopes.reply(keys, now, envelope, kind="receipt", issuer=cell["name"], by="")
+        receipt = envelopes.sign_reply(
+            keys, now, envelope, kind="receipt", issuer=cell["name"], by=""
+        )
         store.put(conn, one.sender, receipt, now)
         if one.kind == "permit" and one.until:
             permit = one.model_dump(include={"id", "cell_id", "issuer", "number"})
             days = {"date": one.at.astimezone(VIETNAM).date(), "valid_until": one.until}
             people.create_authorisation(conn, {**permit, **days, "created_at": now})
         if one.kind != "visit":  # of which the chair is told in the session
-            self._tell(conn, one, now)
+            self._notify_leaders(conn, one, now)
 
-    def _tell(self, conn: Connection, one: Dispatch, now: datetime) -> None:
+    def _notify_leaders(self, conn: Connection, one: Dispatch, now: datetime) -> None:
         params = {"title": one.title, "link": f"/chi-bo/{one.cell_id}?phan=above"}
         notice = {"code": f"dispatch_{one.kind}", "params": params, "created_at": now}
         leaders, new_id = accounts.leaders_of(conn, one.cell_id), self.services.new_id

@@ -14,7 +14,7 @@ Reply = Literal["receipt", "answer"]
 Ident = Annotated[str, Field(max_length=40)]
 DispatchId = Annotated[str, Field(pattern=r"^[0-9a-f]{32}$")]
 Digest = Annotated[str, Field(pattern=r"^([0-9a-f]{64})?$")]
-MOST_TEXT = 4000
+MAX_DISPATCH_TEXT = 4000
 
 
 class Dispatch(Model):
@@ -103,7 +103,7 @@ class SendBody(Model):
     kind: ToCells
     cells: list[Addressee] = Field(min_length=1, max_length=5000)
     title: OneLine = Field(max_length=600)
-    text: Paragraphs = Field(default="", max_length=MOST_TEXT)
+    text: Paragraphs = Field(default="", max_length=MAX_DISPATCH_TEXT)
     number: OneLine = Field(default="", max_length=160)
     until: date | None = None
     file: Digest = ""
@@ -111,7 +111,7 @@ class SendBody(Model):
 
 class RemarkBody(Model):
     kind: OnDossier
-    text: Paragraphs = Field(max_length=MOST_TEXT)
+    text: Paragraphs = Field(max_length=MAX_DISPATCH_TEXT)
     moment: AwareDatetime | None = None
     petition: Ident = ""
     seen: list[str] = Field(
@@ -120,7 +120,7 @@ class RemarkBody(Model):
 
 
 class DispatchAnswerBody(Model):
-    text: Paragraphs = Field(max_length=MOST_TEXT)
+    text: Paragraphs = Field(max_length=MAX_DISPATCH_TEXT)
 
 
 class DeskTask(Model):

@@ -7,11 +7,11 @@ from typing import Any
 from starlette.requests import Request
 
 from server.blobs import BlobMissing
-from server.convening.documents import uploaded
-from server.convening.pdf import drawn
+from server.convening.documents import parse_upload
+from server.convening.pdf import render_attachment
 from server.dispatches import envelopes
 from server.dispatches import models as m
-from server.http.authorise import stepped_up
+from server.http.authorise import require_step_up
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, Forbidden, NotFound
 from server.http.model import Done
@@ -22,28 +22,28 @@ from server.store import accesses, need_to_know, submission
 from server.store import dispatches as store
 from server.store.database import Connection
 
-MOST_FILE = 10 * 1024 * 1024  # bytes: a cell's line has two minutes to fetch it
-AROUND = timedelta(days=1)  # a recording begins in the waiting room, and by another clock
+MAX_ENCLOSURE_BYTES = 10 * 1024 * 1024  # bytes: a cell's line has two minutes to fetch it
+MOMENT_MARGIN = timedelta(days=1)  # a recording begins in the waiting room, and by another clock
 
 
 async def list_tasks(call: Call) -> m.DeskTasks:
     def read(conn: Connection) -> m.DeskTasks:
-        sight = need_to_know.sight(conn, call.principal.account_id or "", call.actor.today)
-        return m.DeskTasks(tasks=[m.DeskTask(**row) for row in store.waiting(conn, sight)])
+        sight = need_to_know.access_scope(conn, call.principal.account_id or "", call.actor.today)
+        return m.DeskTasks(tasks=[m.DeskTask(**row) for row in store.awaiting_answer(conn, sight)])
 
     return await call.services.database.read(read)
 
 
-def followed(conn: Connection, call: Call) -> dict[Cell, str]:
+def followed_cells(conn: Connection, call: Call) -> dict[Cell, str]:
     """Return the cells the officer may send to. A grant allows reading, but not sending."""
-    sight = need_to_know.sight(conn, call.principal.account_id or "", call.actor.today)
+    sight = need_to_know.access_scope(conn, call.principal.account_id or "", call.actor.today)
     enrolled = {row["id"] for row in submission.peers(conn) if row["confirmed_at"]}
     cells = need_to_know.cells(conn)
     return {one: cells[one] for one in cells if one[0] in enrolled and sight.assigned_to(one)}
 
 
 async def list_cells(call: Call) -> m.Addressees:
-    found = await call.services.database.read(followed, call)
+    found = await call.services.database.read(followed_cells, call)
     cells = [m.Addressee(peer_id=one[0], cell_id=one[1], name=found[one]) for one in found]
     return m.Addressees(cells=sorted(cells, key=lambda one: title_order(one.name)))
 
@@ -51,31 +51,33 @@ async def list_cells(call: Call) -> m.Addressees:
 async def list_of_cell(call: Call) -> m.Threads:
     def read(conn: Connection) -> m.Threads:
         # What is about a session is read in its dossier, where each look is on record.
-        return m.Threads(threads=envelopes.threads(store.find(conn, **call.path, session_id="")))
+        return m.Threads(
+            threads=envelopes.build_threads(store.find(conn, **call.path, session_id=""))
+        )
 
     return await call.services.database.read(read)
 
 
 async def list_of_session(call: Call) -> m.Threads:
-    row = await dossiers.received(call)
+    row = await dossiers.access_dossier(call)
     return await call.services.database.read(_of_session, row["session_id"])
 
 
 def _of_session(conn: Connection, session_id: str) -> m.Threads:
-    threads = envelopes.threads(store.find(conn, session_id=session_id))
+    threads = envelopes.build_threads(store.find(conn, session_id=session_id))
     answered = {one.dispatch.about for one in threads}
     asked = store.petitions(conn, session_id)
     petitions = [m.OpenPetition(id=one, text=asked[one]) for one in asked if one not in answered]
     return m.Threads(threads=threads, petitions=petitions)
 
 
-async def take_enclosure(call: Call) -> m.Enclosure:
+async def upload_enclosure(call: Call) -> m.Enclosure:
     """A PDF, or photographs that become one, checked as a session's papers are."""
     assert isinstance(call.request, Request)
-    async with uploaded(call.request) as upload:
-        pdf, _ = await drawn([await file.read() for file in upload.files])
+    async with parse_upload(call.request) as upload:
+        pdf, _ = await render_attachment([await file.read() for file in upload.files])
     sha256 = hashlib.sha256(pdf).hexdigest()
-    await call.services.blobs.put(envelopes.blob_of(sha256), pdf)
+    await call.services.blobs.put(envelopes.enclosure_blob(sha256), pdf)
     return m.Enclosure(sha256=sha256)
 
 
@@ -87,11 +89,11 @@ async def send(call: Call) -> Done:
     said = body.model_dump(exclude={"cells"})
 
     def write(conn: Connection) -> None:
-        names = followed(conn, call)
+        names = followed_cells(conn, call)
         if cells - names.keys():
             raise Forbidden("dispatch_cell")
         for cell in sorted(cells):
-            if put(conn, call, cell, **said) and body.kind == "permit":
+            if queue_dispatch(conn, call, cell, **said) and body.kind == "permit":
                 call.actor.audit(conn, "permit.issue", f"{names[cell]}: {body.number}")
 
     await call.services.database.write(write)
@@ -104,30 +106,30 @@ async def _require_whole(call: Call, body: m.SendBody) -> None:
     if body.kind == "permit":
         if len(body.number) < 2 or body.until is None or body.until < call.actor.today:
             raise BadInput("dispatch_permit")
-        await stepped_up(call.services, call.principal, call.now)
+        await require_step_up(call.services, call.principal, call.now)
     if body.kind == "paper" and not body.file:
         raise BadInput("dispatch_file")
     if body.file:
         try:
-            await call.services.blobs.get(envelopes.blob_of(body.file))
+            await call.services.blobs.get(envelopes.enclosure_blob(body.file))
         except BlobMissing:
             raise BadInput("dispatch_file") from None
 
 
-async def remark(call: Call) -> m.Threads:
+async def send_remark(call: Call) -> m.Threads:
     """A finding, the answer to a petition, or the conclusion; each names the report it is about."""
     body: m.RemarkBody = call.body
-    row = await dossiers.received(call)
+    row = await dossiers.access_dossier(call)
     session_id = row["session_id"]
     if not body.text:
         raise BadInput("dispatch_empty")
     if body.kind == "conclusion":
-        await stepped_up(call.services, call.principal, call.now)
+        await require_step_up(call.services, call.principal, call.now)
 
     def write(conn: Connection) -> m.Threads:
         session = submission.followed_row(conn, row["peer_id"], session_id)
         assert session is not None
-        first, last = session["starts_at"] - AROUND, row["received_at"] + AROUND
+        first, last = session["starts_at"] - MOMENT_MARGIN, row["received_at"] + MOMENT_MARGIN
         if body.moment and not first <= body.moment <= last:
             raise BadInput("dispatch_moment")
         said = body.model_dump(include={"kind", "text", "moment"})
@@ -138,7 +140,7 @@ async def remark(call: Call) -> m.Threads:
             if (asked := store.petitions(conn, session_id).get(body.petition)) is None:
                 raise NotFound
             said |= {"about": body.petition, "title": asked}
-        put(conn, call, (row["peer_id"], session["cell_id"]), **said)
+        queue_dispatch(conn, call, (row["peer_id"], session["cell_id"]), **said)
         return _of_session(conn, session_id)
 
     return await call.services.database.write(write)
@@ -151,7 +153,7 @@ def _grounds(conn: Connection, session_id: str, seen: list[str]) -> dict[str, st
     were writing.
     """
     found = {
-        envelopes.read(one).id: envelopes.digest([one.body])
+        envelopes.parse_dispatch(one).id: envelopes.digest([one.body])
         for kind in ("finding", "answer")
         for one in store.find(conn, session_id=session_id, kind=kind)
     }
@@ -160,8 +162,10 @@ def _grounds(conn: Connection, session_id: str, seen: list[str]) -> dict[str, st
     return found
 
 
-def put(conn: Connection, call: Call, cell: Cell, **said: Any) -> bool:
+def queue_dispatch(conn: Connection, call: Call, cell: Cell, **said: Any) -> bool:
     """Signed in the caller's name, for the cell to fetch. False when it was sent before."""
     services, by = call.services, accesses.name_of(conn, call.principal.account_id or "")
     said |= {"receiver": cell[0], "cell_id": cell[1], "issuer": services.config.name, "by": by}
-    return store.put(conn, cell[0], envelopes.signed(services.keys, call.now, **said), call.now)
+    return store.put(
+        conn, cell[0], envelopes.sign_dispatch(services.keys, call.now, **said), call.now
+    )

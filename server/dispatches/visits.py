@@ -59,23 +59,23 @@ def _require_allowed(conn: Connection, call: Call) -> None:
         raise Forbidden("guests_not_allowed")
 
 
-async def announce(call: Call) -> VisitLink:
+async def announce_visit(call: Call) -> VisitLink:
     session_id = call.body.session_id
     key = call.services.keys.mac("guest", f"{call.principal.account_id} {session_id}".encode())
 
     def write(conn: Connection) -> VisitLink:
         _require_allowed(conn, call)
         cell = need_to_know.cell_of(conn, session_id)
-        if cell is None or cell not in sending.followed(conn, call):
+        if cell is None or cell not in sending.followed_cells(conn, call):
             raise Forbidden("dispatch_cell")
         session = submission.followed_row(conn, cell[0], session_id)
         peer = submission.peer_by_id(conn, cell[0])
         if not session or not peer or session["stage"] not in RUNNING:
             raise Conflict("visit_not_running")
-        if not store.cells_told(conn, cell[0]):
+        if not store.reported_cells(conn, cell[0]):
             raise Conflict("visit_older_version")
         said = {"session_id": session_id, "title": session["title"], "about": _guest(key)}
-        sending.put(conn, call, cell, kind="visit", **said)
+        sending.queue_dispatch(conn, call, cell, kind="visit", **said)
         return VisitLink(url=f"{peer['url']}/du-hop#{key}")
 
     return await call.services.database.write(write)
@@ -90,13 +90,15 @@ async def attend(call: Call) -> GuestScreen:
     found = await services.database.read(store.find, kind="visit", about=guest)
     if not found:
         return GuestScreen(stage="unknown")
-    visit = envelopes.read(found[0])
+    visit = envelopes.parse_dispatch(found[0])
     await services.database.read(_require_allowed, call)
 
     def decided(state: State, _: datetime) -> Events:
         if wish == "leave":
             return guests.leave(state, guest)
-        return guests.ask(state, e.GuestAsked(guest, visit.by, visit.issuer, visit.id))
+        return guests.request_admission(
+            state, e.GuestAsked(guest, visit.by, visit.issuer, visit.id)
+        )
 
     if wish != "look" or guest not in (await services.session.state(visit.session_id)).guests:
         await services.session.log.append(visit.session_id, e.SYSTEM, None, call.now, decided)

@@ -8,20 +8,20 @@ from starlette.requests import Request
 from starlette.responses import Response
 
 from server.blobs import BlobMissing
-from server.films.footage import file_of, footage_of
+from server.films.footage import film_file_name, load_footage
 from server.http.call import Call
 from server.http.errors import NotFound
 from server.http.model import Model
-from server.http.ranges import ranged_answer
-from server.portal.dossiers import received
-from server.portal.follows import purpose_of
+from server.http.ranges import range_response
+from server.portal.dossiers import access_dossier
+from server.portal.follows import stated_purpose
 from server.recordings import accesses
 from server.store import films as store
 from server.store.accesses import name_of
 from server.store.database import RowMapping
 from server.vault import derived, keys
 
-ENDINGS = {"video": "mp4", "audio": "m4a"}
+FILE_EXTENSIONS = {"video": "mp4", "audio": "m4a"}
 
 
 class Film(Model):
@@ -38,41 +38,43 @@ class Films(Model):
     films: list[Film]
 
 
-async def show(call: Call) -> Films:
+async def list_films(call: Call) -> Films:
     rows = await _rows(call)
-    return Films(films=[_film(rows[kind]) if kind in rows else Film(kind=kind) for kind in ENDINGS])
+    return Films(
+        films=[_film(rows[kind]) if kind in rows else Film(kind=kind) for kind in FILE_EXTENSIONS]
+    )
 
 
-async def ask(call: Call) -> Films:
+async def request_film(call: Call) -> Films:
     """Queue the film for rendering, or resume it from where it stopped."""
     session_id, kind, database = call.path["session_id"], call.path["kind"], call.services.database
     await _rows(call)
-    if kind not in ENDINGS:
+    if kind not in FILE_EXTENSIONS:
         raise NotFound
-    await footage_of(call.services, session_id)
-    await accesses.record_sitting(call, "filmed", **await _purpose(call))
+    await load_footage(call.services, session_id)
+    await accesses.log_access_once(call, "filmed", **await _purpose(call))
     by = await database.read(name_of, call.principal.account_id or "")
-    await database.write(store.ask, session_id, kind, by, call.now)
-    return await show(call)
+    await database.write(store.request_film, session_id, kind, by, call.now)
+    return await list_films(call)
 
 
-async def stop(call: Call) -> Films:
+async def stop_film(call: Call) -> Films:
     """What is made of it so far is kept."""
     if row := await _row(call, "making"):
         await call.services.database.write(store.change, row, {"state": "stopped"})
-    return await show(call)
+    return await list_films(call)
 
 
-async def read(call: Call) -> Response:
+async def read_film(call: Call) -> Response:
     """The film, in the ranges that a player asks for. The access record names it by its hash."""
     assert isinstance(call.request, Request)
     row = await _done(call)
     session_id, kind = row["session_id"], row["kind"]
-    await accesses.record_sitting(call, "film", about=_film(row).sha256, **await _purpose(call))
-    named = {"Content-Disposition": f'inline; filename="{session_id}.{ENDINGS[kind]}"'}
-    pieces = partial(derived.read, call.services, session_id, file_of(kind))
+    await accesses.log_access_once(call, "film", about=_film(row).sha256, **await _purpose(call))
+    named = {"Content-Disposition": f'inline; filename="{session_id}.{FILE_EXTENSIONS[kind]}"'}
+    pieces = partial(derived.read, call.services, session_id, film_file_name(kind))
     try:
-        return await ranged_answer(call.request, pieces, f"{kind}/mp4", named)
+        return await range_response(call.request, pieces, f"{kind}/mp4", named)
     except BlobMissing:
         gone = NotFound("film_damaged")
         lost = {**store.ANEW, "state": "stopped", "why": gone.message}
@@ -80,22 +82,22 @@ async def read(call: Call) -> Response:
         raise gone from None
 
 
-async def read_parentage(call: Call) -> Response:
+async def read_provenance(call: Call) -> Response:
     row = await _done(call)
-    name = f"{row['session_id']}.{ENDINGS[row['kind']]}.json"
+    name = f"{row['session_id']}.{FILE_EXTENSIONS[row['kind']]}.json"
     named = {"Content-Disposition": f'attachment; filename="{name}"'}
     return Response(row["parentage"], headers=named, media_type="application/json")
 
 
 async def _purpose(call: Call) -> dict[str, str]:
-    return {} if keys.is_cell(call.services) else {"purpose": await purpose_of(call)}
+    return {} if keys.is_cell(call.services) else {"purpose": await stated_purpose(call)}
 
 
 async def _rows(call: Call) -> dict[str, RowMapping]:
     """An officer's look at them is on record."""
     if not keys.is_cell(call.services):
-        await received(call)
-    return await call.services.database.read(store.of_session, call.path["session_id"])
+        await access_dossier(call)
+    return await call.services.database.read(store.films_by_kind, call.path["session_id"])
 
 
 async def _row(call: Call, state: str) -> RowMapping | None:
@@ -104,7 +106,7 @@ async def _row(call: Call, state: str) -> RowMapping | None:
 
 
 async def _done(call: Call) -> RowMapping:
-    await keys.require_kept(call.services, call.path["session_id"])
+    await keys.require_not_destroyed(call.services, call.path["session_id"])
     row = await _row(call, "done")
     if row is None:
         raise NotFound("film_not_made")

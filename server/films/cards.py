@@ -13,7 +13,7 @@ FONTS = Path(__file__).parent.parent / "reports" / "fonts"
 WIDTH, HEIGHT, BAND = 640, 360, 56  # of a camera's picture, and the words above it
 
 
-def draw(shot: Shot, warning: str, scale: int, target: Path) -> None:
+def draw_title_card(shot: Shot, warning: str, scale: int, target: Path) -> None:
     """Draw the card for a shot. A `warning` replaces the line that names the vote or item."""
     card = Image.new("RGB", (WIDTH * scale, (BAND + HEIGHT) * scale), "black")
     pen = ImageDraw.Draw(card)

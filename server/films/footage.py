@@ -6,27 +6,27 @@ from datetime import timedelta
 from typing import Any
 
 from recording import manifest
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.core import CoreServices
-from server.films.script import Script
+from server.films.script import EditList
 from server.http.errors import Conflict, NotFound, Unavailable
-from server.portal.opened import opened
+from server.portal.opened import load_recording_index
 from server.recordings.timeline import recording_of, segment_name
 from server.session.log.fold import fold
 from server.session.log.state import State
 from server.store import events, handed_files, submission
-from server.vault.reading import Reader, open_recording
+from server.vault.reading import RecordingReader, open_recording
 
-MOST_HOURS = 24
-LAST_FILES = timedelta(minutes=10)  # a recorder that has not finished by then never may
+MAX_HOURS = 24
+RECORDER_GRACE_PERIOD = timedelta(minutes=10)  # a recorder that has not finished by then never may
 _LOST = ("recording_damaged", "recording_altered", "recording_file_altered")
 
 
 @dataclass(slots=True)
 class Footage:
-    script: Script
+    script: EditList
     state: State
-    reader: Reader
+    reader: RecordingReader
     within_reach: dict[str, tuple[str, int]]  # track and number, by the name in the script
     at_the_cell: set[str]  # of those, what was not handed over to this committee
 
@@ -46,7 +46,7 @@ class Footage:
         for name in names:
             try:
                 if name in self.within_reach:
-                    found[name] = await self.reader.clear(*self.within_reach[name])
+                    found[name] = await self.reader.read_plaintext(*self.within_reach[name])
             except (NotFound, Conflict, Unavailable) as refusal:
                 if refusal.code == "recording_file_elsewhere":  # the cell is waited for once
                     for other in self.at_the_cell:
@@ -56,29 +56,32 @@ class Footage:
         return found
 
 
-async def footage_of(services: CoreServices, session_id: str) -> Footage:
+async def load_footage(services: CoreServices, session_id: str) -> Footage:
     """Raises NotFound, Conflict or Unavailable."""
     reader, read = await open_recording(services, session_id), services.database.read
     row = await read(submission.received, session_id)
     state: State | None
-    if row and (ours := await opened(services, row)):
-        handed = await read(handed_files.rows, row["peer_id"], session_id)
+    if row and (ours := await load_recording_index(services, row)):
+        handed = await read(handed_files.list_files, row["peer_id"], session_id)
         kept = {one["name"] for one in handed if one["kept_at"]}
         state, elsewhere = ours.state, {ours.files[name] for name in ours.files.keys() - kept}
     else:
         entries = await read(events.entries_after, session_id, 0)
-        state, elsewhere = await aside(fold, session_id, (one.logged() for one in entries)), set()
+        state, elsewhere = (
+            await in_thread_pool(fold, session_id, (one.logged() for one in entries)),
+            set(),
+        )
     if state is None or state.ended_at is None or not reader.records:
         raise Conflict("film_too_early")
-    if not reader.timeline.ended and services.clock() - state.ended_at < LAST_FILES:
+    if not reader.timeline.ended and services.clock() - state.ended_at < RECORDER_GRACE_PERIOD:
         raise Conflict("film_too_early")
-    script = Script(await aside(recording_of, state, reader.timeline, ""))
-    if script.length > MOST_HOURS * 3_600_000:
-        raise Conflict("film_too_long", hours=MOST_HOURS)
+    script = EditList(await in_thread_pool(recording_of, state, reader.timeline, ""))
+    if script.length > MAX_HOURS * 3_600_000:
+        raise Conflict("film_too_long", hours=MAX_HOURS)
     names = {segment_name(*key): key for key in reader.records}
     return Footage(script, state, reader, names, elsewhere)
 
 
-def file_of(kind: str, part: int | None = None) -> str:
+def film_file_name(kind: str, part: int | None = None) -> str:
     """The name under which the film, or a part of it, is kept."""
     return f"film-{kind}.mp4" if part is None else f"film-{kind}-{part}.mkv"

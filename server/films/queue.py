@@ -7,26 +7,26 @@ from server.core import CoreServices
 from server.store import films as store
 from server.store.database import RowMapping
 
-LOOK = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped the film
+POLL_INTERVAL = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped the film
 FOLDER = "film-work"  # the one place where a sealed recording is in the clear, while ffmpeg works
 
 
-async def make_next(services: CoreServices) -> None:
+async def render_next_film(services: CoreServices) -> None:
     """Render the first queued film until it is done or stopped.
 
     Files left by a killed worker are deleted first.
     """
     folder = services.config.data_dir / FOLDER
     await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
-    row = await services.database.read(store.first_in_line)
+    row = await services.database.read(store.next_queued)
     if row is None:
         return
-    from server.films.making import Making  # which a worker need not wait for as it starts
+    from server.films.making import FilmRenderJob  # which a worker need not wait for as it starts
 
-    work = asyncio.create_task(Making(services, row, folder).run())
+    work = asyncio.create_task(FilmRenderJob(services, row, folder).run())
     try:
         while not work.done() and await _wanted(services, row):
-            await asyncio.wait([work], timeout=LOOK)
+            await asyncio.wait([work], timeout=POLL_INTERVAL)
     finally:
         work.cancel()
         await asyncio.gather(work, return_exceptions=True)
@@ -34,5 +34,5 @@ async def make_next(services: CoreServices) -> None:
 
 
 async def _wanted(services: CoreServices, row: RowMapping) -> bool:
-    now = (await services.database.read(store.of_session, row["session_id"])).get(row["kind"])
+    now = (await services.database.read(store.films_by_kind, row["session_id"])).get(row["kind"])
     return now is not None and now["state"] != "stopped" and now["asked_at"] == row["asked_at"]

@@ -15,13 +15,13 @@ import ffmpeg
 import structlog
 
 from server.films import cards
-from server.films.script import FRAME_MS, PART_MS, Clip, Part, Script, Shot
+from server.films.script import FRAME_MS, PART_MS, Clip, EditList, Part, Shot
 from server.http.errors import Conflict, Unavailable
-from server.priority import stand_back
+from server.priority import lower_priority
 from server.texts import say
 
 FPS, RATE = 1000 // FRAME_MS, 24_000
-PATIENCE = 3600  # seconds for one run, which gets little time on a busy machine
+FFMPEG_TIMEOUT = 3600  # seconds for one run, which gets little time on a busy machine
 # At the committee the files are another server's: ffmpeg is not left to guess what they are.
 _WEBM = {"f": "matroska", "protocol_whitelist": "file", "threads": 1}
 _READ_AS = {
@@ -32,7 +32,7 @@ _H264 = {"vcodec": "libx264", "preset": "veryfast", "crf": 27, "bf": 0, "g": 5 *
 log = structlog.get_logger()
 
 
-async def part(
+async def render_part(
     planned: Part, files: Mapping[str, bytes], scale: int, folder: Path
 ) -> tuple[bytes, set[str]]:
     """The part as Matroska, and which of `files` are in it: all that can be decoded.
@@ -52,7 +52,7 @@ async def part(
     return await asyncio.to_thread((folder / "part.mkv").read_bytes), set(files)
 
 
-async def join(script: Script, pictures: bool, folder: Path) -> Path:
+async def join_parts(script: EditList, pictures: bool, folder: Path) -> Path:
     """The film, of the parts `0.mkv`, `1.mkv`, … in the folder. Raises Conflict or Unavailable."""
     listed = "".join(f"file {n}.mkv\nduration {PART_MS}ms\n" for n in range(script.parts))
     votes = script.subtitles() if pictures else ""
@@ -87,7 +87,7 @@ def _graph(planned: Part, files: Mapping[str, bytes], scale: int, folder: Path) 
     for n, shot in enumerate(planned.shots):
         if shot.picture and shot.picture.file not in files:
             shot = replace(shot, picture=None, instead=say("film.unseen"))
-        cards.draw(shot, warning, scale, folder / f"{n}.png")
+        cards.draw_title_card(shot, warning, scale, folder / f"{n}.png")
         card = ffmpeg.input(f"{n}.png", framerate=FPS, threads=1).filter("format", "yuv420p")
         shown = card.filter("loop", loop=-1, size=1).setpts("N")
         if shot.picture:
@@ -145,10 +145,13 @@ async def _run(graph: Any, folder: Path) -> None:
         raise Unavailable("film_no_ffmpeg")
     program = ["ffmpeg", "-nostdin", "-y", "-v", "error", "-filter_complex_threads", "1"]
     process = await asyncio.create_subprocess_exec(
-        *graph.compile(program), cwd=folder, stderr=asyncio.subprocess.PIPE, preexec_fn=stand_back
+        *graph.compile(program),
+        cwd=folder,
+        stderr=asyncio.subprocess.PIPE,
+        preexec_fn=lower_priority,
     )
     try:
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(FFMPEG_TIMEOUT):
             _, said = await process.communicate()
     except TimeoutError:
         raise Unavailable("film_failed") from None

@@ -17,8 +17,8 @@ from server.texts import say
 
 FRAME_MS = 50
 PART_MS = 30_000  # made and kept at once: no more is lost when the work is broken off
-WORD_MS = 2000  # whoever is heard for less, without the floor, is not cut to
-SEAM_MS = 500  # between two files of a camera, its last picture stands
+MIN_SPEECH_MS = 2000  # whoever is heard for less, without the floor, is not cut to
+SEGMENT_GAP_MS = 500  # between two files of a camera, its last picture stands
 RESULT_MS = 8000  # for which the result of a vote is read
 
 
@@ -50,7 +50,7 @@ class Part:
     voices: tuple[Clip, ...]
 
 
-class Script:
+class EditList:
     """Chooses the shots: a shared screen, else whoever has the floor, else the last speaker.
 
     All audio tracks are mixed.
@@ -64,8 +64,10 @@ class Script:
         self.screens = [track for track in pictures if track.source != "camera"]
         self._cameras = [track for track in pictures if track.source == "camera"]
         self._floors, self._items = self._marks("floor"), self._marks("item")
-        self._speeches = [m for m in self._marks("speech") if self._end(m) - m.at_ms >= WORD_MS]
-        self._votes = list(self._told_votes())
+        self._speeches = [
+            m for m in self._marks("speech") if self._end(m) - m.at_ms >= MIN_SPEECH_MS
+        ]
+        self._votes = list(self._vote_cues())
 
     def part(self, number: int) -> Part:
         start = number * PART_MS
@@ -104,7 +106,7 @@ class Script:
         cues = [f"{_stamp(a)} --> {_stamp(b)}\n{_cue(text)}\n" for a, b, text in self._votes]
         return "\n".join(["WEBVTT\n", *cues]) if cues else ""
 
-    def _told_votes(self) -> Iterator[tuple[int, int, str]]:
+    def _vote_cues(self) -> Iterator[tuple[int, int, str]]:
         votes = self._marks("vote")
         limits = [*(vote.at_ms for vote in votes[1:]), self.length]
         for vote, limit in zip(votes, limits, strict=False):
@@ -124,7 +126,7 @@ class Script:
             yield from (gap.from_ms, gap.to_ms)
         for track in (*self.screens, *self._cameras):
             for one in track.segments:
-                yield from (one.start_ms, one.start_ms + one.duration_ms + SEAM_MS)
+                yield from (one.start_ms, one.start_ms + one.duration_ms + SEGMENT_GAP_MS)
         yield start + -(round(self.recording.started_at.timestamp() * 1000) + start) % 60_000
 
     def _shot(self, at: int, end: int) -> Shot:
@@ -174,7 +176,7 @@ def _first(tracks: list[TrackListed], at: int) -> Clip | None:
     for track in tracks:
         if begun := bisect_right(track.segments, at, key=lambda one: one.start_ms):
             last = track.segments[begun - 1]
-            if at < last.start_ms + last.duration_ms + SEAM_MS:
+            if at < last.start_ms + last.duration_ms + SEGMENT_GAP_MS:
                 return _clip(track, last)
     return None
 

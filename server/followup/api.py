@@ -8,8 +8,8 @@ from collections import defaultdict
 from datetime import datetime, timedelta
 
 from server.followup import models as m
-from server.followup.calendar import MONTHS_BACK, Sitting, duties, next_congress
-from server.followup.open_work import open_tasks, petitions
+from server.followup.calendar import MONTHS_BACK, CalendarSession, calendar_duties, next_congress
+from server.followup.open_work import list_petitions, open_tasks
 from server.followup.roll import Roll
 from server.http.call import Call
 from server.recordings import accesses
@@ -26,13 +26,13 @@ async def show_calendar(call: Call) -> m.CellCalendar:
     cell_id = call.path["cell_id"]
 
     def read(conn: Connection) -> m.CellCalendar:
-        sittings = [_sitting(row) for row in store.own_sittings(conn, cell_id, _since(call))]
+        sittings = [_sitting(row) for row in store.own_sessions(conn, cell_id, _since(call))]
         rules = rules_on(conn, call.actor.today)
         congress = next_congress(sittings, rules, call.actor.today)
         return m.CellCalendar(
-            duties=[*duties(sittings, rules, call.now), *congress],
+            duties=[*calendar_duties(sittings, rules, call.now), *congress],
             tasks=[task.line for task in open_tasks(conn, cell_id)],
-            petitions=[one for _, one in reversed(petitions(conn, cell_id))],
+            petitions=[one for _, one in reversed(list_petitions(conn, cell_id))],
         )
 
     return await call.services.database.read(read)
@@ -43,23 +43,25 @@ async def list_calendars(call: Call) -> m.Calendars:
 
     def read(conn: Connection) -> list[m.CellDuties]:
         today = call.actor.today
-        sight = need_to_know.sight(conn, call.principal.account_id or "", today)
-        rules, held = rules_on(conn, today), defaultdict[Cell, list[Sitting]](list)
-        for row in store.followed_sittings(conn, sight, _since(call)):
+        sight = need_to_know.access_scope(conn, call.principal.account_id or "", today)
+        rules, held = rules_on(conn, today), defaultdict[Cell, list[CalendarSession]](list)
+        for row in store.followed_sessions(conn, sight, _since(call)):
             held[row["peer_id"], row["cell_id"]].append(_sitting(row))
         return [
             m.CellDuties(
                 peer_id=cell[0],
                 cell_id=cell[1],
                 name=name,
-                duties=duties(held[cell], rules, call.now),
+                duties=calendar_duties(held[cell], rules, call.now),
             )
             for cell, name in need_to_know.cells(conn).items()
-            if sight.whole(cell)
+            if sight.covers_cell(cell)
         ]
 
     cells = await call.services.database.read(read)
-    await accesses.record_across(call, "tabled", say("course.calendar"))  # it names absentees
+    await accesses.log_cross_session_access(
+        call, "tabled", say("course.calendar")
+    )  # it names absentees
     cells.sort(key=lambda one: (-sum(duty.urgency == "missed" for duty in one.duties), one.name))
     return m.Calendars(cells=cells)
 
@@ -78,8 +80,10 @@ def _since(call: Call) -> datetime:
     return call.now - timedelta(days=2 * 31 * MONTHS_BACK)
 
 
-def _sitting(row: Line) -> Sitting:
+def _sitting(row: Line) -> CalendarSession:
     kept = (row["figures"] or {}).get("roll")
     roll = Roll.model_validate(kept) if kept else None
     kind = roll.kind if roll else row.get("kind", "")
-    return Sitting(row["title"], kind, row["starts_at"], row["stage"], row["received"], roll)
+    return CalendarSession(
+        row["title"], kind, row["starts_at"], row["stage"], row["received"], roll
+    )

@@ -23,7 +23,7 @@ SATURDAY = 5
 
 
 @dataclass(frozen=True, slots=True)
-class Sitting:
+class CalendarSession:
     """A session that was convened."""
 
     title: str
@@ -38,7 +38,9 @@ class Sitting:
         return self.starts_at.astimezone(VIETNAM).date()
 
 
-def duties(sittings: Sequence[Sitting], rules: RuleSet, now: datetime) -> list[Duty]:
+def calendar_duties(
+    sittings: Sequence[CalendarSession], rules: RuleSet, now: datetime
+) -> list[Duty]:
     today = now.astimezone(VIETNAM).date()
     ordered = sorted(sittings, key=lambda one: one.starts_at)
     closed = [one for one in ordered if one.stage == "closed"]
@@ -53,7 +55,9 @@ def duties(sittings: Sequence[Sitting], rules: RuleSet, now: datetime) -> list[D
     ]
 
 
-def next_congress(sittings: Sequence[Sitting], rules: RuleSet, today: date) -> Iterator[Duty]:
+def next_congress(
+    sittings: Sequence[CalendarSession], rules: RuleSet, today: date
+) -> Iterator[Duty]:
     """Reckoned from the last one that was held here, however long ago."""
     held = [one.day for one in sittings if (one.kind, one.stage) == ("congress", "closed")]
     if not held:
@@ -78,7 +82,9 @@ def _duty(topic: Topic, urgency: Urgency, key: str, **params: object) -> Duty:
     return Duty(topic=topic, urgency=urgency, sentence=say(f"course.duty.{key}", **params))
 
 
-def _monthly(held: Sequence[Sitting], months: range, rules: RuleSet, today: date) -> Iterator[Duty]:
+def _monthly(
+    held: Sequence[CalendarSession], months: range, rules: RuleSet, today: date
+) -> Iterator[Duty]:
     """Next month and this one; of those before, only the exceptions."""
     usual, last = rules.number("session.regular_day"), rules.number("session.last_regular_day")
     for month in (months.stop, *reversed(months)):
@@ -103,7 +109,7 @@ def _monthly(held: Sequence[Sitting], months: range, rules: RuleSet, today: date
             yield _duty("month", "due", "day_off" if due.weekday() >= SATURDAY else "ahead", **told)
 
 
-def _themes(closed: Sequence[Sitting], months: range, rules: RuleSet) -> Iterator[Duty]:
+def _themes(closed: Sequence[CalendarSession], months: range, rules: RuleSet) -> Iterator[Duty]:
     least, this = rules.number("session.thematic_per_quarter"), months[-1] // 3
     held = Counter(_month(one.day) // 3 for one in closed if one.kind in THEMATIC)
     whole = {month // 3 for month in months if month % 3 == 0}
@@ -117,7 +123,7 @@ def _themes(closed: Sequence[Sitting], months: range, rules: RuleSet) -> Iterato
             yield _duty("theme", "met", "theme", **told, least=least)
 
 
-def _absences(closed: Sequence[Sitting], rules: RuleSet, today: date) -> Iterator[Duty]:
+def _absences(closed: Sequence[CalendarSession], rules: RuleSet, today: date) -> Iterator[Duty]:
     running: dict[str, int] = {}
     names: dict[str, str] = {}
     missed, attended = defaultdict[str, set[int]](set), defaultdict[str, set[int]](set)
@@ -144,7 +150,7 @@ def _absences(closed: Sequence[Sitting], rules: RuleSet, today: date) -> Iterato
             yield _duty("absence", "due", "running", name=name, n=running[who])
 
 
-def _reports(sittings: Sequence[Sitting], rules: RuleSet, now: datetime) -> Iterator[Duty]:
+def _reports(sittings: Sequence[CalendarSession], rules: RuleSet, now: datetime) -> Iterator[Duty]:
     for one in sittings:
         if one.stage != "closed" and one.roll is None:
             continue

@@ -30,8 +30,8 @@ def _day(row: Line) -> str:
 
 def open_tasks(conn: Connection, cell_id: str) -> list[OpenTask]:
     """The one due first stands first."""
-    rows = store.lines(conn, cell_id, ("task-given", "task-withdrawn", "task-reviewed"))
-    people = store.summoned(conn, cell_id) if rows else {}
+    rows = store.log_entries(conn, cell_id, ("task-given", "task-withdrawn", "task-reviewed"))
+    people = store.summoned_members(conn, cell_id) if rows else {}
     tasks: dict[str, OpenTask] = {}
     reviews: dict[tuple[str, str], e.TaskReviewed] = {}  # each session's last word on a task
     for row in rows:
@@ -75,11 +75,11 @@ def tasks_for(conn: Connection, session: Line, members: Collection[str]) -> tupl
     )
 
 
-def petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionListed]]:
+def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionListed]]:
     """Each with the kind of its session, the oldest first."""
     answers = answers_to_petitions(conn, cell_id)
     found: dict[tuple[str, str], tuple[str, PetitionListed]] = {}
-    for row in store.lines(conn, cell_id, ("petition-made", "petition-withdrawn")):
+    for row in store.log_entries(conn, cell_id, ("petition-made", "petition-withdrawn")):
         session, event = row["session_id"], event_of(row)
         if isinstance(event, e.PetitionWithdrawn):
             found.pop((session, event.petition), None)
@@ -101,10 +101,10 @@ def answers_for(conn: Connection, session: Line) -> tuple[e.AnswerLine, ...]:
         return ()
     answers = [
         e.AnswerLine(id=one.id, text=one.text, answer=one.answer)
-        for made_in, one in petitions(conn, cell_id)
+        for made_in, one in list_petitions(conn, cell_id)
         if one.answer and (made_in == "committee") == (kind == "committee")
     ]
-    rows = store.lines(conn, cell_id, ("convened",)) if answers else ()
+    rows = store.log_entries(conn, cell_id, ("convened",)) if answers else ()
     held = (event_of(row) for row in rows if row["stage"] == "closed")
     read = {line for first in held if isinstance(first, e.Convened) for line in first.answers}
     return tuple(line for line in answers if line not in read)

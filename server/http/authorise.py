@@ -16,7 +16,7 @@ from server.config import Config
 from server.core import CoreServices
 from server.http.errors import Forbidden, NotFound, NotSignedIn
 from server.http.routing import Route, Who
-from server.identity.lasting import step_up_lasts, watching_lasts
+from server.identity.lasting import playback_lifetime, step_up_lifetime
 from server.keys import Keyring, token_hash
 from server.session.log.times import VIETNAM
 from server.store import access, need_to_know, sign_ins
@@ -45,10 +45,10 @@ def cookie(request: HTTPConnection, name: str) -> str:
 
 def worker_key(keys: Keyring) -> str:
     """The bearer key of the worker, which shares the installation's key files."""
-    return keys.of_worker
+    return keys.worker_token
 
 
-async def principal_of(services: CoreServices, request: HTTPConnection, now: datetime) -> Principal:
+async def authenticate(services: CoreServices, request: HTTPConnection, now: datetime) -> Principal:
     """Whoever the request's cookie or bearer key shows; peers are recognised by their signature."""
     config = services.config
     scheme, _, bearer = request.headers.get("authorization", "").partition(" ")
@@ -62,7 +62,7 @@ async def principal_of(services: CoreServices, request: HTTPConnection, now: dat
     token = cookie(request, cookie_name(config))
     if not token or len(token) > 100:
         return ANONYMOUS
-    principal, last_seen = await services.database.read_in_turn(_account, token_hash(token), now)
+    principal, last_seen = await services.database.read_queued(_account, token_hash(token), now)
     if principal.sign_in_id and principal.complete and now - last_seen > SEEN_EVERY:
         await services.database.write(sign_ins.touch, principal.sign_in_id, now)
     return principal
@@ -186,7 +186,7 @@ async def secretary_of_member(
     s: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
     principal = await leader_of_member(s, path, principal, now)
-    if not await s.database.read(access.keeps_account, path["member_id"]):
+    if not await s.database.read(access.cell_manages_account, path["member_id"]):
         raise Forbidden("account_elsewhere")
     return principal
 
@@ -224,8 +224,8 @@ async def officer(s: CoreServices, path: Path, principal: Principal, now: dateti
 async def follower(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
     principal = await officer(s, path, principal, now)
     today = now.astimezone(VIETNAM).date()
-    sight = await s.database.read(need_to_know.sight, principal.account_id or "", today)
-    _let(sight.whole((path["peer_id"], path["cell_id"])), "dossier_of_others")
+    sight = await s.database.read(need_to_know.access_scope, principal.account_id or "", today)
+    _let(sight.covers_cell((path["peer_id"], path["cell_id"])), "dossier_of_others")
     return principal
 
 
@@ -262,9 +262,9 @@ async def administrator(
     return principal
 
 
-async def stepped_up(s: CoreServices, principal: Principal, now: datetime) -> Principal:
+async def require_step_up(s: CoreServices, principal: Principal, now: datetime) -> Principal:
     """Returns the principal. Raises Forbidden unless the second factor is recent."""
-    return _proven(principal, now, await s.database.read(step_up_lasts, now))
+    return _proven(principal, now, await s.database.read(step_up_lifetime, now))
 
 
 def _and_proven(check: Check, lasts: Callable[[Connection, datetime], timedelta]) -> Check:
@@ -327,10 +327,10 @@ async def _in_cell(s: CoreServices, cell_id: str, principal: Principal) -> Princ
 
 async def _standing(
     s: CoreServices, path: Path, principal: Principal, now: datetime
-) -> tuple[Principal, access.Standing]:
+) -> tuple[Principal, access.SessionRelation]:
     principal = await signed_in(s, path, principal, now)
     assert principal.account_id is not None
-    found = await s.database.read(access.standing, path["session_id"], principal.account_id)
+    found = await s.database.read(access.session_relation, path["session_id"], principal.account_id)
     if found is None:
         raise NotFound
     return principal, found
@@ -340,26 +340,26 @@ CHECKS: dict[Who, Check] = {
     Who.ANYONE: anyone,
     Who.PASSWORD_GIVEN: password_given,
     Who.SIGNED_IN: signed_in,
-    Who.WATCHING: _and_proven(signed_in, watching_lasts),
+    Who.WATCHING: _and_proven(signed_in, playback_lifetime),
     Who.CELL_MEMBER: cell_member,
     Who.CELL_LEADER: cell_leader,
     Who.CELL_KEEPER: cell_keeper,
     Who.PARTICIPANT: participant,
-    Who.PARTICIPANT_STEPPED_UP: _and_proven(participant, step_up_lasts),
+    Who.PARTICIPANT_STEPPED_UP: _and_proven(participant, step_up_lifetime),
     Who.SESSION_LEADER: session_leader,
-    Who.SESSION_LEADER_STEPPED_UP: _and_proven(session_leader, step_up_lasts),
-    Who.SESSION_LEADER_WATCHING: _and_proven(session_leader, watching_lasts),
+    Who.SESSION_LEADER_STEPPED_UP: _and_proven(session_leader, step_up_lifetime),
+    Who.SESSION_LEADER_WATCHING: _and_proven(session_leader, playback_lifetime),
     Who.SECRETARY_OF_MEMBER: secretary_of_member,
     Who.KEEPER_OF_MEMBER: keeper_of_member,
     Who.INVITER_OF_MEMBER: inviter_of_member,
     Who.OFFICER: officer,
     Who.FOLLOWER: follower,
     Who.READER: reader,
-    Who.READER_STEPPED_UP: _and_proven(reader, step_up_lasts),
-    Who.READER_WATCHING: _and_proven(reader, watching_lasts),
-    Who.GRANTER_STEPPED_UP: _and_proven(granter, step_up_lasts),
+    Who.READER_STEPPED_UP: _and_proven(reader, step_up_lifetime),
+    Who.READER_WATCHING: _and_proven(reader, playback_lifetime),
+    Who.GRANTER_STEPPED_UP: _and_proven(granter, step_up_lifetime),
     Who.ADMINISTRATOR: administrator,
-    Who.ADMINISTRATOR_STEPPED_UP: _and_proven(administrator, step_up_lasts),
+    Who.ADMINISTRATOR_STEPPED_UP: _and_proven(administrator, step_up_lifetime),
     Who.RECORDER: recorder,
     Who.WORKER: worker,
     Who.PEER: peer,

@@ -18,27 +18,27 @@ from starlette.routing import Route as HttpRoute
 from starlette.types import Message, Receive, Scope, Send
 from starlette.websockets import WebSocket
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.caller import Principal
-from server.http.authorise import authorise, principal_of
+from server.http.authorise import authenticate, authorise
 from server.http.call import Call
 from server.http.errors import BadInput, Refused, TooLarge, TooSlow
 from server.http.model import Model
 from server.http.origin import SAFE, check_origin
-from server.http.peers import peer_of, require_body
+from server.http.peers import authenticate_peer, require_signed_body
 from server.http.problems import problem_response
-from server.http.rates import STRANGER
+from server.http.rates import ANONYMOUS_RATE
 from server.http.routing import Route, Who
-from server.http.sources import source_of
+from server.http.sources import client_address
 from server.services import Services
 from server.texts import UnknownText, say
 from signaling.shared.metrics_auth import may_scrape
 
 LARGE = 1024 * 1024  # bytes; of bodies that may be larger a sender has few on the way
-BODY_BEGINS = 30.0  # seconds that any body may take; a long one then has more by its size
-SLOWEST = 1024  # bytes a second: a fishing boat's line gives more
-PACK_ASIDE_FROM = 256 * 1024  # bytes, some five milliseconds of work
-PACK_FROM = 1400  # bytes: about one packet; below this gzip saves nothing
+BODY_GRACE_SECONDS = 30.0  # seconds that any body may take; a long one then has more by its size
+MIN_BODY_RATE = 1024  # bytes a second: a fishing boat's line gives more
+COMPRESS_IN_THREAD_FROM = 256 * 1024  # bytes, some five milliseconds of work
+COMPRESS_FROM = 1400  # bytes: about one packet; below this gzip saves nothing
 
 
 def build_routes(routes: Iterable[Route], services: Services) -> list[BaseRoute]:
@@ -60,7 +60,7 @@ class HttpEndpoint:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         scope["chibo.route"] = self.route.path
-        request = Request(scope, limited(receive, self.route.max_body))
+        request = Request(scope, limit_body(receive, self.route.max_body))
         try:
             response = await self.answer(request)
         except ClientDisconnect:
@@ -81,25 +81,27 @@ class HttpEndpoint:
         if principal.sign_in_id:
             services.rates.require(principal.sign_in_id, route.rate)
         elif route.who is Who.ANYONE and route.method not in SAFE:
-            services.rates.require(source_of(request), STRANGER)
+            services.rates.require(client_address(request), ANONYMOUS_RATE)
         who = principal.sign_in_id or principal.peer_id
         with ExitStack() as held:
             if who and route.max_body > LARGE:
-                held.enter_context(services.rates.large(who))
+                held.enter_context(services.rates.large_body_slot(who))
             path = {name: str(value) for name, value in request.path_params.items()}
             principal = await authorise(services, route, path, principal, now)
             if route.who is Who.PEER:
-                await require_body(request)
-            body = validated(route.body, await request.body()) if route.body else None
+                await require_signed_body(request)
+            body = validate_body(route.body, await request.body()) if route.body else None
             found = await route.handler(Call(services, route, principal, path, body, now, request))
             return found if isinstance(found, Response) else await model_response(found, request)
 
     async def caller(self, request: Request, now: datetime) -> Principal:
         if self.route.who is Who.PEER:
-            return await peer_of(self.services, self.services.rates, request, self.route.rate, now)
+            return await authenticate_peer(
+                self.services, self.services.rates, request, self.route.rate, now
+            )
         if self.route.who is Who.METRICS:
-            return scraper(self.services, request)
-        return await principal_of(self.services, request, now)
+            return authenticate_scraper(self.services, request)
+        return await authenticate(self.services, request, now)
 
 
 class SocketEndpoint:
@@ -114,11 +116,11 @@ class SocketEndpoint:
         socket = WebSocket(scope, receive, send)
         route, services, now = self.route, self.services, self.services.clock()
         try:
-            principal = await principal_of(services, socket, now)
+            principal = await authenticate(services, socket, now)
             check_origin(services.config, services.keys, route, socket, principal)
             if who := principal.sign_in_id:
                 services.rates.require(who, route.rate)
-                services.guard.require_room(who)
+                services.guard.require_capacity(who)
             path = {name: str(value) for name, value in socket.path_params.items()}
             principal = await authorise(services, route, path, principal, now)
         except Exception as error:
@@ -128,17 +130,17 @@ class SocketEndpoint:
         await route.handler(Call(services, route, principal, path, None, now, socket), socket)
 
 
-def limited(receive: Receive, limit: int) -> Receive:
+def limit_body(receive: Receive, limit: int) -> Receive:
     """Wraps `receive` with a size limit and a deadline for the body.
 
     The limit of `limit` bytes holds whatever Content-Length says.
     """
-    taken, until = 0, asyncio.get_running_loop().time() + BODY_BEGINS
+    taken, until = 0, asyncio.get_running_loop().time() + BODY_GRACE_SECONDS
 
     async def limited_receive() -> Message:
         nonlocal taken, until
         try:
-            async with asyncio.timeout_at(until + taken / SLOWEST):
+            async with asyncio.timeout_at(until + taken / MIN_BODY_RATE):
                 message = await receive()
         except TimeoutError:
             raise TooSlow from None
@@ -153,7 +155,7 @@ def limited(receive: Receive, limit: int) -> Receive:
     return limited_receive
 
 
-def validated(model: type[Model], data: bytes) -> Model:
+def validate_body(model: type[Model], data: bytes) -> Model:
     """The body as the route's model. Raises BadInput that names each field in question."""
     try:
         return model.model_validate_json(data)
@@ -182,15 +184,15 @@ def _field_problem(problem: Any) -> str:
 async def model_response(model: Model, request: Request) -> Response:
     data = model.model_dump_json(by_alias=True).encode()
     headers = {"Cache-Control": "no-store"}
-    if len(data) > PACK_FROM and "gzip" in request.headers.get("accept-encoding", ""):
+    if len(data) > COMPRESS_FROM and "gzip" in request.headers.get("accept-encoding", ""):
         # A thread costs a small answer more than packing it does.
         pack = partial(gzip.compress, data, 5, mtime=0)
-        data = await aside(pack) if len(data) > PACK_ASIDE_FROM else pack()
+        data = await in_thread_pool(pack) if len(data) > COMPRESS_IN_THREAD_FROM else pack()
         headers |= {"Content-Encoding": "gzip", "Vary": "Accept-Encoding"}
     return Response(data, headers=headers, media_type="application/json")
 
 
-def scraper(services: Services, request: Request) -> Principal:
+def authenticate_scraper(services: Services, request: Request) -> Principal:
     """Prometheus with its token, or anything on this machine that no proxy forwarded."""
     host = request.client.host if request.client else ""
     allowed = may_scrape(services.config.metrics_token.value, request.headers, host)
@@ -212,5 +214,5 @@ async def http_problem(_request: Request, error: Exception) -> Response:
     return response
 
 
-async def unexpected(_request: Request, error: Exception) -> Response:
+async def unexpected_error_response(_request: Request, error: Exception) -> Response:
     return problem_response(error)

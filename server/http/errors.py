@@ -33,7 +33,7 @@ class Refused(Exception):
         self.code = self.text = code
         self.params = params
 
-    def worded(self, text: str) -> Self:
+    def with_message(self, text: str) -> Self:
         """Selects a more specific message for people. `code` stays the same for programs."""
         self.text = text
         return self

@@ -13,11 +13,11 @@ import structlog
 
 from server.http.errors import TooMany, Unavailable
 from server.store.database import Database
-from server.store.standings import Mark, marks
+from server.store.standings import PermissionSnapshot, permission_snapshots
 
-LOOK_EVERY = 1.0  # seconds: no socket outlives its permission by much more
-MOST_SOCKETS = 24  # of one sign-in: its pages, and those that a bad line has left behind
-ROOM_AFTER = 20  # seconds: by then a socket that nobody is behind has ended
+POLL_INTERVAL = 1.0  # seconds: no socket outlives its permission by much more
+MAX_SOCKETS = 24  # of one sign-in: its pages, and those that a bad line has left behind
+RETRY_AFTER = 20  # seconds: by then a socket that nobody is behind has ended
 log = structlog.get_logger()
 
 
@@ -26,10 +26,10 @@ class _Open:
     """One socket. The first poll counts as a change: access may just have ended."""
 
     changed: asyncio.Event = field(default_factory=asyncio.Event)
-    seen: Mark | None = ("never",)
+    seen: PermissionSnapshot | None = ("never",)
 
 
-class Guard:
+class RevocationMonitor:
     """One per process. It polls, so that no code that revokes has to notify it."""
 
     def __init__(self, database: Database, clock: Callable[[], datetime]) -> None:
@@ -59,14 +59,14 @@ class Guard:
             if not self._open[sign_in_id]:
                 del self._open[sign_in_id]
 
-    def watched(self) -> Iterable[Collection[_Open]]:
+    def open_sockets(self) -> Iterable[Collection[_Open]]:
         """The open sockets, by sign-in."""
         return self._open.values()
 
-    def require_room(self, sign_in_id: str) -> None:
+    def require_capacity(self, sign_in_id: str) -> None:
         """Raises TooMany when one sign-in has as many sockets here as it may."""
-        if len(self._open.get(sign_in_id, ())) >= MOST_SOCKETS:
-            raise TooMany("too_many_sockets", retry_after=ROOM_AFTER, most=MOST_SOCKETS)
+        if len(self._open.get(sign_in_id, ())) >= MAX_SOCKETS:
+            raise TooMany("too_many_sockets", retry_after=RETRY_AFTER, most=MAX_SOCKETS)
 
     async def _run(self) -> None:
         while True:
@@ -76,13 +76,13 @@ class Guard:
                 pass  # the database says so itself
             except Exception as error:  # no fault must end the watching
                 log.error("guard_failed", exc_info=error)
-            await asyncio.sleep(LOOK_EVERY)
+            await asyncio.sleep(POLL_INTERVAL)
 
     async def _look(self) -> None:
         asked = {one: list(sockets) for one, sockets in self._open.items()}
         if not asked:
             return
-        found = await self._database.read(marks, asked, self._clock())
+        found = await self._database.read(permission_snapshots, asked, self._clock())
         for sign_in_id, sockets in asked.items():
             for entry in sockets:
                 if entry.seen != found.get(sign_in_id):

@@ -8,7 +8,7 @@ from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from server.config import Config
-from server.operations.measures import Measures
+from server.operations.measures import Metrics
 
 log = structlog.get_logger()
 
@@ -19,7 +19,7 @@ METHODS = ("GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS")
 NOTHING = "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; font-src data:"
 
 
-def page_policy(config: Config) -> str:
+def content_security_policy(config: Config) -> str:
     """Scripts only from our own files; pictures and sound also from what the page itself made."""
     media = urlsplit(config.livekit_url)
     secure = media.scheme == "wss"
@@ -49,7 +49,7 @@ class SecurityHeaders:
 
     def __init__(self, app: ASGIApp, config: Config) -> None:
         self.app = app
-        self.policy = page_policy(config)
+        self.policy = content_security_policy(config)
         self.always = {
             "X-Content-Type-Options": "nosniff",
             "Referrer-Policy": "same-origin",
@@ -86,7 +86,7 @@ class SecurityHeaders:
 class RequestLog:
     """Logs method, route template, status and time; never the address with its ids, nor bodies."""
 
-    def __init__(self, app: ASGIApp, measures: Measures) -> None:
+    def __init__(self, app: ASGIApp, measures: Metrics) -> None:
         self.app = app
         self.measures = measures
 
@@ -112,7 +112,7 @@ class RequestLog:
             method = scope.get("method", "WS")
             if method not in (*METHODS, "WS"):
                 method = "other"  # a stranger's own words would fill metrics and log
-            self.measures.request(method, route, status, took)
+            self.measures.observe_request(method, route, status, took)
             if route not in UNLOGGED:
                 log.info(
                     "request", method=method, route=route, status=status, ms=round(took * 1000)

@@ -13,7 +13,7 @@ from starlette.requests import Request
 from server.caller import Principal
 from server.core import CoreServices
 from server.http.errors import NotSignedIn
-from server.http.rates import Rate, Rates
+from server.http.rates import RateLimit, RateLimiter
 from server.keys import Keyring
 from server.store import access, nonces
 from voting.errors import VotingError
@@ -40,8 +40,8 @@ def signed_headers(
     }
 
 
-async def peer_of(
-    core: CoreServices, rates: Rates, request: Request, rate: Rate, now: datetime
+async def authenticate_peer(
+    core: CoreServices, rates: RateLimiter, request: Request, rate: RateLimit, now: datetime
 ) -> Principal:
     """The confirmed peer that signed this request. Raises NotSignedIn or TooMany.
 
@@ -79,7 +79,7 @@ async def peer_of(
     return Principal("peer", peer_id=row["id"])
 
 
-async def require_body(request: Request) -> None:
+async def require_signed_body(request: Request) -> None:
     """Raises NotSignedIn unless the body is the one that was signed."""
     digest = hashlib.sha256(await request.body()).hexdigest()
     if not hmac.compare_digest(digest.encode(), request.headers.get("x-body", "").encode()):

@@ -7,26 +7,26 @@ from functools import partial
 from starlette.requests import Request
 from starlette.responses import Response, StreamingResponse
 
-from server.core import Blobs, Piece
+from server.core import Blobs, BlobStream
 
 _ONE = re.compile(r"bytes=(\d*)-(\d*)")  # several ranges at once are answered with the whole file
 
 
-async def file_answer(
+async def blob_response(
     request: Request, blobs: Blobs, name: str, media_type: str, headers: Mapping[str, str]
 ) -> Response:
     """Streams; no file stands whole in memory. Raises what the store raises."""
-    return await ranged_answer(request, partial(blobs.read, name), media_type, headers)
+    return await range_response(request, partial(blobs.read, name), media_type, headers)
 
 
-async def ranged_answer(
+async def range_response(
     request: Request,
-    read: Callable[[int, int | None], Awaitable[Piece]],
+    read: Callable[[int, int | None], Awaitable[BlobStream]],
     media_type: str,
     headers: Mapping[str, str],
 ) -> Response:
     """`read` gives the bytes from a first to a last one."""
-    asked = wanted(request.headers.get("range", ""))
+    asked = parse_range(request.headers.get("range", ""))
     common = {**headers, "Accept-Ranges": "bytes"}
     if asked is None:
         piece = await read(0, None)
@@ -47,7 +47,7 @@ async def ranged_answer(
     return StreamingResponse(piece.chunks, 206, {**common, **answer}, media_type)
 
 
-def wanted(header: str) -> tuple[int | None, int | None] | None:
+def parse_range(header: str) -> tuple[int | None, int | None] | None:
     """(first, last) of a single range; (None, n) for the last n bytes; None for the whole file."""
     found = _ONE.fullmatch(header.strip())
     if found is None or found.groups() == ("", ""):

@@ -6,7 +6,7 @@ from enum import Enum
 from typing import Any
 
 from server.http.model import Model
-from server.http.rates import USUAL, Rate
+from server.http.rates import DEFAULT_RATE, RateLimit
 
 
 class Who(Enum):
@@ -56,5 +56,5 @@ class Route:
     handler: Handler
     role: str = ""  # in the session, only for its commands
     max_body: int = 64 * 1024  # bytes
-    rate: Rate = USUAL  # of one sign-in, or of one other installation
+    rate: RateLimit = DEFAULT_RATE  # of one sign-in, or of one other installation
     summary: str = ""

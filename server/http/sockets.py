@@ -7,16 +7,18 @@ from collections.abc import Callable
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
 from server.caller import Principal
-from server.http.authorise import authorise, principal_of
+from server.http.authorise import authenticate, authorise
 from server.http.call import Call
 from server.http.errors import Refused, Unavailable
 
-ANYWAY_EVERY = 30.0  # seconds: also where nothing changed; being here keeps a sign-in from idling
+RECHECK_INTERVAL = (
+    30.0  # seconds: also where nothing changed; being here keeps a sign-in from idling
+)
 AGAIN = 1.0  # seconds until a database that was away is asked again
 CLOSING = 2.0  # seconds that a line which takes nothing more is given for its closing word
 
 
-async def barred(
+async def wait_for_revocation(
     call: Call, socket: WebSocket, admitted: Callable[[Principal], None] = lambda _: None
 ) -> int:
     """Waits until the caller loses access to the socket and returns the close code.
@@ -28,11 +30,11 @@ async def barred(
     with services.guard.watch(call.principal.sign_in_id or "") as changed:
         while True:
             with contextlib.suppress(TimeoutError):
-                await asyncio.wait_for(changed.wait(), ANYWAY_EVERY)
+                await asyncio.wait_for(changed.wait(), RECHECK_INTERVAL)
             changed.clear()
             now = services.clock()
             try:
-                principal = await principal_of(services, socket, now)
+                principal = await authenticate(services, socket, now)
                 principal = await authorise(services, call.route, call.path, principal, now)
             except Unavailable:  # nobody can be asked
                 await asyncio.sleep(AGAIN)

@@ -9,10 +9,10 @@ import asyncio
 from starlette.requests import HTTPConnection
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from server.http.authorise import principal_of
+from server.http.authorise import authenticate
 from server.http.errors import TooMany
 from server.http.problems import problem_response
-from server.http.rates import SOURCE
+from server.http.rates import ADDRESS_RATE
 from server.services import Services
 from signaling.shared.connection_limits import network
 from signaling.shared.metrics_auth import may_scrape
@@ -22,12 +22,12 @@ LONGEST_PATH = 1000
 HELD = 2.0  # seconds that a refused stranger waits for the answer, and their connection with them
 
 
-def source_of(request: HTTPConnection) -> str:
+def client_address(request: HTTPConnection) -> str:
     """The client's network. Behind a trusted proxy, uvicorn has set the forwarded one."""
     return network(request.client.host if request.client else "")
 
 
-class Sources:
+class AddressRateLimit:
     """ASGI middleware that slows down a flood from one address."""
 
     def __init__(self, app: ASGIApp, services: Services) -> None:
@@ -47,10 +47,10 @@ class Sources:
         if may_scrape("", request.headers, request.client.host if request.client else ""):
             return None  # our own processes
         try:
-            self.services.rates.require(source_of(request), SOURCE)
+            self.services.rates.require(client_address(request), ADDRESS_RATE)
         except TooMany as refusal:
             try:
-                principal = await principal_of(self.services, request, self.services.clock())
+                principal = await authenticate(self.services, request, self.services.clock())
             except Exception as error:
                 return error
             return refusal if principal.kind == "anonymous" else None

@@ -20,7 +20,7 @@ from server.http.problems import problem_response
 from server.texts import say
 
 SMALL = 900  # bytes; below this gzip does not pay
-PACKED = (".woff2", ".png", ".jpg", ".webp", ".gz")  # already compressed
+ALREADY_COMPRESSED = (".woff2", ".png", ".jpg", ".webp", ".gz")  # already compressed
 FOREVER = "public, max-age=31536000, immutable"
 TYPES = {
     ".js": "text/javascript; charset=utf-8",
@@ -41,7 +41,7 @@ class Asset:
     cache: str
 
     @cached_property
-    def packed(self) -> bytes:
+    def compressed(self) -> bytes:
         return gzip.compress(self.body, 9, mtime=0)
 
 
@@ -80,7 +80,7 @@ class Bundle:
             return Response(status_code=304, headers=headers)
         if asset.packs and "gzip" in request.headers.get("accept-encoding", ""):
             headers["Content-Encoding"] = "gzip"
-            return Response(asset.packed, headers=headers, media_type=asset.media_type)
+            return Response(asset.compressed, headers=headers, media_type=asset.media_type)
         return Response(asset.body, headers=headers, media_type=asset.media_type)
 
 
@@ -92,6 +92,6 @@ def _known(tags: str, etag: str) -> bool:
 def _asset(name: str, body: bytes, digest: str) -> Asset:
     suffix = Path(name).suffix
     guessed = TYPES.get(suffix) or mimetypes.guess_type(name)[0] or "application/octet-stream"
-    packs = len(body) > SMALL and suffix not in PACKED
+    packs = len(body) > SMALL and suffix not in ALREADY_COMPRESSED
     hashed = name.startswith("assets/")  # the build puts a hash into these names
     return Asset(body, packs, guessed, f'"{digest[:32]}"', FOREVER if hashed else "no-cache")

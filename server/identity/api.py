@@ -9,13 +9,19 @@ from server.demo.people import demo_people_now
 from server.http.call import Call
 from server.http.errors import Forbidden, NotFound, NotSignedIn
 from server.http.model import Done
-from server.http.sources import source_of
+from server.http.sources import client_address
 from server.identity import codes, models, passwords, signing_in, ways
 from server.identity import throttling as slow
 from server.identity.device_keys import revoke_device_keys
-from server.identity.installation import shown, witness
-from server.identity.me import device_of, me_of, with_cookie, without_cookie
-from server.identity.steps import account_of, completed, may_add, proven, tries_of
+from server.identity.installation import describe_installation, witness_key
+from server.identity.me import build_me, describe_device, with_cookie, without_cookie
+from server.identity.steps import (
+    account_of,
+    complete_sign_in,
+    complete_step_up,
+    require_may_add_factor,
+    throttle_keys,
+)
 from server.keys import new_id, token_hash
 from server.people.names import sign_in_number
 from server.store import accounts, factors, people, sign_ins
@@ -23,7 +29,7 @@ from server.texts import say
 
 
 async def installation(call: Call) -> models.Installation:
-    return shown(call.services, await call.services.database.read(witness))
+    return describe_installation(call.services, await call.services.database.read(witness_key))
 
 
 async def demo_people(call: Call) -> models.DemoPeople:
@@ -38,19 +44,23 @@ async def give_password(call: Call) -> Response:
     body: models.PasswordBody = call.body
     database, keys = call.services.database, call.services.keys
     phone = sign_in_number(body.phone)
-    source = source_of(call.request)
+    source = client_address(call.request)
     tries = [
         slow.key(keys, slow.SOURCE, source),
         slow.key(keys, slow.SOURCE_ACCOUNT, source, phone),
     ]
-    await database.write(slow.attempt, tries, call.now)
+    await database.write(slow.count_attempt, tries, call.now)
     account = await database.read(people.account_by_phone, phone)
-    right = await passwords.matches(account["password_hash"] if account else None, body.password)
+    right = await passwords.verify_password(
+        account["password_hash"] if account else None, body.password
+    )
     if account is None or not right or account["disabled"]:
         raise NotSignedIn("wrong_password")
-    await database.write(slow.succeeded, tries, call.now)
+    await database.write(slow.record_success, tries, call.now)
     token = keys.token()
-    new = signing_in.NewSignIn(new_id(), account["id"], token_hash(token), device_of(call.request))
+    new = signing_in.NewSignIn(
+        new_id(), account["id"], token_hash(token), describe_device(call.request)
+    )
     await database.write(signing_in.begin, new, call.principal.sign_in_id, call.now)
     step = await database.read(signing_in.next_step, account["id"], account["name"])
     return with_cookie(call, step, token)
@@ -58,14 +68,14 @@ async def give_password(call: Call) -> Response:
 
 async def give_factor(call: Call) -> Response:
     await _check_code(call)
-    return await completed(call)
+    return await complete_sign_in(call)
 
 
 async def begin_totp(call: Call) -> models.TotpSecret:
     """A new authenticator app: for who has no factor yet, or has just proved one."""
     database, keys, config = call.services.database, call.services.keys, call.services.config
     account_id = account_of(call)
-    await may_add(call)
+    await require_may_add_factor(call)
     account = await database.read(accounts.by_id, account_id)
     assert account is not None
     secret, factor_id = codes.new_secret(), new_id()
@@ -86,21 +96,21 @@ async def confirm_totp(call: Call) -> Response:
     """The code proves that the app has the secret; it counts as the second factor as well."""
     database, keys = call.services.database, call.services.keys
     account_id = account_of(call)
-    await may_add(call)
-    await database.write(slow.attempt, tries_of(call), call.now)
+    await require_may_add_factor(call)
+    await database.write(slow.count_attempt, throttle_keys(call), call.now)
     factor_id = await database.write(
         signing_in.confirm_totp, keys, account_id, call.body.code, call.now
     )
     if factor_id is None:
-        raise NotSignedIn("wrong_code").worded(await _why_wrong(call))
-    await database.write(slow.succeeded, tries_of(call), call.now)
+        raise NotSignedIn("wrong_code").with_message(await _why_wrong(call))
+    await database.write(slow.record_success, throttle_keys(call), call.now)
     texts = [(new_id(), code) for code in codes.new_recovery_codes()]
     await database.write(signing_in.add_recovery, keys, account_id, new_id(), texts, call.now)
     await database.write(people.write_audit, call.now, account_id, "factor.totp", "")
     if call.principal.complete:  # it is another one than they came in with
         await _end_other_devices(call)
-        await database.write(ways.hand_out, ways.AUTHENTICATOR, call.actor, account_id)
-    return await completed(call, models.RecoveryCodes(codes=[code for _, code in texts]))
+        await database.write(ways.prepare_grant, ways.AUTHENTICATOR, call.actor, account_id)
+    return await complete_sign_in(call, models.RecoveryCodes(codes=[code for _, code in texts]))
 
 
 async def sign_out(call: Call) -> Response:
@@ -109,13 +119,13 @@ async def sign_out(call: Call) -> Response:
 
 
 async def me(call: Call) -> models.Me:
-    return await me_of(call.services, call.principal, call.now)
+    return await build_me(call.services, call.principal, call.now)
 
 
 async def prove_factor(call: Call) -> models.Me:
     """The second factor again, on this device: for the roll call, or to step up."""
     await _check_code(call)
-    return await proven(call)
+    return await complete_step_up(call)
 
 
 async def change_password(call: Call) -> Done:
@@ -123,15 +133,15 @@ async def change_password(call: Call) -> Done:
     body: models.NewPasswordBody = call.body
     database, account_id = call.services.database, account_of(call)
     tries = [slow.key(call.services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
-    await database.write(slow.attempt, tries, call.now)
+    await database.write(slow.count_attempt, tries, call.now)
     account = await database.read(accounts.by_id, account_id)
     assert account is not None
-    if not await passwords.matches(account["password_hash"], body.old_password):
+    if not await passwords.verify_password(account["password_hash"], body.old_password):
         raise Forbidden("wrong_old_password")
-    passwords.check_rules(body.new_password, account["phone"])
+    passwords.check_password_policy(body.new_password, account["phone"])
     hashed = await passwords.hash_password(body.new_password)
     await database.write(accounts.set_password, account_id, hashed)
-    await database.write(slow.succeeded, tries, call.now)
+    await database.write(slow.record_success, tries, call.now)
     await _end_other_devices(call)
     await database.write(people.write_audit, call.now, account_id, "password.change", "")
     return Done()
@@ -145,7 +155,7 @@ async def _end_other_devices(call: Call) -> None:
 
 
 async def list_sign_ins(call: Call) -> models.SignIns:
-    rows = await call.services.database.read(sign_ins.living, account_of(call), call.now)
+    rows = await call.services.database.read(sign_ins.list_active, account_of(call), call.now)
     return models.SignIns(
         sign_ins=[
             models.SignInListed(
@@ -188,7 +198,7 @@ async def list_notices(call: Call) -> models.Notices:
 
 async def see_notices(call: Call) -> Done:
     await call.services.database.write(
-        accounts.see_notices, account_of(call), call.body.ids, call.now
+        accounts.mark_notices_seen, account_of(call), call.body.ids, call.now
     )
     return Done()
 
@@ -197,16 +207,16 @@ async def _check_code(call: Call) -> None:
     """Uses up the code in the body. Raises TooMany, or NotSignedIn when it is wrong or used."""
     body: models.CodeBody = call.body
     database, keys = call.services.database, call.services.keys
-    tries = tries_of(call)
-    await database.write(slow.attempt, tries, call.now)
+    tries = throttle_keys(call)
+    await database.write(slow.count_attempt, tries, call.now)
     right = await database.write(
         signing_in.use_code, keys, account_of(call), body.kind, body.code, call.now
     )
     if not right:
         # While signed in the person stays so: only this proof failed.
         refused = (Forbidden if call.principal.complete else NotSignedIn)("wrong_code")
-        raise refused.worded(await _why_wrong(call))
-    await database.write(slow.succeeded, tries, call.now)
+        raise refused.with_message(await _why_wrong(call))
+    await database.write(slow.record_success, tries, call.now)
 
 
 async def _why_wrong(call: Call) -> str:

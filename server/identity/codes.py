@@ -63,14 +63,14 @@ def new_recovery_codes() -> list[str]:
     return [f"{code[:5]}-{code[5:]}" for code in codes]
 
 
-def tidy_code(code: str) -> str:
+def normalise_code(code: str) -> str:
     """As typed or read out: without spaces and hyphens, small letters."""
     return re.sub(r"[\s-]", "", code).lower()
 
 
 def _find(secret: str, code: str, counters: range) -> int | None:
     generator = pyotp.HOTP(secret)
-    given = tidy_code(code)
+    given = normalise_code(code)
     if not re.fullmatch(r"[0-9]{6}", given):
         return None
     found = [n for n in counters if hmac.compare_digest(generator.at(n), given)]

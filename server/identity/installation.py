@@ -15,7 +15,7 @@ from voting.signing import to_base64url
 FIRST_LINK_LASTS = timedelta(days=2)
 
 
-def enter_installation(conn: Connection, config: Config, keys: Keyring, now: datetime) -> None:
+def register_installation(conn: Connection, config: Config, keys: Keyring, now: datetime) -> None:
     """Writes the entry at the first start. Raises KeysUnusable when the keys are another's."""
     row = accounts.installation_row(conn)
     if row is None:
@@ -36,7 +36,7 @@ def first_administrator_link(
     conn: Connection, config: Config, keys: Keyring, now: datetime
 ) -> str | None:
     """A new one-time link while nobody can administer this installation; else None."""
-    if accounts.administrators(conn):
+    if accounts.count_administrators(conn):
         return None
     token = keys.token()
     values = {
@@ -48,15 +48,15 @@ def first_administrator_link(
         "expires_at": now + FIRST_LINK_LASTS,
     }
     accounts.create_link(conn, values)
-    return link(config, token, "?dau-tien")  # the page then asks who it is
+    return one_time_link_url(config, token, "?dau-tien")  # the page then asks who it is
 
 
-def link(config: Config, token: str, query: str = "") -> str:
+def one_time_link_url(config: Config, token: str, query: str = "") -> str:
     """The token stands after #, so that no server on the way and no log gets to see it."""
     return f"{config.public_url}/mot-lan{query}#{token}"
 
 
-def witness(conn: Connection) -> models.SigningKey | None:
+def witness_key(conn: Connection) -> models.SigningKey | None:
     """The key of the peer that countersigns, if one is enrolled."""
     committee = submission.committee(conn)
     if committee is None:
@@ -71,7 +71,9 @@ def witness(conn: Connection) -> models.SigningKey | None:
     )
 
 
-def shown(services: Services, witness: models.SigningKey | None) -> models.Installation:
+def describe_installation(
+    services: Services, witness: models.SigningKey | None
+) -> models.Installation:
     """The installation as clients see it. `witness` is the result of `witness_key`."""
     config, keys = services.config, services.keys
     seal = models.SigningKey(

@@ -7,17 +7,17 @@ from server.store.database import Connection
 from server.store.rulings import rules_on
 
 
-def factor_lasts(conn: Connection, now: datetime) -> timedelta:
+def factor_lifetime(conn: Connection, now: datetime) -> timedelta:
     """For signing in and the roll call, on the device where it was proven."""
     return _minutes(conn, "factor.fresh_minutes", now)
 
 
-def step_up_lasts(conn: Connection, now: datetime) -> timedelta:
+def step_up_lifetime(conn: Connection, now: datetime) -> timedelta:
     """For opening recordings and deciding on other people's secrets."""
     return _minutes(conn, "factor.step_up_minutes", now)
 
 
-def watching_lasts(conn: Connection, now: datetime) -> timedelta:
+def playback_lifetime(conn: Connection, now: datetime) -> timedelta:
     """For the files of a recording that was opened: a session is longer than a step-up."""
     return _minutes(conn, "recording.watching_minutes", now)
 

@@ -13,9 +13,9 @@ from server.http.errors import NotSignedIn
 from server.http.model import Model
 from server.http.origin import csrf_token
 from server.identity import models
-from server.identity.installation import shown, witness
-from server.identity.lasting import factor_lasts, step_up_lasts
-from server.identity.signing_in import choices
+from server.identity.installation import describe_installation, witness_key
+from server.identity.lasting import factor_lifetime, step_up_lifetime
+from server.identity.signing_in import factor_choices
 from server.services import Services
 from server.store import accounts
 from server.store.database import Connection
@@ -23,7 +23,7 @@ from server.store.sign_ins import LONGEST
 
 
 @dataclass(frozen=True, slots=True)
-class Facts:
+class AccountFacts:
     name: str
     phone: str
     cell_name: str | None
@@ -34,27 +34,27 @@ class Facts:
     factors: list[models.FactorChoice]
 
 
-def facts(conn: Connection, principal: Principal, now: datetime) -> Facts:
+def load_account_facts(conn: Connection, principal: Principal, now: datetime) -> AccountFacts:
     account = accounts.by_id(conn, principal.account_id or "")
     if account is None:
         raise NotSignedIn
     wanted = {cell_id for _, cell_id in principal.roles if cell_id} | {principal.cell_id or ""}
     cells = {c: name for c in wanted if (name := accounts.cell_name(conn, c)) is not None}
     cell_name = cells.get(principal.cell_id or "")
-    return Facts(
+    return AccountFacts(
         account["name"],
         account["phone"],
         cell_name,
         cells,
-        witness(conn),
-        factor_lasts(conn, now),
-        step_up_lasts(conn, now),
-        choices(conn, principal.account_id or ""),
+        witness_key(conn),
+        factor_lifetime(conn, now),
+        step_up_lifetime(conn, now),
+        factor_choices(conn, principal.account_id or ""),
     )
 
 
-async def me_of(services: Services, principal: Principal, now: datetime) -> models.Me:
-    found = await services.database.read(facts, principal, now)
+async def build_me(services: Services, principal: Principal, now: datetime) -> models.Me:
+    found = await services.database.read(load_account_facts, principal, now)
     held: list[models.RoleHeld] = [
         models.RoleHeld.model_validate(
             {"role": role, "cell_id": cell_id, "cell_name": found.cells.get(cell_id or "")}
@@ -75,7 +75,7 @@ async def me_of(services: Services, principal: Principal, now: datetime) -> mode
         stepped_up_until=stepped_up + found.step_up_lasts if stepped_up else None,
         factors=found.factors,
         csrf=csrf_token(services.keys, principal.sign_in_id or ""),
-        installation=shown(services, found.witness),
+        installation=describe_installation(services, found.witness),
     )
 
 
@@ -102,7 +102,7 @@ def without_cookie(call: Call, answer: Model) -> Response:
     return response
 
 
-def device_of(request: HTTPConnection) -> str:
+def describe_device(request: HTTPConnection) -> str:
     """A few words to recognise one's own browser by in the list of sign-ins."""
     agent = request.headers.get("user-agent", "")
     systems = {

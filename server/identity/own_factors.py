@@ -4,7 +4,7 @@ from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound
 from server.http.model import Done
 from server.identity import models, signing_in, ways
-from server.identity.steps import account_of, may_add
+from server.identity.steps import account_of, require_may_add_factor
 from server.store import factors, people
 from server.store.database import Connection
 from server.written import one_line
@@ -38,7 +38,7 @@ async def rename_factor(call: Call) -> Done:
 
 async def remove_factor(call: Call) -> Done:
     """Another way in must be left: recovery codes alone are for the day when it is lost."""
-    await may_add(call)
+    await require_may_add_factor(call)
     await call.services.database.write(_remove, call)
     return Done()
 
@@ -49,10 +49,14 @@ def _remove(conn: Connection, call: Call) -> None:
     row = next((one for one in held if one["id"] == factor_id), None)
     if row is None:
         raise NotFound
-    usable = {one["id"] for one in signing_in.usable(conn, account_id) if one["kind"] != "recovery"}
+    usable = {
+        one["id"]
+        for one in signing_in.usable_factors(conn, account_id)
+        if one["kind"] != "recovery"
+    }
     if row["kind"] != "recovery" and not usable - {factor_id}:
         raise Conflict("last_way_in")
     factors.revoke_one(conn, factor_id, call.now)
     words = {"device": row["label"]}
-    ways.tell(conn, f"removed_{row['kind']}", [account_id], words, call.now)
+    ways.notify_accounts(conn, f"removed_{row['kind']}", [account_id], words, call.now)
     people.write_audit(conn, call.now, account_id, "factor.remove", row["label"] or row["kind"])

@@ -26,8 +26,14 @@ from server.http.call import Call
 from server.http.errors import BadInput, Conflict, Forbidden, NotSignedIn
 from server.identity import models, ways
 from server.identity import throttling as slow
-from server.identity.me import device_of
-from server.identity.steps import account_of, completed, may_add, proven, tries_of
+from server.identity.me import describe_device
+from server.identity.steps import (
+    account_of,
+    complete_sign_in,
+    complete_step_up,
+    require_may_add_factor,
+    throttle_keys,
+)
 from server.keys import new_id
 from server.store import accounts, factors, people, sign_ins
 from server.store.database import Connection, RowMapping
@@ -38,9 +44,9 @@ VERIFIED = UserVerificationRequirement.REQUIRED  # the phone itself has checked 
 log = structlog.get_logger()
 
 
-async def ask_to_make(call: Call) -> models.PasskeyQuestion:
+async def registration_options(call: Call) -> models.PasskeyQuestion:
     """What the browser needs to make a passkey on this phone."""
-    await may_add(call)
+    await require_may_add_factor(call)
     account_id, challenge = account_of(call), await _challenge(call)
     account = await call.services.database.read(accounts.by_id, account_id)
     held = await call.services.database.read(factors.passkeys, account_id)
@@ -63,9 +69,9 @@ async def ask_to_make(call: Call) -> models.PasskeyQuestion:
     return models.PasskeyQuestion(options=options_to_json_dict(options))
 
 
-async def make(call: Call) -> Response:
+async def register_passkey(call: Call) -> Response:
     """The new passkey counts as the second factor of this sign-in as well."""
-    await may_add(call)
+    await require_may_add_factor(call)
     database, account_id = call.services.database, account_of(call)
     challenge = await _asked(call)
     try:
@@ -84,7 +90,7 @@ async def make(call: Call) -> Response:
         "account_id": account_id,
         "kind": "passkey",
         "secret": b"",  # the phone has it, and nobody else
-        "label": device_of(call.request),
+        "label": describe_device(call.request),
         "created_at": call.now,
         "confirmed_at": call.now,
     }
@@ -96,7 +102,7 @@ async def make(call: Call) -> Response:
         "counter": made.sign_count,
     }
     await database.write(_keep, factor, passkey)
-    return await completed(call)
+    return await complete_sign_in(call)
 
 
 def _keep(conn: Connection, factor: dict[str, Any], passkey: dict[str, Any]) -> None:
@@ -109,7 +115,7 @@ def _keep(conn: Connection, factor: dict[str, Any], passkey: dict[str, Any]) -> 
     _tell(conn, factor["account_id"], "given_passkey", factor["label"], factor["created_at"])
 
 
-async def ask_to_unlock(call: Call) -> models.PasskeyQuestion:
+async def authentication_options(call: Call) -> models.PasskeyQuestion:
     """What the browser needs to have one of this person's passkeys unlocked."""
     held = await call.services.database.read(factors.passkeys, account_of(call))
     here = [row for row in held if row["host"] == _host(call)]
@@ -127,20 +133,20 @@ async def ask_to_unlock(call: Call) -> models.PasskeyQuestion:
 
 async def sign_in(call: Call) -> Response:
     await _check(call)
-    return await completed(call)
+    return await complete_sign_in(call)
 
 
 async def prove(call: Call) -> models.Me:
     """Instead of a code: for the roll call, or to step up."""
     await _check(call)
-    return await proven(call)
+    return await complete_step_up(call)
 
 
 async def _check(call: Call) -> None:
     """Raises as for a wrong code, and counts alike."""
-    database, tries = call.services.database, tries_of(call)
+    database, tries = call.services.database, throttle_keys(call)
     challenge, given = await _asked(call), call.body.credential
-    await database.write(slow.attempt, tries, call.now)
+    await database.write(slow.count_attempt, tries, call.now)
     held = await database.read(factors.passkeys, account_of(call))
     row = next((one for one in held if one["credential_id"] == given.get("id")), None)
     refused = Forbidden if call.principal.complete else NotSignedIn
@@ -161,12 +167,12 @@ async def _check(call: Call) -> None:
         raise refused("passkey_wrong") from None
     if not await database.write(_count, row, used.new_sign_count, call.now):
         raise refused("passkey_copied")
-    await database.write(slow.succeeded, tries, call.now)
+    await database.write(slow.record_success, tries, call.now)
 
 
 def _count(conn: Connection, row: RowMapping, counter: int, now: Any) -> bool:
     """False, and the owner is told, when the key seems to have been used elsewhere too."""
-    if factors.move_passkey(conn, row["id"], counter):
+    if factors.advance_passkey_counter(conn, row["id"], counter):
         return True
     _tell(conn, row["account_id"], "passkey_copied", row["label"], now)
     return False
@@ -177,14 +183,14 @@ async def _challenge(call: Call) -> bytes:
     challenge = call.services.keys.token()
     until = call.now + LASTS
     sign_in_id = call.principal.sign_in_id or ""
-    await call.services.database.write(sign_ins.ask, sign_in_id, challenge, until)
+    await call.services.database.write(sign_ins.set_challenge, sign_in_id, challenge, until)
     return challenge.encode()
 
 
 async def _asked(call: Call) -> bytes:
     """The question that waits for an answer; it waits no more. Raises Conflict when none does."""
     sign_in_id = call.principal.sign_in_id or ""
-    challenge = await call.services.database.write(sign_ins.asked, sign_in_id, call.now)
+    challenge = await call.services.database.write(sign_ins.consume_challenge, sign_in_id, call.now)
     if challenge is None:
         raise Conflict("passkey_late")
     return challenge.encode()
@@ -205,5 +211,5 @@ def _descriptors(rows: Any) -> list[PublicKeyCredentialDescriptor]:
 
 
 def _tell(conn: Connection, account_id: str, code: str, label: str, now: Any) -> None:
-    ways.tell(conn, code, [account_id], {"device": label}, now)
+    ways.notify_accounts(conn, code, [account_id], {"device": label}, now)
     people.write_audit(conn, now, account_id, f"factor.{code}", label)

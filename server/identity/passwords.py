@@ -35,7 +35,7 @@ _TONE_PLACES = {
 }
 
 
-def one_form(password: str) -> str:
+def normalise_password(password: str) -> str:
     """The same for every keyboard on which this password can be typed."""
     typed = "".join(" " if unicodedata.category(c) == "Zs" else c for c in password)
     composed = normalized("NFC", typed)
@@ -53,16 +53,22 @@ def _forms(password: str) -> list[str]:
         + "".join(mark for mark in normalized("NFD", char) if mark in _TONES)
         for char in composed
     ]
-    forms = [one_form(password), composed, "".join(toneless), normalized("NFD", password), password]
+    forms = [
+        normalise_password(password),
+        composed,
+        "".join(toneless),
+        normalized("NFD", password),
+        password,
+    ]
     return list(dict.fromkeys(forms))
 
 
-def check_rules(password: str, phone: str) -> None:
+def check_password_policy(password: str, phone: str) -> None:
     """Raises BadInput with the reason when the password is too weak to accept.
 
     An empty `phone` is one that is not known yet.
     """
-    password = one_form(password)
+    password = normalise_password(password)
     if len(password) < SHORTEST:
         raise BadInput("password_short", least=SHORTEST)
     if len(password) > LONGEST:
@@ -72,15 +78,15 @@ def check_rules(password: str, phone: str) -> None:
 
 
 async def hash_password(password: str) -> str:
-    return await asyncio.get_running_loop().run_in_executor(_turns, hash_now, password)
+    return await asyncio.get_running_loop().run_in_executor(_turns, hash_blocking, password)
 
 
-def hash_now(password: str) -> str:
+def hash_blocking(password: str) -> str:
     """Hashes on the calling thread, which blocks for about 0.1 s."""
-    return _hasher.hash(one_form(password))
+    return _hasher.hash(normalise_password(password))
 
 
-async def matches(password_hash: str | None, password: str) -> bool:
+async def verify_password(password_hash: str | None, password: str) -> bool:
     """Takes the same time whether there is a hash or not."""
     if len(normalized("NFC", password)) > LONGEST:
         return False

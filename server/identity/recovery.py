@@ -7,13 +7,13 @@ from server.caller import Actor
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, Forbidden, NotFound
 from server.http.model import Done
-from server.http.sources import source_of
+from server.http.sources import client_address
 from server.identity import codes, models, passwords, signing_in, ways
 from server.identity import throttling as slow
 from server.identity.device_keys import revoke_device_keys
-from server.identity.installation import link
+from server.identity.installation import one_time_link_url
 from server.keys import Keyring, new_id, token_hash
-from server.people.names import tidy_name, tidy_phone
+from server.people.names import normalise_name, normalise_phone
 from server.services import Services
 from server.store import access, accounts, people, sign_ins
 from server.store.database import Connection
@@ -27,14 +27,14 @@ async def use_one_time_link(call: Call) -> Done:
     """Sets the password of the account the link is for, or makes the first administrator."""
     body: models.OneTimeLinkBody = call.body
     database, keys = call.services.database, call.services.keys
-    tries = [slow.key(keys, slow.LINK, source_of(call.request))]
-    await database.write(slow.attempt, tries, call.now)
-    phone = tidy_phone(body.phone or "") or ""
-    passwords.check_rules(body.new_password, phone)
+    tries = [slow.key(keys, slow.LINK, client_address(call.request))]
+    await database.write(slow.count_attempt, tries, call.now)
+    phone = normalise_phone(body.phone or "") or ""
+    passwords.check_password_policy(body.new_password, phone)
     hashed = await passwords.hash_password(body.new_password)
-    name = tidy_name(body.name or "") or ""
+    name = normalise_name(body.name or "") or ""
     await database.write(_use_link, body, hashed, name, phone, call.now)
-    await database.write(slow.succeeded, tries, call.now)
+    await database.write(slow.record_success, tries, call.now)
     return Done()
 
 
@@ -55,11 +55,13 @@ def _use_link(
     if used["purpose"] == "first_administrator":
         if not name or not phone:
             raise BadInput("name_and_phone_needed")
-        if accounts.administrators(conn):
+        if accounts.count_administrators(conn):
             raise Conflict("administrator_exists")
         account_id = _administrator(conn, name, phone, now)
     elif account := accounts.by_id(conn, account_id):
-        passwords.check_rules(body.new_password, account["phone"])  # refused, the link stays good
+        passwords.check_password_policy(
+            body.new_password, account["phone"]
+        )  # refused, the link stays good
     accounts.set_password(conn, account_id, hashed)
     sign_ins.revoke_all(conn, account_id, now)
     people.write_audit(conn, now, account_id, f"link.{used['purpose']}", "")
@@ -85,7 +87,7 @@ async def invite(call: Call) -> models.Invitation:
     await services.database.write(_invite, giver, account, token, expires)
     return models.Invitation(
         member_name=account["member_name"],
-        link=link(services.config, token),
+        link=one_time_link_url(services.config, token),
         expires_at=expires,
     )
 
@@ -96,14 +98,14 @@ def _invite(conn: Connection, giver: Actor, account: Any, token: str, expires: d
         raise Conflict("has_password")
     if not _may_invite(conn, giver.account_id or "", account["id"]):
         raise Forbidden("account_elsewhere")
-    ways.hand_out(conn, ways.INVITATION, giver, account["id"])
+    ways.prepare_grant(conn, ways.INVITATION, giver, account["id"])
     _write_link(conn, giver, account["id"], "invitation", token, expires)
     giver.audit(conn, "invite", account["name"])
 
 
 def _may_invite(conn: Connection, giver: str, account_id: str) -> bool:
     administers = ("administrator", None) in access.roles_held(conn, giver)
-    return administers or access.answers_for(conn, giver, account_id)
+    return administers or access.may_manage_account(conn, giver, account_id)
 
 
 async def issue_card(call: Call) -> models.Card:
@@ -121,7 +123,7 @@ async def issue_card(call: Call) -> models.Card:
 
 
 async def _account(call: Call) -> Any:
-    account = await call.services.database.read(accounts.of_member, call.path["member_id"])
+    account = await call.services.database.read(accounts.account_of_member, call.path["member_id"])
     if account is None:
         raise NotFound
     return account
@@ -144,7 +146,7 @@ async def request_reset(call: Call) -> models.Reset:
     }
 
     def ask(conn: Connection) -> None:
-        ways.hand_out(conn, ways.ASKED, giver, account["id"])
+        ways.prepare_grant(conn, ways.ASKED, giver, account["id"])
         accounts.request_reset(conn, values)
         giver.audit(conn, "reset.request", account["name"])
 
@@ -164,7 +166,7 @@ async def approve_reset(call: Call) -> models.Reset:
     account_id = await services.database.write(_approve, call, reset_id, token)
     await revoke_device_keys(services, account_id, "reset", call.now)
     found = await _reset(services, reset_id)
-    return found.model_copy(update={"link": link(services.config, token)})
+    return found.model_copy(update={"link": one_time_link_url(services.config, token)})
 
 
 def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
@@ -178,7 +180,7 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
         raise Conflict("reset_done")
     account_id, giver = str(row["account_id"]), call.actor
     told = {row["secretary_id"], *_leaders(conn, account_id), *accounts.administrator_ids(conn)}
-    ways.hand_out(conn, ways.RESET, giver, account_id, told, asker=row["secretary_name"] or "")
+    ways.prepare_grant(conn, ways.RESET, giver, account_id, told, asker=row["secretary_name"] or "")
     _write_link(conn, giver, account_id, "reset", token, call.now + RESET_LINK_LASTS)
     giver.audit(conn, "reset.approve", row["name"])
     return account_id
@@ -206,9 +208,9 @@ def _write_link(
 
 def _write_card(conn: Connection, keys: Keyring, giver: Actor, account: Any, secret: str) -> None:
     account_id = account["id"]
-    if not access.answers_for(conn, giver.account_id or "", account_id):
+    if not access.may_manage_account(conn, giver.account_id or "", account_id):
         raise Forbidden("account_elsewhere")
-    ways.hand_out(conn, ways.CARD, giver, account_id)
+    ways.prepare_grant(conn, ways.CARD, giver, account_id)
     signing_in.add_factor(
         conn, keys, account_id, new_id(), "card", secret, giver.now, confirmed=True, counter=0
     )

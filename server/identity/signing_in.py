@@ -11,7 +11,7 @@ from server.keys import Keyring
 from server.store import factors, sign_ins
 from server.store.database import Connection, RowMapping
 
-HALF_WAY = timedelta(minutes=10)  # to give the second factor after the password
+PENDING_SIGN_IN_LASTS = timedelta(minutes=10)  # to give the second factor after the password
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,13 +34,13 @@ def begin(conn: Connection, new: NewSignIn, replaces: str | None, now: datetime)
         "token_hash": new.token_hash,
         "device": new.device,
     }
-    sign_ins.create(conn, values, now, HALF_WAY)
+    sign_ins.create(conn, values, now, PENDING_SIGN_IN_LASTS)
 
 
 def next_step(conn: Connection, account_id: str, name: str) -> FactorStep:
     return FactorStep(
         name=name,
-        factors=choices(conn, account_id),
+        factors=factor_choices(conn, account_id),
         enrol=not factors.confirmed(conn, account_id),
     )
 
@@ -48,20 +48,20 @@ def next_step(conn: Connection, account_id: str, name: str) -> FactorStep:
 EASIEST_FIRST = ("passkey", "card", "totp", "recovery")
 
 
-def choices(conn: Connection, account_id: str) -> list[FactorChoice]:
+def factor_choices(conn: Connection, account_id: str) -> list[FactorChoice]:
     """What can be used, each kind once, the easiest first.
 
     A phone finds out itself which of its passkeys fits.
     """
     found: dict[str, FactorChoice] = {}
-    for row in usable(conn, account_id):
+    for row in usable_factors(conn, account_id):
         number = row["counter"] + 1 if row["kind"] == "card" else None
         one = FactorChoice(kind=row["kind"], label=row["label"], next_number=number)
         found.setdefault(row["kind"], one)
     return [found[kind] for kind in EASIEST_FIRST if kind in found]
 
 
-def usable(conn: Connection, account_id: str) -> list[RowMapping]:
+def usable_factors(conn: Connection, account_id: str) -> list[RowMapping]:
     """The factors that have a code left, or need none."""
     return [row for row in factors.confirmed(conn, account_id) if _has_more(conn, row)]
 
@@ -174,4 +174,4 @@ def secret_of(keys: Keyring, row: RowMapping) -> str:
 
 
 def recovery_hash(keys: Keyring, factor_id: str, code: str) -> str:
-    return keys.mac("recovery", f"{factor_id}/{codes.tidy_code(code)}".encode())
+    return keys.mac("recovery", f"{factor_id}/{codes.normalise_code(code)}".encode())

@@ -4,14 +4,14 @@ from dataclasses import replace
 
 from starlette.responses import Response
 
-from server.http.authorise import stepped_up
+from server.http.authorise import require_step_up
 from server.http.call import Call
 from server.http.errors import BadInput, Forbidden
 from server.http.model import Model
-from server.http.sources import source_of
+from server.http.sources import client_address
 from server.identity import models, signing_in
 from server.identity import throttling as slow
-from server.identity.me import me_of, with_cookie
+from server.identity.me import build_me, with_cookie
 from server.keys import token_hash
 from server.store import factors, sign_ins
 
@@ -22,12 +22,12 @@ def account_of(call: Call) -> str:
     return call.principal.account_id
 
 
-def tries_of(call: Call) -> list[slow.Key]:
+def throttle_keys(call: Call) -> list[slow.Key]:
     """The throttle keys that a failed attempt counts against."""
     keys, account_id = call.services.keys, account_of(call)
     if call.principal.complete:
         return [slow.key(keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
-    source = source_of(call.request)
+    source = client_address(call.request)
     return [
         slow.key(keys, slow.SOURCE, source),
         slow.key(keys, slow.SOURCE_ACCOUNT, source, account_id),
@@ -35,27 +35,27 @@ def tries_of(call: Call) -> list[slow.Key]:
     ]
 
 
-async def may_add(call: Call) -> None:
+async def require_may_add_factor(call: Call) -> None:
     """Raises Forbidden unless the account has no factor yet or has just stepped up."""
     if not await call.services.database.read(factors.confirmed, account_of(call)):
         return
     if not call.principal.complete:
         raise Forbidden("step_up_needed")
-    await stepped_up(call.services, call.principal, call.now)
+    await require_step_up(call.services, call.principal, call.now)
 
 
-async def completed(call: Call, answer: Model | None = None) -> Response:
+async def complete_sign_in(call: Call, answer: Model | None = None) -> Response:
     """Completes the sign-in with a new token. Responds with `answer`, or else Me."""
     token = call.services.keys.token()
     sign_in_id = call.principal.sign_in_id or ""
     await call.services.database.write(signing_in.complete, sign_in_id, token_hash(token), call.now)
     whole = replace(call.principal, complete=True, factor_at=call.now, stepped_up_at=call.now)
-    return with_cookie(call, answer or await me_of(call.services, whole, call.now), token)
+    return with_cookie(call, answer or await build_me(call.services, whole, call.now), token)
 
 
-async def proven(call: Call) -> models.Me:
+async def complete_step_up(call: Call) -> models.Me:
     """Records a step-up on this device."""
     sign_in_id = call.principal.sign_in_id or ""
-    await call.services.database.write(sign_ins.prove, sign_in_id, call.now)
+    await call.services.database.write(sign_ins.record_step_up, sign_in_id, call.now)
     again = replace(call.principal, factor_at=call.now, stepped_up_at=call.now)
-    return await me_of(call.services, again, call.now)
+    return await build_me(call.services, again, call.now)

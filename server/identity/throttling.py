@@ -45,14 +45,14 @@ def key(keys: Keyring, limit: Limit, *parts: str) -> Key:
     return Key(limit, f"{limit.kind}:{keys.mac('throttle', chr(0).join(parts).encode())}"[:80])
 
 
-def attempt(conn: Connection, among: list[Key], now: datetime) -> None:
+def count_attempt(conn: Connection, among: list[Key], now: datetime) -> None:
     """Counts one try against every key. Raises TooMany, counting nothing, while one is blocked."""
-    rows = [(one, throttle.locked(conn, one.hash, now)) for one in sorted(among, key=_hash)]
+    rows = [(one, throttle.lock_row(conn, one.hash, now)) for one in sorted(among, key=_hash)]
     blocked = [(row["blocked_until"], one.limit) for one, row in rows if row["blocked_until"]]
     until, longest = max(blocked, key=lambda each: each[0], default=(now, SOURCE))
     if until > now:
         wait = max(1, round((until - now).total_seconds()))
-        raise TooMany("too_many_tries", retry_after=wait).worded(longest.text)
+        raise TooMany("too_many_tries", retry_after=wait).with_message(longest.text)
     for one, row in rows:
         count = 1 if now - row["last_at"] > FORGET_AFTER else row["failures"] + 1
         over = count - one.limit.free
@@ -60,16 +60,16 @@ def attempt(conn: Connection, among: list[Key], now: datetime) -> None:
         throttle.record(conn, one.hash, count, now, again)
 
 
-def succeeded(conn: Connection, among: list[Key], now: datetime) -> None:
+def record_success(conn: Connection, among: list[Key], now: datetime) -> None:
     """Resets the keys after a success. An address only gets this one attempt refunded."""
     for one in sorted(among, key=_hash):
-        throttle.locked(conn, one.hash, now)
+        throttle.lock_row(conn, one.hash, now)
     throttle.forget(conn, [k.hash for k in among if k.limit is not SOURCE])
-    throttle.take_back(conn, [k.hash for k in among if k.limit is SOURCE])
+    throttle.refund_attempt(conn, [k.hash for k in among if k.limit is SOURCE])
     throttle.forget_older(conn, now - FORGET_AFTER)
 
 
-def slows_a_network(conn: Connection, now: datetime) -> bool:
+def is_any_address_throttled(conn: Connection, now: datetime) -> bool:
     """Whether people behind one address have had to wait for each other within the last hour."""
     return throttle.any_above(conn, f"{SOURCE.kind}:", SOURCE.free, now - FORGET_AFTER)
 

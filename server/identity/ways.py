@@ -12,7 +12,7 @@ from datetime import datetime
 from typing import Protocol
 
 from server.http.errors import Forbidden
-from server.identity.lasting import step_up_lasts
+from server.identity.lasting import step_up_lifetime
 from server.keys import new_id
 from server.store import accounts, factors, sign_ins
 from server.store.database import Connection
@@ -21,7 +21,7 @@ End = Callable[[Connection, str, datetime], object]
 MEMBER, SELF, ROOM, PEER = "a member", "oneself", "the meeting room", "another installation"
 
 
-class Giver(Protocol):
+class Grantor(Protocol):
     """The person who grants, and the time of the action."""
 
     @property
@@ -33,7 +33,7 @@ class Giver(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
-class Way:
+class PrivilegeGrant:
     """One kind of grant.
 
     The recipient gets the text `notice.given_<name>`, and others responsible for them get
@@ -61,31 +61,45 @@ INVITING = "POST /api/members/{member_id}/invitation"
 ENROLLING = "POST /api/sign-in/totp/confirm"
 PAIRING_ROOM = "POST /api/sessions/{session_id}/room-pairing"
 
-INVITATION = Way("invitation", INVITING, MEMBER, "a link for the first password", LINKS)
-CARD = Way("card", "POST /api/members/{member_id}/card", MEMBER, "a second factor", (_cards,))
-ASKED = Way("asked", "POST /api/members/{member_id}/reset", MEMBER, "half of a reset")
-RESET = Way("reset", "POST /api/admin/resets/{reset_id}/approve", MEMBER, "a new link", ALL)
-NUMBER = Way("number", "PUT /api/members/{member_id}", MEMBER, "a number to sign in with", LINKS)
-RETURN = Way("return", "PUT /api/members/{member_id}", MEMBER, "their former cell's sessions")
-ENTRY = Way("entry", "POST /api/cells/{cell_id}/members", MEMBER, "one more cell's sessions")
-ROLE = Way("role", "PUT /api/members/{member_id}/roles", MEMBER, "a role")
-AUTHENTICATOR = Way("authenticator", ENROLLING, SELF, "a second factor")
-PASSKEY = Way("passkey", "POST /api/sign-in/new-passkey", SELF, "a second factor")
-PAIRING = Way("pairing", PAIRING_ROOM, ROOM, "picture and sound of a session")
-PEER_KEY = Way("peer_key", "POST /api/admin/peers/{peer_id}/confirm", PEER, "trust")
-PEER_NEXT_KEY = Way("peer_key", "POST /api/admin/peers/{peer_id}/key", PEER, "trust in a new key")
-PEER_ADDRESS = Way("peer_address", "POST /api/admin/peers/{peer_id}/address", PEER, "reports")
-WAYS = (
+INVITATION = PrivilegeGrant("invitation", INVITING, MEMBER, "a link for the first password", LINKS)
+CARD = PrivilegeGrant(
+    "card", "POST /api/members/{member_id}/card", MEMBER, "a second factor", (_cards,)
+)
+ASKED = PrivilegeGrant("asked", "POST /api/members/{member_id}/reset", MEMBER, "half of a reset")
+RESET = PrivilegeGrant(
+    "reset", "POST /api/admin/resets/{reset_id}/approve", MEMBER, "a new link", ALL
+)
+NUMBER = PrivilegeGrant(
+    "number", "PUT /api/members/{member_id}", MEMBER, "a number to sign in with", LINKS
+)
+RETURN = PrivilegeGrant(
+    "return", "PUT /api/members/{member_id}", MEMBER, "their former cell's sessions"
+)
+ENTRY = PrivilegeGrant(
+    "entry", "POST /api/cells/{cell_id}/members", MEMBER, "one more cell's sessions"
+)
+ROLE = PrivilegeGrant("role", "PUT /api/members/{member_id}/roles", MEMBER, "a role")
+AUTHENTICATOR = PrivilegeGrant("authenticator", ENROLLING, SELF, "a second factor")
+PASSKEY = PrivilegeGrant("passkey", "POST /api/sign-in/new-passkey", SELF, "a second factor")
+PAIRING = PrivilegeGrant("pairing", PAIRING_ROOM, ROOM, "picture and sound of a session")
+PEER_KEY = PrivilegeGrant("peer_key", "POST /api/admin/peers/{peer_id}/confirm", PEER, "trust")
+PEER_NEXT_KEY = PrivilegeGrant(
+    "peer_key", "POST /api/admin/peers/{peer_id}/key", PEER, "trust in a new key"
+)
+PEER_ADDRESS = PrivilegeGrant(
+    "peer_address", "POST /api/admin/peers/{peer_id}/address", PEER, "reports"
+)
+PRIVILEGE_GRANTS = (
     *(INVITATION, CARD, ASKED, RESET, NUMBER, RETURN, ENTRY, ROLE, AUTHENTICATOR),
     *(PASSKEY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS),
 )
 
 
-def hand_out(
+def prepare_grant(
     conn: Connection,
     /,
-    way: Way,
-    giver: Giver,
+    way: PrivilegeGrant,
+    giver: Grantor,
     account_id: str,
     others: Iterable[str] = (),
     **words: str,
@@ -94,31 +108,33 @@ def hand_out(
 
     Call it before writing the grant. Raises Forbidden.
     """
-    require_fresh(conn, giver)
+    require_recent_factor(conn, giver)
     for end in way.ends:
         end(conn, account_id, giver.now)
     said = {"by": accounts.name_of(conn, giver.account_id), **words}
-    tell(conn, f"given_{way.name}", [account_id], said, giver.now)
+    notify_accounts(conn, f"given_{way.name}", [account_id], said, giver.now)
     also = set(others) - {account_id, giver.account_id or ""}
     said["name"] = accounts.name_of(conn, account_id)
-    tell(conn, f"others_{way.name}", also, said, giver.now)
+    notify_accounts(conn, f"others_{way.name}", also, said, giver.now)
 
 
-def tell_administrators(conn: Connection, way: Way, giver: Giver, **words: str) -> None:
+def notify_administrators(
+    conn: Connection, way: PrivilegeGrant, giver: Grantor, **words: str
+) -> None:
     """Notifies the other administrators of a grant that is not to a person."""
     said = {"by": accounts.name_of(conn, giver.account_id), **words}
     others = set(accounts.administrator_ids(conn)) - {giver.account_id or ""}
-    tell(conn, f"others_{way.name}", others, said, giver.now)
+    notify_accounts(conn, f"others_{way.name}", others, said, giver.now)
 
 
-def require_fresh(conn: Connection, giver: Giver) -> None:
+def require_recent_factor(conn: Connection, giver: Grantor) -> None:
     """Raises Forbidden unless the second factor was given lately, by the rules."""
     proven = giver.stepped_up_at
-    if proven is None or giver.now - proven > step_up_lasts(conn, giver.now):
+    if proven is None or giver.now - proven > step_up_lifetime(conn, giver.now):
         raise Forbidden("step_up_needed")
 
 
-def tell(
+def notify_accounts(
     conn: Connection, code: str, to: Iterable[str], words: dict[str, str], now: datetime
 ) -> None:
     notices = [

@@ -10,23 +10,23 @@ from starlette.formparsers import MultiPartException
 from starlette.requests import Request
 from starlette.responses import Response
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.http.authorise import leads
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, Forbidden, NotFound
 from server.identity import passwords
 from server.identity import throttling as slow
 from server.issuing import files, listing, signing, writing
-from server.issuing.drafting import drafted
-from server.issuing.folder import Folder, Version, folder_of
+from server.issuing.drafting import draft_document
+from server.issuing.folder import DocumentVersion, SessionDocuments, load_session_documents
 from server.issuing.kinds import FOR_MEMBERS, kind_of
 from server.issuing.models import IssuedDocuments, SignBody, Way
 from server.issuing.owed import SERVER_KEY
-from server.issuing.reminders import remind
+from server.issuing.reminders import send_reminders
 from server.recordings import accesses
-from server.reports.html import html
+from server.reports.html import render_html
 from server.signatures import personal
-from server.signatures.terms import Key, Signer, Token
+from server.signatures.terms import Pkcs11Token, Signer, SoftwareKey
 from server.store import accounts
 from server.store.rulings import rules_on
 
@@ -36,20 +36,22 @@ async def list_issued(call: Call) -> IssuedDocuments:
 
 
 async def write_draft(call: Call) -> IssuedDocuments:
-    await writing.write(call.services, await _to_write(call), call.path["name"], call.body)
+    await writing.save_draft(call.services, await _to_write(call), call.path["name"], call.body)
     return await list_issued(call)
 
 
 async def show_draft(call: Call) -> Response:
     """The page that the draft would make now."""
     folder = await _to_write(call)
-    issue = writing.next_issue(folder, call.path["name"], call.now)
-    return files.response(issue.name, "html", html(await aside(drafted, folder.course, issue)))
+    issue = writing.next_version_input(folder, call.path["name"], call.now)
+    return files.issued_file_response(
+        issue.name, "html", render_html(await in_thread_pool(draft_document, folder.course, issue))
+    )
 
 
 async def fix_version(call: Call) -> IssuedDocuments:
     folder = await _to_write(call)
-    await writing.fix(call.services, call.actor, folder, call.path["name"], call.body)
+    await writing.freeze_version(call.services, call.actor, folder, call.path["name"], call.body)
     return await _moved_on(call)
 
 
@@ -58,10 +60,10 @@ async def read_issued(call: Call) -> Response:
     version = folder.version(call.path["name"], call.path["version"])
     if not _for_members(version) and not _writes(call, folder):
         raise NotFound
-    data = await files.file_of(call.services, folder.course, version, form)
+    data = await files.read_version_file(call.services, folder.course, version, form)
     if not _for_members(version):
-        await accesses.record_sitting(call, "read", about=f"{kind_of(version.record.name)}.{form}")
-    return files.response(files.named(version.record), form, data)
+        await accesses.log_access_once(call, "read", about=f"{kind_of(version.record.name)}.{form}")
+    return files.issued_file_response(files.download_title(version.record), form, data)
 
 
 async def sign_here(call: Call) -> IssuedDocuments:
@@ -73,15 +75,17 @@ async def sign_here(call: Call) -> IssuedDocuments:
     if body.way not in await _ways(call):
         raise BadInput("sign_way")
     tries = [slow.key(services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
-    await services.database.write(slow.attempt, tries, call.now)
-    key: Key | Token = Token(services.config.signing.module, body.secret)
+    await services.database.write(slow.count_attempt, tries, call.now)
+    key: SoftwareKey | Pkcs11Token = Pkcs11Token(services.config.signing.module, body.secret)
     if body.way == "server":
         account = await services.database.read(accounts.by_id, call.principal.account_id or "")
-        if account is None or not await passwords.matches(account["password_hash"], body.secret):
+        if account is None or not await passwords.verify_password(
+            account["password_hash"], body.secret
+        ):
             raise Forbidden("sign_password")
-        key = await personal.key_of(services, call.actor, signer.name, body.secret)
-    await signing.sign(services, call.actor, folder, version, key)
-    await services.database.write(slow.succeeded, tries, call.now)
+        key = await personal.unlock_personal_key(services, call.actor, signer.name, body.secret)
+    await signing.sign_version(services, call.actor, folder, version, key)
+    await services.database.write(slow.record_success, tries, call.now)
     return await _moved_on(call)
 
 
@@ -97,34 +101,34 @@ async def take_signed(call: Call) -> IssuedDocuments:
     folder, version, _ = await _turn(call)
     if not data.startswith(b"%PDF"):
         raise BadInput("sign_file")
-    await signing.sign(call.services, call.actor, folder, version, data)
+    await signing.sign_version(call.services, call.actor, folder, version, data)
     return await _moved_on(call)
 
 
-async def _folder(call: Call) -> Folder:
-    return await folder_of(call.services, call.path["session_id"])
+async def _folder(call: Call) -> SessionDocuments:
+    return await load_session_documents(call.services, call.path["session_id"])
 
 
-def _writes(call: Call, folder: Folder) -> bool:
+def _writes(call: Call, folder: SessionDocuments) -> bool:
     state, person = folder.course.state, folder.person(call.principal.account_id)
     in_office = bool(person) and person in (state.chair, state.secretary)
     return in_office or leads(call.principal, state.convened.cell_id)
 
 
-def _for_members(version: Version) -> bool:
+def _for_members(version: DocumentVersion) -> bool:
     return version.record.name in FOR_MEMBERS and version.record.next_signer is None
 
 
-async def _to_write(call: Call) -> Folder:
+async def _to_write(call: Call) -> SessionDocuments:
     folder = await _folder(call)
     if not _writes(call, folder):
         raise Forbidden("issue_not_yours")
     if not folder.may_be_written(call.path["name"]):
-        raise NotFound("report_not_ready" if folder.sealing else "not_found")
+        raise NotFound("report_not_ready" if folder.awaits_sealed_report else "not_found")
     return folder
 
 
-async def _turn(call: Call) -> tuple[Folder, Version, Signer]:
+async def _turn(call: Call) -> tuple[SessionDocuments, DocumentVersion, Signer]:
     folder = await _folder(call)
     version = folder.version(call.path["name"], call.path["version"])
     person = folder.person(call.principal.account_id)
@@ -143,21 +147,21 @@ async def _ways(call: Call) -> list[Way]:
 
 async def _moved_on(call: Call) -> IssuedDocuments:
     folder = await _folder(call)
-    await remind(call.services, folder)
+    await send_reminders(call.services, folder)
     return await _listed(call, folder)
 
 
-async def _listed(call: Call, folder: Folder) -> IssuedDocuments:
+async def _listed(call: Call, folder: SessionDocuments) -> IssuedDocuments:
     writes, reader = _writes(call, folder), folder.person(call.principal.account_id)
     base, documents = f"/api/sessions/{call.path['session_id']}", []
     for name, versions in folder.versions.items():
         seen = [one for one in versions if writes or _for_members(one)]
-        one = listing.document(folder.course, name, seen, base, reader)
+        one = listing.document_listing(folder.course, name, seen, base, reader)
         if writes and folder.may_be_written(name):
             revision = folder.drafts[name]["revision"] if name in folder.drafts else 0
-            draft = {"places": writing.written(folder, name), "revision": revision}
+            draft = {"places": writing.writing_places(folder, name), "revision": revision}
             documents.append(one.model_copy(update=draft))
         elif seen:
             documents.append(one)
-    more = {"sealing": folder.sealing, "ways": await _ways(call)}
-    return listing.whole(folder.course, documents, call.now).model_copy(update=more)
+    more = {"sealing": folder.awaits_sealed_report, "ways": await _ways(call)}
+    return listing.session_listing(folder.course, documents, call.now).model_copy(update=more)

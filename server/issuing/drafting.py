@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from server.issuing import passages
-from server.issuing.kinds import ANNEXES, Course, decisions, kind_of, title_of
+from server.issuing.kinds import ANNEXES, SessionHistory, decisions, kind_of, title_of
 from server.issuing.passages import text
 from server.minutes.course import on_behalf, review_table, score_blocks
 from server.minutes.document import (
@@ -24,10 +24,10 @@ from server.minutes.document import (
     superior_of,
     time_vi,
 )
-from server.minutes.minutes import grouped, manner_of, quoted, vote_told
-from server.minutes.numbers import shown
+from server.minutes.minutes import group_hex_digits, manner_of, quoted, vote_paragraphs
+from server.minutes.numbers import format_document_number
 from server.minutes.paper import paper_table
-from server.reports.report import session_told, votes_told
+from server.reports.report import session_blocks, vote_blocks
 from server.signatures.terms import Signer
 from server.texts import say
 from voting.decision import DecisionKind
@@ -43,7 +43,7 @@ ROMAN = ("I", "II", "III", "IV", "V", "VI", "VII", "VIII")
 
 
 @dataclass(frozen=True, slots=True)
-class Free:
+class EditableText:
     """A place for the secretary's words, and what is proposed for it."""
 
     key: str
@@ -55,14 +55,14 @@ class Section:
     """A heading that is numbered, and left out when nothing stands under it."""
 
     key: str
-    parts: Sequence[Block | Free]
+    parts: Sequence[Block | EditableText]
 
 
-Part = Block | Free | Section
+Part = Block | EditableText | Section
 
 
 @dataclass(frozen=True, slots=True)
-class Issue:
+class VersionInput:
     """All that a version is made of beside the log."""
 
     name: str
@@ -74,33 +74,38 @@ class Issue:
     reason: str = ""  # why the version before it was corrected
 
 
-def places(course: Course, name: str) -> list[Free]:
+def editable_texts(course: SessionHistory, name: str) -> list[EditableText]:
     """Where the secretary writes, in the order of the page."""
     kind, convened = kind_of(name), course.state.convened
-    found = [Free("subject", _subject(course, name))]
+    found = [EditableText("subject", _subject(course, name))]
     for part in _KINDS[kind](course, name):
         within = part.parts if isinstance(part, Section) else [part]
-        found += [one for one in within if isinstance(one, Free)]
+        found += [one for one in within if isinstance(one, EditableText)]
     if kind not in ANNEXES:
-        found.append(Free("recipients", text("recipients", committee=convened.committee)))
+        found.append(EditableText("recipients", text("recipients", committee=convened.committee)))
     return found
 
 
-def drafted(course: Course, issue: Issue) -> Document:
+def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
     kind, state, convened = kind_of(issue.name), course.state, course.state.convened
-    texts = {one.key: issue.texts.get(one.key, one.proposed) for one in places(course, issue.name)}
+    texts = {
+        one.key: issue.texts.get(one.key, one.proposed)
+        for one in editable_texts(course, issue.name)
+    }
     blocks = list(_filled(list(_KINDS[kind](course, issue.name)), texts))
     if issue.version > 1:
         told = {"version": issue.version, "former": issue.version - 1}
         blocks.append(paragraph(text("corrected", **told, reason=sentence(issue.reason))))
     *scribes, last = issue.signers
     annex, behalf = kind in ANNEXES, on_behalf(convened.kind)
-    seq, head = line_of(course)
+    seq, head = source_log_head(course)
     return Document(
         kind=kind,
         superior=superior_of(convened.committee),
         issuer=convened.cell_name.upper(),
-        number="" if annex else shown(kind, [(kind, issue.number)] if issue.number else []),
+        number=""
+        if annex
+        else format_document_number(kind, [(kind, issue.number)] if issue.number else []),
         place_date="" if annex else place_date(convened.committee, issue.at),
         title=title_of(kind).upper(),
         subject=" ".join(texts["subject"].split()) or _subject(course, issue.name),
@@ -116,18 +121,18 @@ def drafted(course: Course, issue: Issue) -> Document:
             cell=convened.cell_name,
             session=state.session,
             seq=seq,
-            head=grouped(head[:12]),
+            head=group_hex_digits(head[:12]),
         ),
     )
 
 
-def line_of(course: Course) -> tuple[int, str]:
+def source_log_head(course: SessionHistory) -> tuple[int, str]:
     """The line of the log from which documents are drafted: the end, once there is one."""
     facts, state = course.facts, course.state
     return (facts.head_seq, facts.head) if facts else (state.seq, state.head)
 
 
-def _subject(course: Course, name: str) -> str:
+def _subject(course: SessionHistory, name: str) -> str:
     about = course.state.convened.title
     if kind_of(name) == "decision":
         vote = decisions(course.ended)[name]
@@ -144,7 +149,7 @@ def _recipients(written: str) -> tuple[str, ...]:
 def _filled(parts: Sequence[Part], texts: Mapping[str, str]) -> Iterator[Block]:
     numerals = iter(ROMAN)
     for part in parts:
-        if isinstance(part, Free):
+        if isinstance(part, EditableText):
             yield from (paragraph(line) for line in texts[part.key].splitlines() if line)
         elif not isinstance(part, Section):
             yield part
@@ -156,29 +161,34 @@ def _filled(parts: Sequence[Part], texts: Mapping[str, str]) -> Iterator[Block]:
 # Each ends with a short paragraph of the log's, which stays on one page with the signatures.
 
 
-def _resolution(course: Course, _name: str) -> Iterator[Part]:
+def _resolution(course: SessionHistory, _name: str) -> Iterator[Part]:
     facts = course.ended
-    yield from session_told(facts)
-    yield Free("opening")
-    yield Section("review", [Free("review"), *review_table(facts)])
-    yield Section("resolved", [*passages.passed(facts, DecisionKind.RESOLUTION), Free("plan")])
-    yield Section("tasks", [*passages.tasks(facts), Free("carrying_out")])
+    yield from session_blocks(facts)
+    yield EditableText("opening")
+    yield Section("review", [EditableText("review"), *review_table(facts)])
+    yield Section(
+        "resolved",
+        [*passages.passed_motion_blocks(facts, DecisionKind.RESOLUTION), EditableText("plan")],
+    )
+    yield Section("tasks", [*passages.task_blocks(facts), EditableText("carrying_out")])
     yield Section("score", list(score_blocks(facts)))
     yield passages.according_to_minutes(facts, "resolution.end")
 
 
-def _conclusion(course: Course, _name: str) -> Iterator[Part]:
+def _conclusion(course: SessionHistory, _name: str) -> Iterator[Part]:
     facts = course.ended
-    yield from session_told(facts)
-    yield Section("concluded", [*passages.conclusions(facts), Free("more")])
-    yield Section("tasks", [*passages.tasks(facts), Free("carrying_out")])
+    yield from session_blocks(facts)
+    yield Section("concluded", [*passages.conclusion_blocks(facts), EditableText("more")])
+    yield Section("tasks", [*passages.task_blocks(facts), EditableText("carrying_out")])
     yield passages.according_to_minutes(facts, "conclusion.end")
 
 
-def _decision(course: Course, name: str) -> Iterator[Part]:
+def _decision(course: SessionHistory, name: str) -> Iterator[Part]:
     facts, vote = course.ended, decisions(course.ended)[name]
-    yield Free("grounds", text("decision.grounds"))
-    yield passages.according_to_minutes(facts, "decision.voted", result=passages.share(vote))
+    yield EditableText("grounds", text("decision.grounds"))
+    yield passages.according_to_minutes(
+        facts, "decision.voted", result=passages.approval_share(vote)
+    )
     proposes = vote.matter.proposes if vote.matter else vote.decision in _ONLY_PROPOSED
     yield Heading(
         text("decision.proposes" if proposes else "decision.decides", cell=facts.cell_name.upper())
@@ -188,21 +198,21 @@ def _decision(course: Course, name: str) -> Iterator[Part]:
         yield paper_table(vote.paper)
     if proposes:
         yield paragraph(say("ballots.effect.proposed"))
-    yield Free("more")
+    yield EditableText("more")
     yield paragraph(text("decision.end"), text("decision.article", n=2))
 
 
-def _notice(course: Course, _name: str) -> Iterator[Part]:
+def _notice(course: SessionHistory, _name: str) -> Iterator[Part]:
     facts = course.ended
-    yield from session_told(facts)
+    yield from session_blocks(facts)
     general = (DecisionKind.RESOLUTION, DecisionKind.ORDINARY)  # nothing that is about a person
-    yield Section("passed", list(passages.passed(facts, *general)))
-    yield Section("tasks", list(passages.tasks(facts)))
-    yield Section("other", [Free("more")])
+    yield Section("passed", list(passages.passed_motion_blocks(facts, *general)))
+    yield Section("tasks", list(passages.task_blocks(facts)))
+    yield Section("other", [EditableText("more")])
     yield paragraph(text("notice.end"))
 
 
-def _summons(course: Course, _name: str) -> Iterator[Part]:
+def _summons(course: SessionHistory, _name: str) -> Iterator[Part]:
     state, convened = course.state, course.state.convened
     yield paragraph(text("summons.begin", cell=convened.cell_name, title=quoted(convened.title)))
     yield paragraph(f"{time_vi(state.starts_at)}, {date_vi(state.starts_at)}.", text("summons.at"))
@@ -212,29 +222,29 @@ def _summons(course: Course, _name: str) -> Iterator[Part]:
         yield Heading(text("summons.agenda"))
     for item in state.items.values():
         yield paragraph(f"{item.line.number}. {sentence(item.line.title)}")
-    yield Free("prepare")
+    yield EditableText("prepare")
     if state.rules.flag("words.recognised") and not convened.one_room:
         yield paragraph(say("words.summons"))
     yield paragraph(text("summons.end"))
 
 
-def _attendance(course: Course, _name: str) -> Iterator[Part]:
-    yield from session_told(course.ended)
-    yield passages.roll(course.state)
-    yield Free("more")
+def _attendance(course: SessionHistory, _name: str) -> Iterator[Part]:
+    yield from session_blocks(course.ended)
+    yield passages.attendance_table(course.state)
+    yield EditableText("more")
     yield passages.according_to_minutes(course.ended, "annex")
 
 
-def _tally(course: Course, _name: str) -> Iterator[Part]:
+def _tally(course: SessionHistory, _name: str) -> Iterator[Part]:
     facts = course.ended
-    yield from session_told(facts)
-    yield Section("sum", list(votes_told(facts)))
-    yield Section("each", [block for vote in facts.votes for block in vote_told(vote)])
-    yield Free("more")
+    yield from session_blocks(facts)
+    yield Section("sum", list(vote_blocks(facts)))
+    yield Section("each", [block for vote in facts.votes for block in vote_paragraphs(vote)])
+    yield EditableText("more")
     yield passages.according_to_minutes(facts, "annex")
 
 
-_KINDS: dict[str, Callable[[Course, str], Iterator[Part]]] = {
+_KINDS: dict[str, Callable[[SessionHistory, str], Iterator[Part]]] = {
     "resolution": _resolution,
     "conclusion": _conclusion,
     "decision": _decision,

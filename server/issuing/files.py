@@ -4,21 +4,21 @@ from contextlib import nullcontext, suppress
 
 from starlette.responses import Response
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.blobs import BlobMissing
 from server.core import CoreServices
 from server.http.errors import Conflict, NotFound, Unavailable
-from server.issuing.folder import Version
-from server.issuing.kinds import Course
+from server.issuing.folder import DocumentVersion
+from server.issuing.kinds import SessionHistory
 from server.issuing.record import Record
-from server.minutes.minutes import minutes
-from server.people.names import plain
-from server.reports.addendum import addendum, corrections
-from server.reports.html import html
-from server.reports.report import report
+from server.minutes.minutes import minutes_document
+from server.people.names import fold_for_matching
+from server.reports.addendum import addendum_document, correction_facts
+from server.reports.html import render_html
+from server.reports.report import report_document
 from server.store import issuing as store
 from server.store import submission
-from server.texts import formerly
+from server.texts import former_wording
 
 TYPES = {
     "pdf": "application/pdf",
@@ -27,57 +27,59 @@ TYPES = {
 }
 
 
-async def stored(services: CoreServices, blob: str) -> bytes:
+async def read_issued_blob(services: CoreServices, blob: str) -> bytes:
     try:
         return await services.blobs.get(blob)
     except BlobMissing:
         raise Unavailable("issued_missing") from None
 
 
-async def file_of(services: CoreServices, course: Course, version: Version, form: str) -> bytes:
+async def read_version_file(
+    services: CoreServices, course: SessionHistory, version: DocumentVersion, form: str
+) -> bytes:
     """Raises NotFound, Conflict, Unavailable."""
     if form not in TYPES:
         raise NotFound
     if form != "docx":
-        return await stored(services, version.blobs[form])
+        return await read_issued_blob(services, version.blobs[form])
     with suppress(BlobMissing):
-        return await services.blobs.get(version.record.blob(form))
-    page = await stored(services, version.blobs["html"])
-    return await aside(_sealed_in_word, course, version.record, page)
+        return await services.blobs.get(version.record.blob_name(form))
+    page = await read_issued_blob(services, version.blobs["html"])
+    return await in_thread_pool(_sealed_in_word, course, version.record, page)
 
 
-def _sealed_in_word(course: Course, record: Record, page: bytes) -> bytes:
+def _sealed_in_word(course: SessionHistory, record: Record, page: bytes) -> bytes:
     """In the words in which it was sealed, which may be those of the release before."""
-    from server.reports.docx import docx
+    from server.reports.docx import render_docx
 
-    made = corrections(course.state)[: record.version - 1]
-    for words in (nullcontext(), formerly()):
+    made = correction_facts(course.state)[: record.version - 1]
+    for words in (nullcontext(), former_wording()):
         with words:
             if record.name == "addendum":
-                document = addendum(course.ended, made)
+                document = addendum_document(course.ended, made)
             elif record.name == "minutes":
-                document = minutes(course.ended, course.read)
+                document = minutes_document(course.ended, course.read)
             else:
-                document = report(course.ended)
-            if html(document) == page:
-                return docx(document, record.issued_at)
+                document = report_document(course.ended)
+            if render_html(document) == page:
+                return render_docx(document, record.issued_at)
     raise Conflict("issue_other_words")
 
 
-def response(title: str, form: str, data: bytes) -> Response:
+def issued_file_response(title: str, form: str, data: bytes) -> Response:
     """Under a name that people find again in their downloads: bien-ban-05-ban-1.pdf."""
-    name = "-".join(plain(title).encode("ascii", "ignore").decode().split())
+    name = "-".join(fold_for_matching(title).encode("ascii", "ignore").decode().split())
     shown = f'inline; filename="{name}.{form}"'
     return Response(
         data, 200, {"Content-Disposition": shown, "Cache-Control": "no-store"}, TYPES[form]
     )
 
 
-def named(record: Record) -> str:
+def download_title(record: Record) -> str:
     return f"{record.title} {record.number or ''} v{record.version}"
 
 
-async def files_of(services: CoreServices, session_id: str) -> dict[str, bytes]:
+async def issued_files(services: CoreServices, session_id: str) -> dict[str, bytes]:
     """Every version that lies here, at the cell or at the committee, with its sealed record.
 
     A file that is lost is left out; its record still names it.
@@ -85,9 +87,9 @@ async def files_of(services: CoreServices, session_id: str) -> dict[str, bytes]:
     sent = await services.database.read(submission.received, session_id)
     sender, files = sent["peer_id"] if sent else store.OURS, {}
     for row in await services.database.read(store.versions, sender, session_id):
-        record = Record.of(row)
+        record = Record.from_row(row)
         files[record.file_name("json")] = row["sealed"].encode()
         for form in ("pdf",) if sent else ("pdf", "docx"):
             with suppress(BlobMissing):
-                files[record.file_name(form)] = await services.blobs.get(record.blob(form))
+                files[record.file_name(form)] = await services.blobs.get(record.blob_name(form))
     return files

@@ -9,30 +9,30 @@ from datetime import timedelta
 from server.blobs import BlobMissing
 from server.core import CoreServices
 from server.issuing import offline
-from server.issuing.comparing import compared, entries_in
-from server.issuing.owed import SERVER_KEY, sum_up
+from server.issuing.comparing import compare_with_log, parse_log_entries
+from server.issuing.owed import SERVER_KEY, update_signature_summary
 from server.issuing.record import Record, sha256_of
-from server.reports.bundle import LOG, Package
+from server.reports.bundle import LOG, ReportPackage
 from server.session.log.chain import Entry
 from server.session.log.times import VIETNAM
-from server.signatures.apart import in_turn
+from server.signatures.apart import signing_queue
 from server.store import issuing as store
 from server.store import submission
 from server.store.database import RowMapping
 from server.store.rulings import rules_on
 from server.submission.corrections import version_of
-from server.submission.inbox import received_package
+from server.submission.inbox import load_received_package
 from server.texts import say
 from server.verify.findings import Finding
 
-AGAIN = timedelta(days=30)  # revocations become known, stamps end, disks rot
+RECHECK_INTERVAL = timedelta(days=30)  # revocations become known, stamps end, disks rot
 
 
-async def judge(services: CoreServices, row: RowMapping) -> None:
+async def verify_received_document(services: CoreServices, row: RowMapping) -> None:
     """Verifies a document and stores the findings. Raises Unavailable without its report."""
-    record, now = Record.of(row), services.clock()
+    record, now = Record.from_row(row), services.clock()
     try:
-        data = await services.blobs.get(record.blob())
+        data = await services.blobs.get(record.blob_name())
     except BlobMissing:
         found = [Finding("unchecked", say("refused.issued_missing"))]
     else:
@@ -41,32 +41,34 @@ async def judge(services: CoreServices, row: RowMapping) -> None:
         rules = await services.database.read(
             rules_on, row["received_at"].astimezone(VIETNAM).date()
         )
-        found = await in_turn(
-            offline.signatures, record, data, now, trust_dir, rules.flag(SERVER_KEY)
+        found = await signing_queue(
+            offline.verify_signatures, record, data, now, trust_dir, rules.flag(SERVER_KEY)
         )
         if not any(one.level == "broken" for one in found):
-            found.append(await in_turn(content, record, data, await _report(services, row)))
-    values = {"findings": [asdict(one) for one in found], "look_at": now + AGAIN}
+            found.append(
+                await signing_queue(check_content, record, data, await _report(services, row))
+            )
+    values = {"findings": [asdict(one) for one in found], "look_at": now + RECHECK_INTERVAL}
     await services.database.write(store.put, row, values)
-    await services.database.write(sum_up, row["peer_id"], row["session_id"])
+    await services.database.write(update_signature_summary, row["peer_id"], row["session_id"])
 
 
-async def _report(services: CoreServices, row: RowMapping) -> Package:
+async def _report(services: CoreServices, row: RowMapping) -> ReportPackage:
     """The newest; of an addendum the version that it came with."""
     read, of = services.database.read, (row["peer_id"], row["session_id"])
-    for one in await read(submission.former, *of) if row["name"] == "addendum" else ():
-        package = await received_package(services, one["blob"])
+    for one in await read(submission.returned_reports, *of) if row["name"] == "addendum" else ():
+        package = await load_received_package(services, one["blob"])
         if version_of(package.manifest) == row["version"]:
             return package
     newest = await read(submission.inbox_row, *of)
     assert newest is not None  # no document is taken before it
-    return await received_package(services, newest["blob"])
+    return await load_received_package(services, newest["blob"])
 
 
-def entries_of(package: Package) -> list[Entry]:
-    return entries_in(package.files[LOG])
+def entries_of(package: ReportPackage) -> list[Entry]:
+    return parse_log_entries(package.files[LOG])
 
 
-def content(record: Record, file: bytes, report: Package) -> Finding:
+def check_content(record: Record, file: bytes, report: ReportPackage) -> Finding:
     as_sealed = sha256_of(report.files.get(f"{record.name}.pdf", b""))
-    return compared(record, file, report.files.get(LOG, b""), as_sealed)
+    return compare_with_log(record, file, report.files.get(LOG, b""), as_sealed)

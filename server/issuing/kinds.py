@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
 from server.minutes.course import on_behalf
-from server.minutes.facts import Facts, NotEnded, told_by
+from server.minutes.facts import NotEnded, SessionFacts, fold_ended_log
 from server.minutes.vote_facts import VoteFacts
 from server.session.log.chain import Entry
 from server.session.log.fold import fold
@@ -14,41 +14,49 @@ from server.signatures.terms import Signer
 from server.texts import say
 from voting.decision import DecisionKind
 
-SEALED = ("minutes", "report", "addendum")  # signed as they stand in the sealed report
-OWED = (*SEALED, "resolution")  # the others are issued if the cell has use for them
+IN_SEALED_REPORT = ("minutes", "report", "addendum")  # signed as they stand in the sealed report
+REQUIRED_DOCUMENTS = (
+    *IN_SEALED_REPORT,
+    "resolution",
+)  # the others are issued if the cell has use for them
 ANNEXES = ("attendance", "tally")  # of the minutes: without a number, signed like them
-LESSER = ("conclusion", "notice", "summons", *ANNEXES)  # may be destroyed when their term is over
+DISPOSABLE_DOCUMENTS = (
+    "conclusion",
+    "notice",
+    "summons",
+    *ANNEXES,
+)  # may be destroyed when their term is over
 FOR_MEMBERS = ("resolution", "conclusion", "notice", "summons")  # read by all, once signed
 OFFICES = ("Bí thư", "Phó Bí thư")  # who may sign for the cell, as rosters name them
 _NO_DECISION = (DecisionKind.RESOLUTION, DecisionKind.ELECT_PRESIDIUM, DecisionKind.ELECT_COMMITTEE)
 
 
 @dataclass(frozen=True, slots=True)
-class Course:
+class SessionHistory:
     """A session's folded log; `facts` is set once the session was held and has ended."""
 
     state: State
-    facts: Facts | None = None
-    read: Facts | None = None  # when the minutes were read
+    facts: SessionFacts | None = None
+    read: SessionFacts | None = None  # when the minutes were read
     summoned_seq: int = 1  # the line that last set hour and place
 
     @property
-    def ended(self) -> Facts:
+    def ended(self) -> SessionFacts:
         if self.facts is None:
             raise NotEnded
         return self.facts
 
 
-def course_of(entries: Sequence[Entry]) -> Course:
+def fold_history(entries: Sequence[Entry]) -> SessionHistory:
     session, log = entries[0].session, [entry.logged() for entry in entries]
     summoned = max((one.seq for one in entries if one.type == "rescheduled"), default=1)
     try:
-        told = told_by(session, log)
+        told = fold_ended_log(session, log)
     except NotEnded:
         state = fold(session, log)
         assert state is not None
-        return Course(state, summoned_seq=summoned)
-    return Course(told.whole, told.ended, told.read, summoned)
+        return SessionHistory(state, summoned_seq=summoned)
+    return SessionHistory(told.whole, told.ended, told.read, summoned)
 
 
 def kind_of(name: str) -> str:
@@ -56,12 +64,12 @@ def kind_of(name: str) -> str:
     return name.partition("-")[0]
 
 
-def decisions(facts: Facts) -> dict[str, VoteFacts]:
+def decisions(facts: SessionFacts) -> dict[str, VoteFacts]:
     passed = (vote for vote in facts.votes if vote.passed and vote.decision not in _NO_DECISION)
     return {f"decision-{vote.motion}": vote for vote in passed}
 
 
-def names_of(course: Course) -> list[str]:
+def issuable_names(course: SessionHistory) -> list[str]:
     """The names of the documents that can be issued now, required ones first."""
     facts, state = course.facts, course.state
     if facts is None:
@@ -80,13 +88,13 @@ def names_of(course: Course) -> list[str]:
     return [name for name, can in possible.items() if can]
 
 
-def by_office(course: Course, name: str) -> bool:
+def needs_cell_leader(course: SessionHistory, name: str) -> bool:
     """Whether the secretary or deputy must sign. In a congress or group the chair does."""
     own_chair = course.state.convened.kind in ("congress", "group")
-    return name not in (*SEALED, *ANNEXES) and not own_chair
+    return name not in (*IN_SEALED_REPORT, *ANNEXES) and not own_chair
 
 
-def signers_of(course: Course, name: str, leaders: Collection[str]) -> tuple[Signer, ...]:
+def signers_of(course: SessionHistory, name: str, leaders: Collection[str]) -> tuple[Signer, ...]:
     """The signers in signing order; empty if nobody is entitled.
 
     For the cell signs one of `leaders` who also holds office on the roster: the one who
@@ -105,7 +113,7 @@ def signers_of(course: Course, name: str, leaders: Collection[str]) -> tuple[Sig
             return (presiding,)
         return signer(state.secretary, say("reports.minutes.scribe"), True), presiding
     titles = {person: member.line.title for person, member in state.members.items()}
-    if not by_office(course, name):
+    if not needs_cell_leader(course, name):
         line = titles[state.chair].upper() or on_behalf(state.convened.kind)
         return (signer(state.chair, line),)
     entitled = [person for person in titles if person in leaders and titles[person] in OFFICES]

@@ -3,14 +3,18 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from server.issuing.folder import Version, due_at
-from server.issuing.kinds import OWED, Course, decisions, kind_of, title_of
+from server.issuing.folder import DocumentVersion, due_at
+from server.issuing.kinds import REQUIRED_DOCUMENTS, SessionHistory, decisions, kind_of, title_of
 from server.issuing.models import IssuedDocument, IssuedDocuments, IssuedVersion
-from server.minutes.numbers import SYMBOLS, shown
+from server.minutes.numbers import SYMBOLS, format_document_number
 
 
-def document(
-    course: Course, name: str, versions: Sequence[Version], base: str, reader: str = ""
+def document_listing(
+    course: SessionHistory,
+    name: str,
+    versions: Sequence[DocumentVersion],
+    base: str,
+    reader: str = "",
 ) -> IssuedDocument:
     kind, last = kind_of(name), versions[-1].record if versions else None
     number = last.number if last else dict(course.state.numbers).get(name)
@@ -19,8 +23,8 @@ def document(
         name=name,
         title=title_of(name),
         about=vote.text if vote else "",
-        number=shown(kind, [(kind, number)]) if number and kind in SYMBOLS else "",
-        owed=name in OWED,
+        number=format_document_number(kind, [(kind, number)]) if number and kind in SYMBOLS else "",
+        owed=name in REQUIRED_DOCUMENTS,
         outdated=last is not None and last.seq < course.summoned_seq,
         versions=[
             _version(one, base, reader if one.record is last else "") for one in reversed(versions)
@@ -28,7 +32,7 @@ def document(
     )
 
 
-def _version(version: Version, base: str, reader: str) -> IssuedVersion:
+def _version(version: DocumentVersion, base: str, reader: str) -> IssuedVersion:
     record, row, signer = version.record, version.row, version.record.next_signer
     return IssuedVersion(
         version=record.version,
@@ -44,7 +48,9 @@ def _version(version: Version, base: str, reader: str) -> IssuedVersion:
     )
 
 
-def whole(course: Course, documents: list[IssuedDocument], now: datetime) -> IssuedDocuments:
+def session_listing(
+    course: SessionHistory, documents: list[IssuedDocument], now: datetime
+) -> IssuedDocuments:
     """The listing of all documents, with the deadline while a required one is unsigned."""
     owed = [one for one in documents if one.owed and all(v.waits_for for v in one.versions)]
     due, title = due_at(course) if owed else None, course.state.convened.title

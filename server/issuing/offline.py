@@ -4,28 +4,32 @@ from collections.abc import Sequence
 from datetime import datetime
 from pathlib import Path
 
-from server.issuing.record import Record, told
+from server.issuing.record import Record, signature_findings
 from server.session.log.times import stamp_vi
 from server.signatures import apart
-from server.signatures.terms import UNDECIDED, Signed, Unsound
+from server.signatures.terms import INCONCLUSIVE_CODES, SignatureFault, ValidSignature
 from server.texts import say
 from server.verify.enclosed import CLOCKS_DIFFER
 from server.verify.findings import Finding
 from voting.errors import VotingError
 
 
-def signatures(
+def verify_signatures(
     record: Record, pdf: bytes, now: datetime, trust_dir: Path | None, server_key: bool = True
 ) -> list[Finding]:
     """Verifies the signatures against the record. Blocks about a second on a subprocess."""
-    if not record.is_of(pdf):
+    if not record.matches_pdf(pdf):
         return [Finding("broken", say("issuing.found.other_file"))]
     try:
         valid = (
-            apart.check(pdf, record.expected(now, trust_dir)).signatures if record.signed else ()
+            apart.verify_pdf(pdf, record.signature_expectations(now, trust_dir)).signatures
+            if record.signed
+            else ()
         )
-    except Unsound as fault:
-        return [Finding("unchecked" if fault.code in UNDECIDED else "broken", fault.sentence)]
+    except SignatureFault as fault:
+        return [
+            Finding("unchecked" if fault.code in INCONCLUSIVE_CODES else "broken", fault.sentence)
+        ]
     missing = [
         Finding(
             "broken" if turn < record.signed else "note", say("issuing.found.waits", name=one.name)
@@ -33,10 +37,10 @@ def signatures(
         for turn, one in enumerate(record.signers)
         if turn >= len(valid)
     ]
-    return (_back_dated(record, valid) or told(valid, server_key)) + missing
+    return (_back_dated(record, valid) or signature_findings(valid, server_key)) + missing
 
 
-def _back_dated(record: Record, valid: Sequence[Signed]) -> list[Finding]:
+def _back_dated(record: Record, valid: Sequence[ValidSignature]) -> list[Finding]:
     """An earlier date would make a revoked certificate good again. The cell's own stamps come from
     the clock that dated the document; against an authority's, that clock may be the wrong one."""
     before, one_clock = record.issued_at, not any(one.stamp_independent for one in valid)
@@ -49,15 +53,15 @@ def _back_dated(record: Record, valid: Sequence[Signed]) -> list[Finding]:
     return []
 
 
-def findings(
+def verify_signed_document(
     sealed: bytes, pdf: bytes, now: datetime, trust_dir: Path | None = None
 ) -> list[Finding]:
     """Findings that each name the document. The caller verifies the record's signature."""
     try:
-        record = Record.of({"sealed": sealed})
-        found = signatures(record, pdf, now, trust_dir)
+        record = Record.from_row({"sealed": sealed})
+        found = verify_signatures(record, pdf, now, trust_dir)
     except (ValueError, VotingError):
-        return [Finding("broken", Unsound("unreadable").sentence)]
+        return [Finding("broken", SignatureFault("unreadable").sentence)]
     of = {"title": record.title, "version": record.version}
     return [
         Finding(one.level, say("issuing.found.of", **of, sentence=one.sentence)) for one in found

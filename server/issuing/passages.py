@@ -13,11 +13,11 @@ from server.minutes.document import (
     sentence,
     time_vi,
 )
-from server.minutes.facts import Facts
-from server.minutes.minutes import spoken
-from server.minutes.numbers import shown
+from server.minutes.facts import SessionFacts
+from server.minutes.minutes import remark_text
+from server.minutes.numbers import format_document_number
 from server.minutes.vote_facts import VoteFacts
-from server.session.log.attendance import counts
+from server.session.log.attendance import count_attendance
 from server.session.log.state import Attendance, Member, State
 from server.texts import say
 
@@ -26,26 +26,26 @@ def text(key: str, **params: object) -> str:
     return say(f"issuing.{key}", **params)
 
 
-def according_to_minutes(facts: Facts, key: str, **params: object) -> Paragraph:
-    number = shown("minutes", facts.numbers).removeprefix("Số ")
+def according_to_minutes(facts: SessionFacts, key: str, **params: object) -> Paragraph:
+    number = format_document_number("minutes", facts.numbers).removeprefix("Số ")
     return paragraph(text(key, minutes=number, date=date_vi(facts.opened_at), **params))
 
 
-def share(vote: VoteFacts) -> str:
+def approval_share(vote: VoteFacts) -> str:
     if vote.approve is None or vote.base is None:
         return vote.sentence.rstrip(".")
     percent = percent_vi(vote.approve, vote.base)
     return text("share", approve=vote.approve, base=vote.base, percent=percent)
 
 
-def passed(facts: Facts, *kinds: str) -> Iterator[Block]:
+def passed_motion_blocks(facts: SessionFacts, *kinds: str) -> Iterator[Block]:
     for vote in facts.votes:
         if vote.passed and vote.decision in kinds and vote.matter is None:
             yield from (paragraph(line) for line in sentence(vote.text).splitlines() if line)
-            yield paragraph(text("passed", share=share(vote)))
+            yield paragraph(text("passed", share=approval_share(vote)))
 
 
-def conclusions(facts: Facts) -> Iterator[Block]:
+def conclusion_blocks(facts: SessionFacts) -> Iterator[Block]:
     for item in facts.items:
         said = [one.text for one in item.said if one.kind == "conclusion"]
         if words := " ".join(map(sentence, filter(None, (*said, item.conclusion)))):
@@ -54,15 +54,15 @@ def conclusions(facts: Facts) -> Iterator[Block]:
     yield from (paragraph(sentence(words)) for words in (*said, facts.conclusion) if words)
 
 
-def tasks(facts: Facts) -> Iterator[Block]:
+def task_blocks(facts: SessionFacts) -> Iterator[Block]:
     yield from task_table(facts)
     every = (*(one for item in facts.items for one in item.said), *facts.said)
-    yield from (paragraph(spoken(one)) for one in every if one.kind == "task")
+    yield from (paragraph(remark_text(one)) for one in every if one.kind == "task")
 
 
-def roll(state: State) -> Table:
+def attendance_table(state: State) -> Table:
     """Everybody on the roster, each as the minutes count them."""
-    sums = counts(state)
+    sums = count_attendance(state)
     away = {
         person: key
         for key in ("absent", "absent_with_reason", "uncalled", "turned_away")

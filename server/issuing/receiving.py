@@ -5,27 +5,34 @@ from datetime import datetime
 
 from starlette.responses import Response
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound, Unavailable
 from server.http.model import Done
 from server.issuing import files, listing
-from server.issuing.folder import Version
-from server.issuing.judging import entries_of, judge
-from server.issuing.kinds import LESSER, OWED, course_of, kind_of, names_of, title_of
+from server.issuing.folder import DocumentVersion
+from server.issuing.judging import entries_of, verify_received_document
+from server.issuing.kinds import (
+    DISPOSABLE_DOCUMENTS,
+    REQUIRED_DOCUMENTS,
+    fold_history,
+    issuable_names,
+    kind_of,
+    title_of,
+)
 from server.issuing.models import IssuedDocuments
 from server.issuing.record import Record, Sealed
 from server.issuing.writing import within_limits
 from server.portal import dossiers
-from server.portal.documents import ODD
+from server.portal.documents import MALFORMED_LOG_ERRORS
 from server.recordings import accesses
 from server.search.issued import index_issued
 from server.store import disposals, peer_keys, submission
 from server.store import issuing as store
 from server.store.database import Connection, RowMapping
 from server.submission.corrections import version_of
-from server.submission.inbox import received_package
-from server.submission.parcels import body_of
+from server.submission.inbox import load_received_package
+from server.submission.parcels import read_upload
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
@@ -37,22 +44,26 @@ async def take_issued(call: Call) -> Done:
     comes of that. The same again changes nothing; a file may only grow."""
     services, peer_id = call.services, call.principal.peer_id or ""
     read = services.database.read
-    sealed, _, pdf = (await body_of(call)).partition(b"\n")
-    record = await aside(_opened, sealed, pdf, await read(peer_keys.keys_of, peer_id), call.now)
+    sealed, _, pdf = (await read_upload(call)).partition(b"\n")
+    record = await in_thread_pool(
+        _opened, sealed, pdf, await read(peer_keys.keys_of, peer_id), call.now
+    )
     await _require_report(call, record)
-    if record.name in LESSER and await read(disposals.destroyed, record.session, "documents"):
+    if record.name in DISPOSABLE_DOCUMENTS and await read(
+        disposals.destroyed, record.session, "documents"
+    ):
         return Done()  # its term is over here
     rows = await read(store.versions, peer_id, record.session)
     old = _among(rows, record.name, str(record.version))
     if old is not None:
-        had = await files.stored(services, Record.of(old).blob())
+        had = await files.read_issued_blob(services, Record.from_row(old).blob_name())
         if had.startswith(pdf):
             return Done()
         if not pdf.startswith(had):
             raise Conflict("issued_differs")
     if sum(row["attempts"] for row in rows) >= MOST_FILES:
         raise Conflict("issued_too_many")
-    await services.blobs.put(record.blob(), pdf)
+    await services.blobs.put(record.blob_name(), pdf)
     values = record.columns(peer_id, sealed.decode()) | {"findings": [], "look_at": call.now}
     values |= {"attempts": old["attempts"] + 1} if old else {"attempts": 1, "received_at": call.now}
 
@@ -69,15 +80,15 @@ def _opened(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime) -> Re
     try:
         told, record = (
             Sealed.model_validate_json(sealed[:MOST_RECORD]),
-            Record.of({"sealed": sealed}),
+            Record.from_row({"sealed": sealed}),
         )
         theirs = any(PublicKey.from_text(key).verify(told.record, told.signature) for key in keys)
-        record.expected(now, None)
+        record.signature_expectations(now, None)
         known = bool(title_of(record.name)) and abs(record.issued_at.year - now.year) < 200
     except (ValueError, KeyError, VotingError):
         raise BadInput("issued_unusable") from None
     short = len(sealed) <= MOST_RECORD and all(within_limits(*one) for one in record.texts.items())
-    if not (theirs and known and short and record.is_of(pdf)) or record.next_signer:
+    if not (theirs and known and short and record.matches_pdf(pdf)) or record.next_signer:
         raise BadInput("issued_unusable")
     return record
 
@@ -89,7 +100,7 @@ async def _require_report(call: Call, record: Record) -> None:
     if report is None:
         raise Conflict("issued_before_report")
     if record.name == "addendum":
-        package = await received_package(services, report["blob"])
+        package = await load_received_package(services, report["blob"])
         if version_of(package.manifest) < record.version:
             raise Conflict("issued_before_report")
 
@@ -101,7 +112,7 @@ def _among(rows: Sequence[RowMapping], name: str, version: str) -> RowMapping | 
 
 
 async def _received(call: Call) -> tuple[RowMapping, Sequence[RowMapping]]:
-    report = await dossiers.received(call)
+    report = await dossiers.access_dossier(call)
     of = report["peer_id"], report["session_id"]
     return report, await call.services.database.read(store.versions, *of)
 
@@ -109,17 +120,19 @@ async def _received(call: Call) -> tuple[RowMapping, Sequence[RowMapping]]:
 async def list_received(call: Call) -> IssuedDocuments:
     """What has come with its findings, and what is still owed."""
     report, rows = await _received(call)
-    package = await received_package(call.services, report["blob"])
+    package = await load_received_package(call.services, report["blob"])
     try:
-        course = await aside(lambda: course_of(entries_of(package)))
-    except (*ODD, IndexError, VotingError):
+        course = await in_thread_pool(lambda: fold_history(entries_of(package)))
+    except (*MALFORMED_LOG_ERRORS, IndexError, VotingError):
         raise Conflict("issued_no_log") from None
-    found: dict[str, list[Version]] = {name: [] for name in names_of(course) if name in OWED}
+    found: dict[str, list[DocumentVersion]] = {
+        name: [] for name in issuable_names(course) if name in REQUIRED_DOCUMENTS
+    }
     for row in rows:
-        found.setdefault(row["name"], []).append(Version.kept(row))
+        found.setdefault(row["name"], []).append(DocumentVersion.from_row(row))
     base = f"/api/officer/sessions/{report['session_id']}"
-    documents = [listing.document(course, name, kept, base) for name, kept in found.items()]
-    return listing.whole(course, documents, call.now)
+    documents = [listing.document_listing(course, name, kept, base) for name, kept in found.items()]
+    return listing.session_listing(course, documents, call.now)
 
 
 async def _named(call: Call) -> RowMapping:
@@ -131,14 +144,14 @@ async def _named(call: Call) -> RowMapping:
 
 async def check_again(call: Call) -> IssuedDocuments:
     """Now, as after a root was put into the trust folder."""
-    await judge(call.services, await _named(call))
+    await verify_received_document(call.services, await _named(call))
     return await list_received(call)
 
 
 async def read_received(call: Call) -> Response:
-    record = Record.of(await _named(call))
-    data = await files.stored(call.services, record.blob())
-    if not record.is_of(data):
+    record = Record.from_row(await _named(call))
+    data = await files.read_issued_blob(call.services, record.blob_name())
+    if not record.matches_pdf(data):
         raise Unavailable("issued_missing")
-    await accesses.record_sitting(call, "read", about=f"{kind_of(record.name)}.pdf")
-    return files.response(files.named(record), "pdf", data)
+    await accesses.log_access_once(call, "read", about=f"{kind_of(record.name)}.pdf")
+    return files.issued_file_response(files.download_title(record), "pdf", data)

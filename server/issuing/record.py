@@ -13,12 +13,12 @@ from pydantic import AwareDatetime, Field
 
 from server.http.model import Model
 from server.session.log.times import stamp_vi
-from server.signatures.terms import Expected, Signed, Signer
+from server.signatures.terms import SignatureExpectations, Signer, ValidSignature
 from server.texts import say
 from server.verify.findings import Finding
 from voting.signing import PrivateKey, from_base64url
 
-MOST_VERSIONS = 50
+MAX_VERSIONS = 50
 Digest = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
 
 
@@ -42,7 +42,7 @@ class Record(Model):
     authorities: tuple[str, ...] = Field(default=(), max_length=10)  # its own, base64url
 
     @classmethod
-    def of(cls, row: Mapping[Any, Any]) -> Self:
+    def from_row(cls, row: Mapping[Any, Any]) -> Self:
         return cls.model_validate(Sealed.model_validate_json(row["sealed"]).record, extra="ignore")
 
     @property
@@ -52,20 +52,22 @@ class Record(Model):
     def file_name(self, form: str) -> str:
         return f"{self.name}-v{self.version}.{form}"
 
-    def blob(self, form: str = "pdf") -> str:
+    def blob_name(self, form: str = "pdf") -> str:
         """The content-addressed blob name, so nothing is ever overwritten."""
         digest = self.sha256 if form == "pdf" else self.unsigned_sha256
         return f"issued/{self.session}-{digest}.{form}"
 
-    def is_of(self, pdf: bytes) -> bool:
+    def matches_pdf(self, pdf: bytes) -> bool:
         unsigned = pdf[: self.unsigned_size]
         return (sha256_of(pdf), sha256_of(unsigned)) == (self.sha256, self.unsigned_sha256)
 
-    def expected(self, now: datetime, trust_dir: Path | None) -> Expected:
+    def signature_expectations(
+        self, now: datetime, trust_dir: Path | None
+    ) -> SignatureExpectations:
         own = tuple(map(from_base64url, self.authorities))
-        return Expected(self.unsigned_size, self.signers, now, trust_dir, own)
+        return SignatureExpectations(self.unsigned_size, self.signers, now, trust_dir, own)
 
-    def sealed(self, key: PrivateKey) -> str:
+    def signed_json(self, key: PrivateKey) -> str:
         said = self.model_dump(mode="json")
         return Sealed(record=said, key_id=key.key_id, signature=key.sign(said)).model_dump_json()
 
@@ -84,13 +86,15 @@ def sha256_of(data: bytes) -> str:
     return hashlib.sha256(data).hexdigest()
 
 
-def of_unsigned(pdf: bytes) -> dict[str, Any]:
+def unsigned_file_fields(pdf: bytes) -> dict[str, Any]:
     """The fields of a record that tell of a file which nobody has signed yet."""
     digest = sha256_of(pdf)
     return {"unsigned_size": len(pdf), "unsigned_sha256": digest, "sha256": digest}
 
 
-def told(signatures: Iterable[Signed], server_key: bool = True) -> list[Finding]:
+def signature_findings(
+    signatures: Iterable[ValidSignature], server_key: bool = True
+) -> list[Finding]:
     """A finding for each signature; only a note if it relies on the cell's own server.
 
     If the rules allow no `server_key`, a signature made with one does not prove who signed.

@@ -7,8 +7,8 @@ from collections import defaultdict
 from datetime import timedelta
 
 from server.core import CoreServices
-from server.issuing.folder import Folder, due_at, folder_of
-from server.issuing.kinds import OWED, title_of
+from server.issuing.folder import SessionDocuments, due_at, load_session_documents
+from server.issuing.kinds import REQUIRED_DOCUMENTS, title_of
 from server.issuing.record import sha256_of
 from server.session.log.times import VIETNAM, stamp_vi
 from server.store import issuing as store
@@ -16,21 +16,23 @@ from server.store import messages
 from server.store.database import Connection
 from server.store.rulings import rules_on
 
-FOR = timedelta(days=14)  # after the end; from then on the officer's telephone does more
+REMINDER_PERIOD = timedelta(
+    days=14
+)  # after the end; from then on the officer's telephone does more
 
 
-def waiting(folder: Folder) -> dict[str, list[str]]:
+def pending_titles(folder: SessionDocuments) -> dict[str, list[str]]:
     """Titles, by the person who has to write or sign them."""
     found, state = defaultdict(list), folder.course.state
     for name, versions in folder.versions.items():
         if versions and (signer := versions[-1].record.next_signer):
             found[signer.person].append(title_of(name))
-        elif not versions and name in OWED:
+        elif not versions and name in REQUIRED_DOCUMENTS:
             found[state.secretary or state.chair].append(title_of(name))
     return found
 
 
-async def remind(services: CoreServices, folder: Folder) -> None:
+async def send_reminders(services: CoreServices, folder: SessionDocuments) -> None:
     """Replaces each person's reminder, and removes it if they have nothing left to do."""
     state, now, due = folder.course.state, services.clock(), due_at(folder.course)
     ids = {one: sha256_of(f"sign/{state.session}/{one}".encode())[:40] for one in folder.accounts}
@@ -44,19 +46,19 @@ async def remind(services: CoreServices, folder: Folder) -> None:
             "params": params | {"documents": ", ".join(dict.fromkeys(titles)).lower()},
             "created_at": now,
         }
-        for person, titles in waiting(folder).items()
+        for person, titles in pending_titles(folder).items()
         if person in ids
     ]
     await services.database.write(store.replace_notices, list(ids.values()), notices)
     await services.database.write(store.drop_messages, state.session, _members(folder))
 
 
-def _members(folder: Folder) -> list[str]:
+def _members(folder: SessionDocuments) -> list[str]:
     members = folder.course.state.members
-    return [members[one].line.member_id for one in waiting(folder) if one in folder.accounts]
+    return [members[one].line.member_id for one in pending_titles(folder) if one in folder.accounts]
 
 
-def _write_to(conn: Connection, services: CoreServices, folder: Folder) -> None:
+def _write_to(conn: Connection, services: CoreServices, folder: SessionDocuments) -> None:
     """By e-mail and text message, until the deadline: a notice waits for who opens the page."""
     config, now, due = services.config, services.clock(), due_at(folder.course)
     if due is None or due <= now:
@@ -75,12 +77,14 @@ def _write_to(conn: Connection, services: CoreServices, folder: Folder) -> None:
         )
 
 
-async def remind_due(services: CoreServices) -> None:
+async def send_due_reminders(services: CoreServices) -> None:
     database, now = services.database, services.clock()
     rules = await database.read(rules_on, now.astimezone(VIETNAM).date())
     every = timedelta(hours=rules.number("signature.remind_hours"))
-    for session_id in await database.read(store.to_remind, now - FOR, now - every):
-        await database.write(store.reminded, session_id, now)  # first: one odd log stops no others
-        folder = await folder_of(services, session_id)
-        await remind(services, folder)
+    for session_id in await database.read(store.to_remind, now - REMINDER_PERIOD, now - every):
+        await database.write(
+            store.mark_reminded, session_id, now
+        )  # first: one odd log stops no others
+        folder = await load_session_documents(services, session_id)
+        await send_reminders(services, folder)
         await database.write(_write_to, services, folder)

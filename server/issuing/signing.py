@@ -8,14 +8,22 @@ from typing import Any
 from server.caller import Actor
 from server.core import CoreServices
 from server.http.errors import BadInput, Conflict, Forbidden, Refused, Unavailable
-from server.issuing.files import file_of, stored
-from server.issuing.folder import Folder, Version
-from server.issuing.kinds import by_office
-from server.issuing.record import Record, sha256_of, told
+from server.issuing.files import read_issued_blob, read_version_file
+from server.issuing.folder import DocumentVersion, SessionDocuments
+from server.issuing.kinds import needs_cell_leader
+from server.issuing.record import Record, sha256_of, signature_findings
 from server.search.issued import index_issued
 from server.signatures import apart
-from server.signatures.authority import Authority
-from server.signatures.terms import Checked, Expected, Key, Signer, Stamping, Token, Unsound
+from server.signatures.authority import CertificateAuthority
+from server.signatures.terms import (
+    Pkcs11Token,
+    SignatureExpectations,
+    SignatureFault,
+    Signer,
+    SoftwareKey,
+    TimestampSource,
+    ValidatedPdf,
+)
 from server.store import issuing as store
 from server.store.database import Connection, RowMapping
 from server.texts import catalogue
@@ -24,7 +32,7 @@ from voting.signing import to_base64url
 RENEW_BEFORE, A_WEEK = timedelta(days=180), timedelta(days=7)
 
 
-def refusal(fault: Unsound) -> Refused:
+def as_http_refusal(fault: SignatureFault) -> Refused:
     kinds: dict[str, type[Refused]] = {
         "no_authority": Forbidden,
         "order": Conflict,
@@ -32,47 +40,55 @@ def refusal(fault: Unsound) -> Refused:
     }
     code = f"sign_{fault.code}"
     refused = kinds.get(fault.code, BadInput)(code, fault=fault.sentence)
-    return refused if f"refused.{code}" in catalogue() else refused.worded("sign_otherwise")
+    return refused if f"refused.{code}" in catalogue() else refused.with_message("sign_otherwise")
 
 
-def require_turn(folder: Folder, version: Version, person: str) -> Signer:
+def require_turn(folder: SessionDocuments, version: DocumentVersion, person: str) -> Signer:
     """Raises Refused unless that person signs this version next."""
     record, name = version.record, folder.course.state.name(person)
     people = [one.person for one in record.signers]
-    out_of_office = by_office(folder.course, record.name) and person not in folder.leaders
+    out_of_office = needs_cell_leader(folder.course, record.name) and person not in folder.leaders
     if person not in people or out_of_office:
-        raise refusal(Unsound("no_authority", name=name))
+        raise as_http_refusal(SignatureFault("no_authority", name=name))
     if version is not folder.versions[record.name][-1]:
         raise Conflict("issue_changed")
     wanted = record.next_signer
     if wanted is None or person not in people[record.signed :]:
         raise Conflict("sign_done")
     if wanted.person != person:
-        raise refusal(Unsound("order", name=name, wanted=wanted.name))
+        raise as_http_refusal(SignatureFault("order", name=name, wanted=wanted.name))
     return wanted
 
 
-async def sign(
-    services: CoreServices, actor: Actor, folder: Folder, version: Version, by: Key | Token | bytes
+async def sign_version(
+    services: CoreServices,
+    actor: Actor,
+    folder: SessionDocuments,
+    version: DocumentVersion,
+    by: SoftwareKey | Pkcs11Token | bytes,
 ) -> None:
     """Signs with a key, or accepts a file that was signed elsewhere. Raises Refused."""
-    record, pdf = version.record, await stored(services, version.blobs["pdf"])
-    if not record.is_of(pdf):
+    record, pdf = version.record, await read_issued_blob(services, version.blobs["pdf"])
+    if not record.matches_pdf(pdf):
         raise Unavailable("issued_missing")
     record, expected, stamping = _prepared(services, record, actor.now)
     try:
         if not isinstance(by, bytes):
-            done = await apart.in_turn(apart.sign, pdf, expected, stamping, record.signed, by)
+            done = await apart.signing_queue(
+                apart.sign_pdf, pdf, expected, stamping, record.signed, by
+            )
         elif by.startswith(pdf):
-            done = await apart.in_turn(apart.preserve, by, expected, stamping, record.signed)
+            done = await apart.signing_queue(
+                apart.timestamp_pdf, by, expected, stamping, record.signed
+            )
         else:
-            raise Unsound("other_file")
-    except Unsound as fault:
-        raise refusal(fault) from None
+            raise SignatureFault("other_file")
+    except SignatureFault as fault:
+        raise as_http_refusal(fault) from None
     for form in () if version.row else ("html", "docx"):
         with suppress(Conflict):  # sealed in words that can no longer be made
-            data = await file_of(services, folder.course, version, form)
-            await services.blobs.put(record.blob(form), data)
+            data = await read_version_file(services, folder.course, version, form)
+            await services.blobs.put(record.blob_name(form), data)
     values = await _grown(services, record, done, actor.now)
 
     def keep(conn: Connection) -> None:
@@ -84,19 +100,19 @@ async def sign(
     await services.database.write(keep)
 
 
-async def renew(services: CoreServices, row: RowMapping) -> bool:
+async def renew_timestamp(services: CoreServices, row: RowMapping) -> bool:
     """Adds a time stamp to a file whose last one is about to expire.
 
     Returns False if no longer-lived time stamp is available.
     """
     now = services.clock()
-    record, expected, stamping = _prepared(services, Record.of(row), now)
+    record, expected, stamping = _prepared(services, Record.from_row(row), now)
     if not stamping.url:
         return False  # our own stamp prolongs no independent one
-    pdf = await stored(services, record.blob())
+    pdf = await read_issued_blob(services, record.blob_name())
     try:
-        done = await apart.in_turn(apart.preserve, pdf, expected, stamping, None)
-    except Unsound:
+        done = await apart.signing_queue(apart.timestamp_pdf, pdf, expected, stamping, None)
+    except SignatureFault:
         return False
     if done.good_until - RENEW_BEFORE <= now:
         return False
@@ -106,24 +122,24 @@ async def renew(services: CoreServices, row: RowMapping) -> bool:
 
 def _prepared(
     services: CoreServices, record: Record, now: datetime
-) -> tuple[Record, Expected, Stamping]:
-    authority, settings = Authority(services.keys), services.config.signing
+) -> tuple[Record, SignatureExpectations, TimestampSource]:
+    authority, settings = CertificateAuthority(services.keys), services.config.signing
     own = tuple(dict.fromkeys((*record.authorities, to_base64url(authority.certificate))))
     record = record.model_copy(update={"authorities": own})
-    expected = record.expected(now, settings.trust_dir)
-    return record, expected, authority.stamping(settings.stamp_url, now)
+    expected = record.signature_expectations(now, settings.trust_dir)
+    return record, expected, authority.timestamp_source(settings.stamp_url, now)
 
 
 async def _grown(
-    services: CoreServices, record: Record, done: Checked, now: datetime
+    services: CoreServices, record: Record, done: ValidatedPdf, now: datetime
 ) -> dict[str, Any]:
     """Stores the file; the columns that then tell of it."""
     record = record.model_copy(
         update={"sha256": sha256_of(done.pdf), "signed": len(done.signatures)}
     )
-    await services.blobs.put(record.blob(), done.pdf)
-    return record.columns(store.OURS, record.sealed(services.keys.seal)) | {
-        "findings": [asdict(one) for one in told(done.signatures)],
+    await services.blobs.put(record.blob_name(), done.pdf)
+    return record.columns(store.OURS, record.signed_json(services.keys.seal)) | {
+        "findings": [asdict(one) for one in signature_findings(done.signatures)],
         "look_at": max(done.good_until - RENEW_BEFORE, now + A_WEEK),
         "send_at": None if record.next_signer else now,
     }

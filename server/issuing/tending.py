@@ -11,29 +11,29 @@ from typing import Any
 from server.blobs import BlobMissing
 from server.core import CoreServices
 from server.http.model import Done
-from server.issuing.judging import judge
+from server.issuing.judging import verify_received_document
 from server.issuing.record import Record, sha256_of
-from server.issuing.reminders import remind_due
-from server.issuing.signing import renew
+from server.issuing.reminders import send_due_reminders
+from server.issuing.signing import renew_timestamp
 from server.store import accounts, submission
 from server.store import issuing as store
 from server.store.database import Connection, RowMapping
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
-from server.submission.delivery import delay
-from server.submission.pieces import send
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.submission.delivery import backoff_delay
+from server.submission.pieces import upload_resumable
 from server.texts import say
 
 PATH, A_DAY = "/api/peer/issued", timedelta(days=1)
 
 
-class Tending:
+class IssuedDocumentJobs:
     def __init__(
         self, services: CoreServices, client: PeerClient, chance: Callable[[], float]
     ) -> None:
         self.services, self.client, self.chance = services, client, chance
 
     async def remind(self) -> None:
-        await remind_due(self.services)
+        await send_due_reminders(self.services)
 
     async def send_due(self) -> None:
         database = self.services.database
@@ -45,35 +45,35 @@ class Tending:
         services, error = self.services, ""
         report = await services.database.read(submission.report_message, row["session_id"])
         if report is not None and report["state"] != "waiting":
-            to = To(report["peer_id"], report["url"])
+            to = PeerAddress(report["peer_id"], report["url"])
             try:
-                pdf = await services.blobs.get(Record.of(row).blob())
+                pdf = await services.blobs.get(Record.from_row(row).blob_name())
                 data = row["sealed"].encode() + b"\n" + pdf
-                await send(self.client, to, PATH, data, Done, again=row["attempts"] > 0)
+                await upload_resumable(self.client, to, PATH, data, Done, again=row["attempts"] > 0)
             except BlobMissing:
                 error = say("refused.issued_missing")
-            except (PeerAway, PeerRefused) as problem:
+            except (PeerUnavailable, PeerRefused) as problem:
                 error = _why(problem)
             else:
                 received = row["received_at"] or services.clock()
                 return {"send_at": None, "attempts": 0, "error": "", "received_at": received}
-        again = services.clock() + timedelta(seconds=delay(row["attempts"], self.chance()))
+        again = services.clock() + timedelta(seconds=backoff_delay(row["attempts"], self.chance()))
         return {"send_at": again, "attempts": row["attempts"] + 1, "error": error}
 
-    async def look(self) -> None:
+    async def check_next_due(self) -> None:
         """Verifies the next due received document, or renews a time stamp of our own.
 
         It handles one document per call, because each takes a second of CPU time.
         """
         services, now = self.services, self.services.clock()
-        row = await services.database.read(store.to_look_at, now)
+        row = await services.database.read(store.next_due_for_check, now)
         if row is None:
             return
         # Put off first, so that one that fails holds up no others.
         await services.database.write(store.put, row, {"look_at": now + A_DAY})
         if row["peer_id"] != store.OURS:
-            await judge(services, row)
-        elif not await renew(services, row):
+            await verify_received_document(services, row)
+        elif not await renew_timestamp(services, row):
             await services.database.write(self._tell_administrators)
 
     def _tell_administrators(self, conn: Connection) -> None:
@@ -86,9 +86,9 @@ class Tending:
         store.replace_notices(conn, list(ids), notices)
 
 
-def _why(problem: PeerAway | PeerRefused) -> str:
+def _why(problem: PeerUnavailable | PeerRefused) -> str:
     match problem:
-        case PeerAway() | PeerRefused(code="issued_before_report"):
+        case PeerUnavailable() | PeerRefused(code="issued_before_report"):
             return say("issuing.sending.away")
         case PeerRefused(status=404 | 405):
             return say("issuing.sending.old")

@@ -14,7 +14,7 @@ from dataclasses import dataclass
 
 from server.minutes.document import Document, Heading, Paragraph, Signature, Table, plain
 from server.reports.glyphs import printable
-from server.signatures.terms import Printed, Stretch
+from server.signatures.terms import TextSpan, VisibleText
 from server.texts import say
 
 LINE, KERNING = 7, 2  # points: lines are further apart, and neighbours overlap less
@@ -31,15 +31,15 @@ class Row:
 class Page:
     """What is still unread of it."""
 
-    def __init__(self, stretches: Sequence[Stretch]) -> None:
+    def __init__(self, stretches: Sequence[TextSpan]) -> None:
         self.unread, self.floor = deque(stretches), math.inf
-        self.columns: list[list[Stretch]] = []  # the cells of the last row that had no head
+        self.columns: list[list[TextSpan]] = []  # the cells of the last row that had no head
 
     def take(self, wanted: Sequence[str], row: Row) -> list[str]:
         """Reads as much of a row as stands here, and gives the rest of each cell."""
-        rest, cells, edge = list(wanted), list[list[Stretch]](), -math.inf
+        rest, cells, edge = list(wanted), list[list[TextSpan]](), -math.inf
         for n in range(len(rest)):
-            cell: list[Stretch] = []
+            cell: list[TextSpan] = []
             while self.unread and rest[n].startswith((one := self.unread[0]).text):
                 placed = edge < one.left and one.y < self.floor - LINE and _follows(cell, one)
                 hidden = one.covered and not row.signed_on
@@ -54,7 +54,7 @@ class Page:
             self.columns = cells
         return rest
 
-    def _in_column(self, one: Stretch, n: int) -> bool:
+    def _in_column(self, one: TextSpan, n: int) -> bool:
         """Or a number could move into an empty cell beside it."""
         after = all(head.right < one.left for cell in self.columns[:n] for head in cell)
         return after and all(
@@ -62,7 +62,7 @@ class Page:
         )
 
 
-def difference(document: Document, printed: Printed) -> str | None:
+def first_difference(document: Document, printed: VisibleText) -> str | None:
     """The first passage that is not printed as and where it must be; None if there is none."""
     bodies = _bodies(document, printed)
     if not bodies:
@@ -78,7 +78,7 @@ def difference(document: Document, printed: Printed) -> str | None:
     return document.right.name if len(pages) > 1 or pages[0].unread else None
 
 
-def lacks(document: Document, printed: Printed, words: str) -> bool:
+def lacks_words(document: Document, printed: VisibleText, words: str) -> bool:
     """Whether a paragraph of the document has these words, and the pages surely have not."""
     wanted, bodies = _latin(_letters(words)), _bodies(document, printed)
     paragraphs = (plain(one) for one in document.blocks if isinstance(one, Paragraph))
@@ -92,13 +92,13 @@ def _latin(words: str) -> str:
     return re.sub(r"[^0-9A-Za-zĐđ\u0300-\u0323]", "", unicodedata.normalize("NFKD", words))
 
 
-def _follows(cell: Sequence[Stretch], one: Stretch) -> bool:
+def _follows(cell: Sequence[TextSpan], one: TextSpan) -> bool:
     if not cell or one.y < cell[-1].y - LINE:
         return True
     return abs(one.y - cell[-1].y) < 0.1 and one.left > cell[-1].right - KERNING
 
 
-def _bodies(document: Document, printed: Printed) -> list[list[Stretch]]:
+def _bodies(document: Document, printed: VisibleText) -> list[list[TextSpan]]:
     """The pages without their numbers and footers; none if a footer is not the document's."""
     footers = {_letters(document.footer + more) for more in ("", say("reports.unprintable"))}
     bodies = []

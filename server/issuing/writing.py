@@ -3,18 +3,18 @@
 from dataclasses import replace
 from datetime import datetime
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.caller import Actor
 from server.core import CoreServices
 from server.http.errors import BadInput, Conflict
-from server.issuing.drafting import Issue, drafted, line_of, places
-from server.issuing.folder import Folder
-from server.issuing.kinds import ANNEXES, Course, kind_of, signers_of, title_of
+from server.issuing.drafting import VersionInput, draft_document, editable_texts, source_log_head
+from server.issuing.folder import SessionDocuments
+from server.issuing.kinds import ANNEXES, SessionHistory, kind_of, signers_of, title_of
 from server.issuing.models import IssueBody, WritingBody, WritingPlace
-from server.issuing.record import MOST_VERSIONS, Record, of_unsigned
+from server.issuing.record import MAX_VERSIONS, Record, unsigned_file_fields
 from server.minutes.numbers import register_years
-from server.reports.html import html
-from server.reports.pdf import pdf
+from server.reports.html import render_html
+from server.reports.pdf import render_pdf
 from server.search.issued import index_issued
 from server.store import issuing as store
 from server.store.database import Connection
@@ -26,7 +26,7 @@ from server.written import one_line, paragraphs
 MOST, MOST_OF = (20_000, 400), {"subject": (400, 4), "recipients": (600, 12)}
 
 
-def written(folder: Folder, name: str) -> list[WritingPlace]:
+def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
     texts = folder.drafts[name]["texts"] if name in folder.drafts else {}
     return [
         WritingPlace(
@@ -35,7 +35,7 @@ def written(folder: Folder, name: str) -> list[WritingPlace]:
             text=texts.get(one.key, one.proposed),
             most=MOST_OF.get(one.key, MOST)[0],
         )
-        for one in places(folder.course, name)
+        for one in editable_texts(folder.course, name)
     ]
 
 
@@ -44,9 +44,11 @@ def within_limits(key: str, words: str) -> bool:
     return len(words) <= most and len(words.splitlines()) <= lines
 
 
-async def write(services: CoreServices, folder: Folder, name: str, body: WritingBody) -> None:
+async def save_draft(
+    services: CoreServices, folder: SessionDocuments, name: str, body: WritingBody
+) -> None:
     """Raises BadInput; Conflict when somebody else has written since it was read."""
-    texts = {one.key: one.text for one in written(folder, name)}
+    texts = {one.key: one.text for one in writing_places(folder, name)}
     for key, words in body.texts.items():
         if key not in texts:
             raise BadInput("issue_place")
@@ -61,31 +63,36 @@ async def write(services: CoreServices, folder: Folder, name: str, body: Writing
         raise Conflict("issue_changed")
 
 
-def next_issue(folder: Folder, name: str, now: datetime, reason: str = "…") -> Issue:
+def next_version_input(
+    folder: SessionDocuments, name: str, now: datetime, reason: str = "…"
+) -> VersionInput:
     """The version that the draft would make now. Raises Conflict if nobody could sign it."""
     signers = signers_of(folder.course, name, folder.leaders)
     if not signers:
         raise Conflict("issue_nobody")
     taken = folder.drafts[name]["number"] if name in folder.drafts else None
     number = dict(folder.course.state.numbers).get(name) or taken
-    texts = {one.key: one.text for one in written(folder, name)}
+    texts = {one.key: one.text for one in writing_places(folder, name)}
     version, at = len(folder.versions[name]) + 1, now.replace(microsecond=0)
-    return Issue(name, version, number, at, signers, texts, reason if version > 1 else "")
+    return VersionInput(name, version, number, at, signers, texts, reason if version > 1 else "")
 
 
-async def fix(
-    services: CoreServices, actor: Actor, folder: Folder, name: str, body: IssueBody
+async def freeze_version(
+    services: CoreServices, actor: Actor, folder: SessionDocuments, name: str, body: IssueBody
 ) -> None:
     """Numbers the draft and makes its files. Raises BadInput, Conflict."""
-    issue, course = next_issue(folder, name, actor.now, one_line(body.reason)), folder.course
+    issue, course = (
+        next_version_input(folder, name, actor.now, one_line(body.reason)),
+        folder.course,
+    )
     if issue.version != body.version:
         raise Conflict("issue_changed")
-    if issue.version > MOST_VERSIONS:
-        raise Conflict("issue_versions", most=MOST_VERSIONS)
+    if issue.version > MAX_VERSIONS:
+        raise Conflict("issue_versions", most=MAX_VERSIONS)
     if issue.version > 1 and not issue.reason:
         raise BadInput("issue_reason")
     issue = await services.database.write(_numbered, actor, course, issue, body.revision)
-    files, (seq, head) = await aside(_forms, course, issue), line_of(course)
+    files, (seq, head) = await in_thread_pool(_forms, course, issue), source_log_head(course)
     record = Record(
         session=course.state.session,
         name=name,
@@ -98,11 +105,11 @@ async def fix(
         texts=dict(issue.texts),
         reason=issue.reason,
         signers=issue.signers,
-        **of_unsigned(files["pdf"]),
+        **unsigned_file_fields(files["pdf"]),
     )
     for form, data in files.items():
-        await services.blobs.put(record.blob(form), data)
-    values = record.columns(store.OURS, record.sealed(services.keys.seal)) | {"findings": []}
+        await services.blobs.put(record.blob_name(form), data)
+    values = record.columns(store.OURS, record.signed_json(services.keys.seal)) | {"findings": []}
 
     def keep(conn: Connection) -> None:
         if not store.put(conn, None, values):
@@ -113,7 +120,9 @@ async def fix(
     await services.database.write(keep)
 
 
-def _numbered(conn: Connection, actor: Actor, course: Course, issue: Issue, read: int) -> Issue:
+def _numbered(
+    conn: Connection, actor: Actor, course: SessionHistory, issue: VersionInput, read: int
+) -> VersionInput:
     """The number stays with the draft: a failure after this leaves no gap in the register."""
     session_id, cell_id = course.state.session, course.state.convened.cell_id
     draft = store.drafts(conn, session_id).get(issue.name)
@@ -130,12 +139,12 @@ def _numbered(conn: Connection, actor: Actor, course: Course, issue: Issue, read
     )
 
 
-def _forms(course: Course, issue: Issue) -> dict[str, bytes]:
-    from server.reports.docx import docx
+def _forms(course: SessionHistory, issue: VersionInput) -> dict[str, bytes]:
+    from server.reports.docx import render_docx
 
-    document = drafted(course, issue)
+    document = draft_document(course, issue)
     return {
-        "pdf": pdf(document, issue.at),
-        "html": html(document),
-        "docx": docx(document, issue.at),
+        "pdf": render_pdf(document, issue.at),
+        "html": render_html(document),
+        "docx": render_docx(document, issue.at),
     }

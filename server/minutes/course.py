@@ -5,7 +5,7 @@ from datetime import date
 
 from server.minutes.course_facts import ReviewFacts, ScoreFacts
 from server.minutes.document import Block, Paragraph, Table, paragraph, sentence, time_vi
-from server.minutes.facts import Facts
+from server.minutes.facts import SessionFacts
 from server.texts import say
 from voting.score import FRAME, ScoreLine
 
@@ -14,7 +14,7 @@ def text(key: str, /, **params: object) -> str:
     return say(f"course.minutes.{key}", **params)
 
 
-def kind_paragraphs(facts: Facts) -> Iterable[Paragraph]:
+def kind_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
     """Nothing for a monthly session without secrets."""
     course = facts.course
     if course.kind != "monthly":
@@ -32,7 +32,7 @@ def on_behalf(kind: str) -> str:
     return text(f"on_behalf.{kind}") if own else say("reports.report.on_behalf")
 
 
-def step_paragraphs(facts: Facts, item: int) -> Iterable[Paragraph]:
+def step_paragraphs(facts: SessionFacts, item: int) -> Iterable[Paragraph]:
     for one in facts.course.steps:
         if one.item == item:
             told = text(f"step.{one.step}", time=time_vi(one.at))
@@ -41,7 +41,7 @@ def step_paragraphs(facts: Facts, item: int) -> Iterable[Paragraph]:
             yield paragraph(f"{told} {spoke}" if names else told)
 
 
-def brought_back(facts: Facts) -> Iterable[Paragraph]:
+def carried_over_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
     """What earlier sessions left to this one, as it is read out."""
     if facts.course.reviewed:
         yield paragraph("", text("reviewed"))
@@ -52,7 +52,7 @@ def brought_back(facts: Facts) -> Iterable[Paragraph]:
         yield paragraph(text("answer", text=said.text.rstrip(". "), answer=said.answer))
 
 
-def following(facts: Facts) -> Iterable[Paragraph]:
+def follow_up_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
     """What this one leaves, as it is read out."""
     if facts.course.tasks:
         yield paragraph("", text("tasks"))
@@ -67,30 +67,30 @@ def following(facts: Facts) -> Iterable[Paragraph]:
         yield paragraph(f"{groups}. {_sum(score)}", text("score"))
 
 
-def petition_paragraphs(facts: Facts) -> Iterable[Paragraph]:
+def petition_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
     if facts.course.petitions:
         yield paragraph("", text("petitions"))
     yield from petitions_listed(facts)
 
 
-def petitions_listed(facts: Facts) -> Iterable[Paragraph]:
+def petitions_listed(facts: SessionFacts) -> Iterable[Paragraph]:
     for number, one in enumerate(facts.course.petitions, 1):
         key = "petition_of" if one.name else "petition"
         yield paragraph(text(key, number=number, name=one.name, text=one.text))
 
 
-def review_table(facts: Facts) -> Iterable[Block]:
+def review_table(facts: SessionFacts) -> Iterable[Block]:
     rows = tuple((r.text, r.name, _day(r.due), _outcome(r)) for r in facts.course.reviewed)
     if rows:
         yield Table((6, 4, 3, 6), _head("earlier", "who", "due", "outcome"), rows)
 
 
-def task_table(facts: Facts) -> Iterable[Block]:
+def task_table(facts: SessionFacts) -> Iterable[Block]:
     if rows := tuple((one.text, one.name, _day(one.due)) for one in facts.course.tasks):
         yield Table((11, 5, 3), _head("task", "who", "due"), rows)
 
 
-def score_blocks(facts: Facts) -> Iterable[Block]:
+def score_blocks(facts: SessionFacts) -> Iterable[Block]:
     if score := facts.course.score:
         rows = tuple((one.label, _ground(one), f"{one.points}/{one.most}") for one in score.lines)
         yield paragraph(_sum(score), text("score"))

@@ -11,12 +11,12 @@ from functools import reduce
 
 from server.minutes.course_facts import CourseFacts, course_facts
 from server.minutes.vote_facts import VoteFacts as VoteFacts
-from server.minutes.vote_facts import as_held, vote_facts
+from server.minutes.vote_facts import in_order_held, vote_facts
 from server.session.law.recording import reason_text
 from server.session.log import events as e
-from server.session.log.attendance import Figures, counts, seconds_present
-from server.session.log.events import Logged
-from server.session.log.fold import apply, begin
+from server.session.log.attendance import AttendanceFigures, count_attendance, seconds_present
+from server.session.log.events import LoggedEvent
+from server.session.log.fold import apply, initial_state
 from server.session.log.stages import ENDED, Stage
 from server.session.log.state import Attendance, Item, ItemStage, Member, MotionStage, State
 from server.session.log.times import VIETNAM, from_text
@@ -47,7 +47,7 @@ class StandingFacts:
 
 
 @dataclass(frozen=True, slots=True)
-class Attender:
+class Attendee:
     """One who was there at some time. Seconds are of presence, not of connection."""
 
     name: str
@@ -68,7 +68,7 @@ class Attender:
 
 
 @dataclass(frozen=True, slots=True)
-class Said:
+class Remark:
     """A note of the session secretary, or an opinion that a member reserved."""
 
     kind: str  # opinion, reserved, task, conclusion
@@ -85,7 +85,7 @@ class ItemFacts:
     started_at: datetime | None
     ended_at: datetime | None
     speakers: tuple[str, ...]
-    said: tuple[Said, ...]
+    said: tuple[Remark, ...]
     votes: tuple[VoteFacts, ...]
     conclusion: str
     postponed_why: str
@@ -110,7 +110,7 @@ class RecordingFacts:
 
 
 @dataclass(frozen=True, slots=True)
-class Facts:
+class SessionFacts:
     session: str
     cell_name: str
     committee: str
@@ -137,7 +137,7 @@ class Facts:
     probationary: int
     exempt: int
     guests: int  # of another cell, here on temporary activities
-    own: Figures  # of this cell's members alone
+    own: AttendanceFigures  # of this cell's members alone
     roll_called: bool  # or ended before anybody was asked
     roll: tuple[int, int] | None  # voters present of the base, when the roll was finished
     struck: tuple[tuple[str, datetime, datetime], ...]  # entered by mistake: from, until
@@ -147,13 +147,13 @@ class Facts:
     in_room: int
     absent: tuple[Absence, ...]  # marked so
     uncalled: tuple[str, ...]  # names, when the roll was broken off
-    turned_away: tuple[Attender, ...]  # removed before having been counted
-    attenders: tuple[Attender, ...]
+    turned_away: tuple[Attendee, ...]  # removed before having been counted
+    attenders: tuple[Attendee, ...]
     agenda_approved_at: datetime | None
     items: tuple[ItemFacts, ...]
     recesses: tuple[tuple[datetime, datetime], ...]
     speakers: tuple[str, ...]  # on no item
-    said: tuple[Said, ...]  # on no item
+    said: tuple[Remark, ...]  # on no item
     conclusion: str
     minutes_read: str  # the text that was read out; empty when it never was
     minutes_hash: str
@@ -197,19 +197,21 @@ ENDS = (e.Closed, e.Adjourned, e.Abandoned)
 
 
 @dataclass(frozen=True, slots=True)
-class Told:
+class FoldedLog:
     """The folded log of an ended session, from which its documents are written."""
 
-    ended: Facts
-    read: Facts | None  # as the minutes were read that the cell agreed to, if sealed in those words
+    ended: SessionFacts
+    read: (
+        SessionFacts | None
+    )  # as the minutes were read that the cell agreed to, if sealed in those words
     whole: State  # after the whole log
 
 
-def told_by(session: str, log: Sequence[Logged]) -> Told:
+def fold_ended_log(session: str, log: Sequence[LoggedEvent]) -> FoldedLog:
     """Folds the log. Raises NotEnded if the session has not ended or never opened."""
     if not log:
         raise NotEnded("an empty log")
-    state = begin(session, log[0])
+    state = initial_state(session, log[0])
     read: State | None = None
     ended, course = None, log
     for index, logged in enumerate(log[1:], 2):
@@ -222,28 +224,30 @@ def told_by(session: str, log: Sequence[Logged]) -> Told:
         raise NotEnded("the session has not ended, or was never opened")
     at = course[-1].time
     agreed = read is not None and ended.stage is Stage.CLOSED
-    return Told(
-        replace(facts(ended, at, course), numbers=state.numbers),
-        facts(read, at) if read is not None and agreed else None,
+    return FoldedLog(
+        replace(session_facts(ended, at, course), numbers=state.numbers),
+        session_facts(read, at) if read is not None and agreed else None,
         state,
     )
 
 
-def told_on(told: Told, later: Iterable[Logged]) -> Told:
+def extend_folded_log(told: FoldedLog, later: Iterable[LoggedEvent]) -> FoldedLog:
     """Applies later entries to a folded log, to avoid folding a long log again."""
     state = reduce(apply, later, told.whole)
-    return Told(replace(told.ended, numbers=state.numbers), told.read, state)
+    return FoldedLog(replace(told.ended, numbers=state.numbers), told.read, state)
 
 
-def facts(state: State, ended_at: datetime, log: Sequence[Logged] = ()) -> Facts:
+def session_facts(
+    state: State, ended_at: datetime, log: Sequence[LoggedEvent] = ()
+) -> SessionFacts:
     """The facts of an opened session as `state` has them.
 
     What only an ended session has, agreement and recording, comes of its `log` until then.
     """
     assert state.opened_at is not None
-    sums, told = counts(state), state.convened
+    sums, told = count_attendance(state), state.convened
     chair = state.members[state.chair].line
-    return Facts(
+    return SessionFacts(
         session=state.session,
         cell_name=told.cell_name,
         committee=told.committee,
@@ -320,15 +324,15 @@ def _absence(member: Member, with_reason: bool) -> Absence:
     return Absence(member.line.name, with_reason, member.reason, guest)
 
 
-def _attender(state: State, member: Member, ended_at: datetime) -> Attender:
+def _attender(state: State, member: Member, ended_at: datetime) -> Attendee:
     left = member.attendance is Attendance.LEFT and member.noted is None
     removed = member.attendance is Attendance.REMOVED
-    return Attender(
+    return Attendee(
         name=member.line.name,
         title=member.line.title,
         official=member.line.official,
         came_at=member.intervals[0].start if state.came_late(member) else None,
-        misnoted=state.misnoted(member),
+        misnoted=state.absence_corrected_at(member),
         returns=tuple((away.start, away.end or ended_at) for away in member.returns),
         place=member.place.value if member.place else "remote",
         moves=tuple((move.at, move.place.value) for move in member.moves),
@@ -355,7 +359,7 @@ def _item(state: State, item: Item) -> ItemFacts:
         said=_said(state, line.id),
         votes=tuple(
             vote_facts(state, m)
-            for m in as_held(state.motions_on(line.id))
+            for m in in_order_held(state.motions_on(line.id))
             if m.stage is MotionStage.VOID or m.result is not None
         ),
         conclusion=item.conclusion,
@@ -367,16 +371,18 @@ def _speakers(state: State, item: str | None) -> tuple[str, ...]:
     return tuple(dict.fromkeys(state.name(t.person) for t in state.turns if t.item == item))
 
 
-def _said(state: State, item: str | None) -> tuple[Said, ...]:
-    return tuple(Said(n.kind, state.name(n.person), n.text) for n in state.notes if n.item == item)
+def _said(state: State, item: str | None) -> tuple[Remark, ...]:
+    return tuple(
+        Remark(n.kind, state.name(n.person), n.text) for n in state.notes if n.item == item
+    )
 
 
-def _agreed_at(log: Sequence[Logged]) -> datetime | None:
+def _agreed_at(log: Sequence[LoggedEvent]) -> datetime | None:
     agreed = [x.time for x in log if isinstance(x.event, e.MinutesAgreed)]
     return agreed[-1] if agreed else None
 
 
-def _recording(state: State, log: Sequence[Logged]) -> RecordingFacts:
+def _recording(state: State, log: Sequence[LoggedEvent]) -> RecordingFacts:
     points = [x.event for x in log if isinstance(x.event, e.Checkpointed)]
     return RecordingFacts(
         checkpoints=len(points),

@@ -6,7 +6,7 @@ letter, the text that those cells agreed to.
 
 from collections.abc import Iterable
 
-from server.session.log.attendance import Counts, counts
+from server.session.log.attendance import AttendanceCounts, count_attendance
 from server.session.log.state import (
     Attendance,
     Item,
@@ -24,7 +24,7 @@ from voting.tally import Tally
 _KIND_VI = {"opinion": "Ý kiến", "reserved": "Bảo lưu ý kiến", "task": "Giao việc"}
 
 
-def first_words(state: State) -> str:
+def first_version_minutes(state: State) -> str:
     """As far as the session has come."""
     parts = [
         _heading(state),
@@ -70,7 +70,7 @@ def _titled(member: Member) -> str:
 def _attendance(state: State) -> list[str]:
     if not state.roll_seq:
         return []
-    sums = counts(state)
+    sums = count_attendance(state)
     lines = [
         "THÀNH PHẦN",
         f"Tổng số {sums.members} đảng viên: {sums.official} chính thức, "
@@ -93,7 +93,7 @@ def _attendance(state: State) -> list[str]:
     return lines
 
 
-def _guests(sums: Counts) -> str:
+def _guests(sums: AttendanceCounts) -> str:
     return f"; {sums.guests} đồng chí từ nơi khác đến sinh hoạt tạm thời" if sums.guests else ""
 
 

@@ -26,20 +26,20 @@ from server.minutes.document import (
 from server.minutes.document import sentence as sentence
 from server.minutes.facts import (
     Absence,
-    Attender,
-    Facts,
+    Attendee,
     GapFacts,
     ItemFacts,
-    Said,
+    Remark,
+    SessionFacts,
     VoteFacts,
-    facts,
+    session_facts,
 )
-from server.minutes.numbers import shown
+from server.minutes.numbers import format_document_number
 from server.minutes.paper import paper_paragraphs
-from server.session.log.attendance import Figures
+from server.session.log.attendance import AttendanceFigures
 from server.session.log.state import State
 from server.session.log.times import from_text
-from server.texts import UnknownText, in_former_words, say
+from server.texts import UnknownText, say, uses_former_wording
 from voting.kinds import ONE_ROOM
 
 
@@ -48,32 +48,32 @@ def text_hash(words: str) -> str:
     return hashlib.sha256(words.encode()).hexdigest()
 
 
-def read_out(state: State) -> str:
+def minutes_to_read_out(state: State) -> str:
     """The minutes as far as the session has come, to be shown and read; empty before it opened.
 
     It depends on nothing but the fold, so that whoever holds the log writes the same text.
     """
     if state.opened_at is None:
         return ""
-    told = facts(state, state.opened_at)
+    told = session_facts(state, state.opened_at)
     lines = [f"{text('title')}\n{_subject(told)}", *map(plain, _course(told))]
     return "\n\n".join(lines) + "\n"
 
 
-def minutes(facts: Facts, read: Facts | None = None) -> Document:
+def minutes_document(facts: SessionFacts, read: SessionFacts | None = None) -> Document:
     """`read` are the facts as they were when the minutes were read that the cell agreed to."""
     return Document(
         kind="minutes",
         superior=superior_of(facts.committee),
         issuer=facts.cell_name.upper(),
-        number=shown("minutes", facts.numbers),
+        number=format_document_number("minutes", facts.numbers),
         place_date="",
         title=text("title"),
         subject=_subject(facts),
         addressee="",
         blocks=tuple(
             _as_before(facts)
-            if in_former_words()
+            if uses_former_wording()
             else (*_course(read or facts), *_closing(facts, read or facts))
         ),
         left=Signature((text("scribe"),), facts.secretary),
@@ -87,26 +87,26 @@ def text(key: str, **params: object) -> str:
     return say(f"reports.minutes.{key}", **params)
 
 
-def _subject(facts: Facts) -> str:
+def _subject(facts: SessionFacts) -> str:
     return text("subject", title=facts.title[:1].lower() + facts.title[1:])
 
 
-def footer(facts: Facts) -> str:
+def footer(facts: SessionFacts) -> str:
     return say(
         "reports.footer",
         cell=facts.cell_name,
         session=facts.session,
         seq=facts.head_seq,
-        head=grouped(facts.head[:12]),
+        head=group_hex_digits(facts.head[:12]),
     )
 
 
-def grouped(digits: str) -> str:
+def group_hex_digits(digits: str) -> str:
     """Hex digits in groups of four, as people read them to each other."""
     return " ".join(digits[i : i + 4] for i in range(0, len(digits), 4)).upper()
 
 
-def manner(facts: Facts) -> str:
+def manner(facts: SessionFacts) -> str:
     return manner_of(facts.mode, facts.place)
 
 
@@ -133,7 +133,7 @@ def quoted(words: str) -> str:
     return words.rstrip(". ")
 
 
-def _course(facts: Facts) -> Iterable[Paragraph]:
+def _course(facts: SessionFacts) -> Iterable[Paragraph]:
     """Until now, while the session runs; read out, agreed and sealed in these words."""
     begun = {"date": date_vi(facts.opened_at), "begin": time_vi(facts.opened_at)}
     yield paragraph(text("opening", **begun, cell=facts.cell_name, manner=manner(facts)))
@@ -141,7 +141,7 @@ def _course(facts: Facts) -> Iterable[Paragraph]:
     yield from _pauses(facts)
 
 
-def _closing(facts: Facts, read: Facts) -> Iterable[Paragraph]:
+def _closing(facts: SessionFacts, read: SessionFacts) -> Iterable[Paragraph]:
     """What came after the reading, and how the session ended."""
     before = [*_coming_and_going(read), *_pauses(read)]
     yield from (one for one in _coming_and_going(facts) if one not in before)
@@ -150,7 +150,7 @@ def _closing(facts: Facts, read: Facts) -> Iterable[Paragraph]:
     yield from _end(facts)
 
 
-def _as_before(facts: Facts) -> Iterable[Paragraph]:
+def _as_before(facts: SessionFacts) -> Iterable[Paragraph]:
     """As the released version before arranged them, whose sealed minutes are compared with this."""
     yield paragraph(
         text(
@@ -169,7 +169,7 @@ def _as_before(facts: Facts) -> Iterable[Paragraph]:
     yield from _end(facts)
 
 
-def _permitted(facts: Facts) -> str:
+def _permitted(facts: SessionFacts) -> str:
     if facts.mode == ONE_ROOM:
         return course.text("unrecorded")
     permit = facts.authorisation
@@ -183,7 +183,7 @@ def _permitted(facts: Facts) -> str:
     )
 
 
-def _told(facts: Facts) -> Iterable[Paragraph]:
+def _told(facts: SessionFacts) -> Iterable[Paragraph]:
     yield paragraph(_permitted(facts))
     yield from course.kind_paragraphs(facts)
     yield paragraph(
@@ -205,38 +205,38 @@ def _told(facts: Facts) -> Iterable[Paragraph]:
         at = facts.agenda_approved_at
         agreed = text("agenda_approved", time=time_vi(at)) if at else text("agenda_open")
         yield paragraph(f"{told} {agreed}")
-    yield from course.brought_back(facts)
+    yield from course.carried_over_paragraphs(facts)
     for item in facts.items:
         yield from _item(item, course.step_paragraphs(facts, item.number))
     if facts.speakers:
         yield paragraph(text("spoke_besides", names=names(map(comrade, facts.speakers))))
     for said in facts.said:
-        yield paragraph(spoken(said))
+        yield paragraph(remark_text(said))
     if facts.conclusion:
         yield paragraph(sentence(facts.conclusion), text("chair_conclusion"))
-    yield from course.following(facts)
+    yield from course.follow_up_paragraphs(facts)
 
 
-def _numbered(facts: Facts) -> Iterable[Paragraph]:
+def _numbered(facts: SessionFacts) -> Iterable[Paragraph]:
     if "resolution" in dict(facts.numbers):
-        number = shown("resolution", facts.numbers)
+        number = format_document_number("resolution", facts.numbers)
         yield paragraph(say("reports.resolution_numbered", number=number.removeprefix("Số ")))
 
 
-def _pauses(facts: Facts) -> Iterable[Paragraph]:
+def _pauses(facts: SessionFacts) -> Iterable[Paragraph]:
     for begin, end in facts.recesses:
         yield paragraph(text("recess", begin=time_vi(begin), end=time_vi(end)))
     for gap in facts.recording.gaps:
         yield paragraph(_gap(gap, facts.running))
 
 
-def _end(facts: Facts) -> Iterable[Paragraph]:
+def _end(facts: SessionFacts) -> Iterable[Paragraph]:
     yield paragraph(_ending(facts))
     if facts.minutes_agreed_at:
-        yield paragraph(text("hash", hash=grouped(facts.minutes_hash)))
+        yield paragraph(text("hash", hash=group_hex_digits(facts.minutes_hash)))
 
 
-def _attendance(facts: Facts) -> Iterable[Paragraph]:
+def _attendance(facts: SessionFacts) -> Iterable[Paragraph]:
     if facts.running and not facts.roll_called:
         return
     yield paragraph(f"{_totals(facts)} {_presence(facts)}")
@@ -246,7 +246,7 @@ def _attendance(facts: Facts) -> Iterable[Paragraph]:
     for name, since, until in facts.struck:
         told = {"since": time_vi(since), "until": time_vi(until)}
         yield paragraph(text("struck", name=name, **told))
-    yield from map(paragraph, standings(facts))
+    yield from map(paragraph, standing_sentences(facts))
     for name, committee, at in facts.officers:
         yield paragraph(say("desk.sat_in", name=name, committee=committee, time=time_vi(at)))
     if facts.in_room and facts.mode != ONE_ROOM:
@@ -266,7 +266,7 @@ def _attendance(facts: Facts) -> Iterable[Paragraph]:
     yield from _coming_and_going(facts)
 
 
-def standings(facts: Facts) -> Iterable[str]:
+def standing_sentences(facts: SessionFacts) -> Iterable[str]:
     """Who counts otherwise than when convened, since when and by which document."""
     for one in facts.standings:
         since = f"{date.fromisoformat(one.since):%d/%m/%Y}" if one.since else ""
@@ -274,7 +274,7 @@ def standings(facts: Facts) -> Iterable[str]:
         yield say(f"reports.standing.{one.standing}", **told, since=since)
 
 
-def _coming_and_going(facts: Facts) -> Iterable[Paragraph]:
+def _coming_and_going(facts: SessionFacts) -> Iterable[Paragraph]:
     for who in facts.turned_away:
         yield paragraph(_left(who, "turned_away"))
     for attender in facts.attenders:
@@ -292,11 +292,11 @@ def _coming_and_going(facts: Facts) -> Iterable[Paragraph]:
             yield paragraph(_left(attender))
 
 
-def counted(facts: Facts) -> Figures:
+def own_attendance(facts: SessionFacts) -> AttendanceFigures:
     """This cell's own members; the release before counted guests among them."""
-    if not in_former_words():
+    if not uses_former_wording():
         return facts.own
-    return Figures(
+    return AttendanceFigures(
         facts.members,
         facts.official,
         facts.probationary,
@@ -307,7 +307,7 @@ def counted(facts: Facts) -> Figures:
     )
 
 
-def guests(facts: Facts) -> str:
+def guests_text(facts: SessionFacts) -> str:
     """Those of another cell, and how many of them came; nothing where there are none."""
     if not facts.guests:
         return ""
@@ -315,41 +315,41 @@ def guests(facts: Facts) -> str:
     return say("reports.guests", count=facts.guests, attended=came)
 
 
-def _totals(facts: Facts) -> str:
-    own = counted(facts)
+def _totals(facts: SessionFacts) -> str:
+    own = own_attendance(facts)
     return text(
         "totals",
         members=own.members,
         official=own.official,
         probationary=own.probationary,
         exempt=own.exempt,
-        guests=guests(facts),
+        guests=guests_text(facts),
     )
 
 
-def _presence(facts: Facts) -> str:
+def _presence(facts: SessionFacts) -> str:
     if not facts.roll_called:
         return text("no_roll")
-    own = counted(facts)
+    own = own_attendance(facts)
     return text(
         "presence",
         attended=own.attended,
         excused=own.absent_with_reason,
         absent=own.absent,
-        guests=guests(facts),
+        guests=guests_text(facts),
     )
 
 
 def _absence(absence: Absence) -> str:
     who = comrade(absence.name)
-    if absence.guest and not in_former_words():
+    if absence.guest and not uses_former_wording():
         who = text("guest", name=who)
     if absence.reason:
         return text("reason", name=who, reason=quoted(absence.reason))
     return who
 
 
-def _left(who: Attender, key: str = "") -> str:
+def _left(who: Attendee, key: str = "") -> str:
     assert who.left_at is not None
     key = key or ("removed" if who.removed else "left_reason" if who.reason else "left")
     return text(key, name=who.name, time=time_vi(who.left_at), reason=sentence(who.reason))
@@ -368,16 +368,16 @@ def _item(item: ItemFacts, steps: Iterable[Paragraph]) -> Iterable[Paragraph]:
     yield paragraph(told, lead)
     yield from steps
     for said in item.said:
-        yield paragraph(spoken(said))
+        yield paragraph(remark_text(said))
     for vote in item.votes:
-        yield from vote_told(vote)
+        yield from vote_paragraphs(vote)
     if item.conclusion:
         yield paragraph(text("conclusion", text=sentence(item.conclusion)))
     if put_off:
         yield paragraph(put_off)
 
 
-def spoken(said: Said) -> str:
+def remark_text(said: Remark) -> str:
     who, words = comrade(said.name) if said.name else "", sentence(said.text)
     match said.kind:
         case "opinion":
@@ -399,13 +399,13 @@ def _attempt(vote: VoteFacts) -> str:
     return text("attempt", n=vote.attempt) if vote.attempt > 1 else ""
 
 
-def void(vote: VoteFacts) -> str:
+def voided_vote_text(vote: VoteFacts) -> str:
     """That a vote was voided, and why."""
     why = sentence(vote.void_reason)
     return text("void", attempt=_attempt(vote), text=quoted(vote.text), reason=why)
 
 
-def passed_over(vote: VoteFacts) -> Iterable[Paragraph]:
+def override_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
     """What the chair had to give a reason for, and figures that were not left to stand."""
     yield from map(paragraph, vote.earlier)
     words = partial(say, text=quoted(vote.text), names=names(map(comrade, vote.unheard)))
@@ -416,17 +416,17 @@ def passed_over(vote: VoteFacts) -> Iterable[Paragraph]:
         yield paragraph(words(f"ballots.minutes.{key}", reason=sentence(vote.why_unheard)))
 
 
-def by_paper(vote: VoteFacts) -> Paragraph:
+def paper_vote_paragraph(vote: VoteFacts) -> Paragraph:
     return paragraph(say("ballots.minutes.put", attempt=_attempt(vote), text=quoted(vote.text)))
 
 
-def vote_told(vote: VoteFacts) -> Iterable[Paragraph]:
-    yield from passed_over(vote)
+def vote_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
+    yield from override_paragraphs(vote)
     if vote.paper:
-        yield from (by_paper(vote), *paper_paragraphs(vote.paper), *_objections(vote))
+        yield from (paper_vote_paragraph(vote), *paper_paragraphs(vote.paper), *_objections(vote))
         return
     if vote.base is None or vote.approve is None:
-        yield paragraph(void(vote))
+        yield paragraph(voided_vote_text(vote))
         yield from _objections(vote)
         return
     told = text(
@@ -468,9 +468,9 @@ def _gap(gap: GapFacts, running: bool) -> str:
     return text("gap", begin=moment_vi(gap.start), end=moment_vi(gap.end), reason=why)
 
 
-def _ending(facts: Facts) -> str:
+def _ending(facts: SessionFacts) -> str:
     end = time_vi(facts.ended_at)
-    if facts.over_midnight and not in_former_words():
+    if facts.over_midnight and not uses_former_wording():
         end = f"{end}, {date_vi(facts.ended_at)}"
     match facts.stage:
         case "closed":
@@ -483,12 +483,12 @@ def _ending(facts: Facts) -> str:
         case "abandoned":
             key = "abandoned_resolved" if facts.resolved else "abandoned"
             told = text(key, end=end, reason=sentence(facts.end_reason))
-            return " ".join(filter(None, (told, leaderless(facts))))
+            return " ".join(filter(None, (told, leaderless_text(facts))))
         case other:
             raise ValueError(f"{other} is no end")
 
 
-def leaderless(facts: Facts) -> str:
+def leaderless_text(facts: SessionFacts) -> str:
     """By whom it was ended when nobody entitled to the chair was there; else nothing."""
     if facts.leaderless_since is None:
         return ""

@@ -49,7 +49,7 @@ def register_years(rules: RuleSet, at: datetime) -> range:
     return range(term_began(rules, at) // 12, local.year + 1)
 
 
-def shown(kind: str, numbers: Sequence[tuple[str, int]]) -> str:
+def format_document_number(kind: str, numbers: Sequence[tuple[str, int]]) -> str:
     """`Số 05-BB/CB`; with room to write one by hand where none was given."""
     number = dict(numbers).get(kind)
     text = f"{number:02d}" if number is not None else "        "

@@ -93,7 +93,7 @@ def _text(key: str, **params: object) -> str:
     return say(f"ballots.minutes.{key}", **params)
 
 
-def put_again(state: State, motion: Motion) -> Iterator[str]:
+def repeated_question_sentences(state: State, motion: Motion) -> Iterator[str]:
     """That the same question about the same member had failed before in this session."""
     matter = motion.matter
     if matter is None or matter.purpose not in ABOUT_ONE:
@@ -108,7 +108,7 @@ def put_again(state: State, motion: Motion) -> Iterator[str]:
         yield _text("put_again", text=motion.text.rstrip("."), n=failed)
 
 
-def set_aside(state: State, motion: Motion) -> Iterator[str]:
+def discarded_count_sentences(state: State, motion: Motion) -> Iterator[str]:
     """Figures that the room saw confirmed, and that were then voided or corrected."""
     slip, counting = motion.slip, motion.counting
     if slip is None:
@@ -136,7 +136,7 @@ def _papers(of: Sheet | PaperFacts) -> str:
 
 def paper_paragraphs(paper: PaperFacts) -> Iterator[Paragraph]:
     """All of it in sentences, as minutes are read out."""
-    yield papers_counted(paper)
+    yield slip_count_paragraph(paper)
     for row in paper.rows:
         marks = _marks(paper.columns, row.marks)
         told = {"name": row.name, "marks": marks, "verdict": row.verdict_vi.lower()}
@@ -144,7 +144,7 @@ def paper_paragraphs(paper: PaperFacts) -> Iterator[Paragraph]:
     yield from paper_outcome(paper)
 
 
-def papers_counted(paper: PaperFacts) -> Paragraph:
+def slip_count_paragraph(paper: PaperFacts) -> Paragraph:
     away = paper.base - paper.in_room
     told = (
         _text("board", names=", ".join(paper.board)),

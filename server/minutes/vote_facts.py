@@ -6,10 +6,10 @@ from dataclasses import dataclass, replace
 from server.minutes.paper import (
     MatterFacts,
     PaperFacts,
+    discarded_count_sentences,
     matter_facts,
     paper_facts,
-    put_again,
-    set_aside,
+    repeated_question_sentences,
 )
 from server.session.log.attendance import tally_of
 from server.session.log.state import Motion, State
@@ -52,7 +52,7 @@ class VoteFacts:
     by_hand_chair: tuple[str, ...] = ()  # hands that the chair entered; not in `by_hand`
 
 
-def as_held(motions: Sequence[Motion]) -> Sequence[Motion]:
+def in_order_held(motions: Sequence[Motion]) -> Sequence[Motion]:
     """An election is proposed before the votes that prepare it, and told after them. Plain motions
     keep the order of their proposal, in which minutes have always been sealed."""
     prepared = any(motion.matter for motion in motions)
@@ -73,7 +73,10 @@ def vote_facts(state: State, motion: Motion) -> VoteFacts:
         "why_ordinary": motion.why_ordinary,
         "unheard": tuple(map(state.name, motion.unheard)),
         "why_unheard": motion.why_unheard,
-        "earlier": (*put_again(state, motion), *set_aside(state, motion)),
+        "earlier": (
+            *repeated_question_sentences(state, motion),
+            *discarded_count_sentences(state, motion),
+        ),
     }
     if motion.result is None or isinstance(motion.result, PaperResult):
         numbers = dict.fromkeys(("base", "approve", "disapprove", "abstain", "not_voted", "needed"))

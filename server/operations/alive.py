@@ -17,7 +17,7 @@ log = structlog.get_logger()
 
 
 @contextmanager
-def shown_alive(config: Config, role: str) -> Iterator[None]:
+def sending_heartbeats(config: Config, role: str) -> Iterator[None]:
     """Renews this process's lease from a thread of its own until the block ends."""
     ended = threading.Event()
     thread = threading.Thread(target=_beat, args=(config, role, ended), daemon=True)
@@ -33,10 +33,10 @@ def _beat(config: Config, role: str, ended: threading.Event) -> None:
     database = Database(config.database_url)
     while True:
         try:
-            database.write_now(heartbeats.beat, role, config.instance, datetime.now(UTC))
+            database.write_blocking(heartbeats.beat, role, config.instance, datetime.now(UTC))
         except Exception as error:
             log.warning("cannot_beat", role=role, error=type(error).__name__)
         if ended.wait(EVERY):
             break
-    database.write_now(heartbeats.end, role, config.instance)
+    database.write_blocking(heartbeats.end, role, config.instance)
     database.close()

@@ -6,12 +6,12 @@ from starlette.responses import JSONResponse, Response
 
 from server.http.call import Call
 from server.http.errors import Unavailable
-from server.identity.throttling import slows_a_network
-from server.operations.condition import alarms_of
-from server.operations.looking import look
+from server.identity.throttling import is_any_address_throttled
+from server.operations.condition import evaluate_alarms
+from server.operations.looking import check_health
 from server.operations.measures import gauges
 from server.operations.models import Alarms
-from server.operations.words import shown
+from server.operations.words import describe_alarm
 from server.store import counts
 
 COUNTED = {
@@ -31,8 +31,8 @@ async def readyz(call: Call) -> Response:
     """Whether a session could be held now; 503 if not. `why` says what stands in the way,
     `warnings` what will before long: codes of alarms."""
     services = call.services
-    seen = await look(services, services.senses, call.now)
-    alarms = alarms_of(seen, call.now)
+    seen = await check_health(services, services.senses, call.now)
+    alarms = evaluate_alarms(seen, call.now)
     why = [alarm.code for alarm in alarms if alarm.urgent]
     checks = {
         "database": seen.database,
@@ -53,28 +53,28 @@ async def readyz(call: Call) -> Response:
 
 async def metrics(call: Call) -> Response:
     services = call.services
-    seen = await look(services, services.senses, call.now)
+    seen = await check_health(services, services.senses, call.now)
     if seen.database != "away":  # the gauges below say so, and whoever asks does not wait long
         with suppress(Unavailable):
             for name, count in (await services.database.read(counts.all_counts, call.now)).items():
-                services.measures.gauge(name, COUNTED[name], count)
+                services.measures.set_gauge(name, COUNTED[name], count)
     for name, (text, value) in gauges(seen, call.now).items():
-        services.measures.gauge(name, text, value)
-    return Response(services.measures.page(), media_type="text/plain; version=0.0.4")
+        services.measures.set_gauge(name, text, value)
+    return Response(services.measures.render(), media_type="text/plain; version=0.0.4")
 
 
 async def list_alarms(call: Call) -> Alarms:
     """What the administrator should do something about, and what."""
     services = call.services
-    seen = await look(services, services.senses, call.now)
-    return Alarms(alarms=[shown(alarm) for alarm in alarms_of(seen, call.now)])
+    seen = await check_health(services, services.senses, call.now)
+    return Alarms(alarms=[describe_alarm(alarm) for alarm in evaluate_alarms(seen, call.now)])
 
 
 async def _sign_in(call: Call) -> str:
     """`slowed`: so much was mistyped behind one address that people there have to wait, though
     everything works."""
     try:
-        slowed = await call.services.database.read(slows_a_network, call.now)
+        slowed = await call.services.database.read(is_any_address_throttled, call.now)
     except Exception:
         return "unknown"
     return "slowed" if slowed else "ok"

@@ -11,8 +11,8 @@ from datetime import datetime
 from pathlib import Path
 from typing import IO
 
-from server.operations.hashing import CHUNK, Hashing
-from server.operations.pool import Pool
+from server.operations.hashing import CHUNK, HashingReader
+from server.operations.pool import BackupPool
 from server.store.schema import head
 from server.texts import say
 
@@ -28,11 +28,11 @@ class BackupFailed(Exception):
     """
 
 
-class Unreadable(BackupFailed):
+class BackupUnreadable(BackupFailed):
     """The file was read, and is cut short or no backup at all."""
 
 
-class Archive:
+class BackupArchive:
     def __init__(self, tar: tarfile.TarFile, source: Path) -> None:
         self.tar = tar
         facts = json.load(member(tar, LIST))
@@ -47,7 +47,7 @@ class Archive:
                 raise BackupFailed(f"tên tệp không hợp lệ: {name}")
         if wrong := [d for d in self.listed.values() if not re.fullmatch("[0-9a-f]{64}", d)]:
             raise BackupFailed(f"mã đối chiếu không hợp lệ: {wrong[0]}")
-        self._pool = Pool(source.parent / facts["pool"]) if "pool" in facts else None
+        self._pool = BackupPool(source.parent / facts["pool"]) if "pool" in facts else None
 
     def file(self, name: str) -> IO[bytes]:
         if self._pool is None or name.startswith("database/") or name == KEYS:
@@ -63,16 +63,16 @@ class Archive:
 
 
 @contextmanager
-def opened(source: Path) -> Iterator[Archive]:
+def open_archive(source: Path) -> Iterator[BackupArchive]:
     """Opens a backup. Raises BackupUnreadable, also for later reads in the block."""
     try:
         with tarfile.open(source) as tar:
-            yield Archive(tar, source)
+            yield BackupArchive(tar, source)
     except (tarfile.ReadError, EOFError) as error:
-        raise Unreadable(say("backup.cut_short", file=source)) from error
+        raise BackupUnreadable(say("backup.cut_short", file=source)) from error
 
 
-def listed_in(source: Path) -> dict[str, str]:
+def read_listing(source: Path) -> dict[str, str]:
     """The file names and digests in a backup. Raises BackupUnreadable or OSError.
 
     It also reads backups of a later version, which exist after an upgrade was rolled back.
@@ -81,10 +81,10 @@ def listed_in(source: Path) -> dict[str, str]:
         with tarfile.open(source) as tar:
             return dict(json.load(member(tar, LIST))["files"])
     except (tarfile.TarError, BackupFailed, EOFError, ValueError, KeyError, TypeError) as error:
-        raise Unreadable(f"{source}: {error}") from error
+        raise BackupUnreadable(f"{source}: {error}") from error
 
 
-def require_same(name: str, found: str, digest: str) -> None:
+def require_digest(name: str, found: str, digest: str) -> None:
     if found != digest:
         raise BackupFailed(f"{name} trong bản sao lưu đã bị thay đổi.")
 
@@ -99,10 +99,10 @@ def member(archive: tarfile.TarFile, name: str) -> IO[bytes]:
     return file
 
 
-def place(path: Path, data: IO[bytes]) -> str:
+def write_file(path: Path, data: IO[bytes]) -> str:
     """Writes a new file, durably; its SHA-256."""
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    reader = Hashing(data)
+    reader = HashingReader(data)
     with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
         shutil.copyfileobj(reader, file, CHUNK)
         file.flush()

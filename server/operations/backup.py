@@ -28,30 +28,30 @@ from server.operations.archive import (
     LIST,
     BackupFailed,
     member,
-    opened,
-    place,
-    require_same,
+    open_archive,
+    require_digest,
+    write_file,
 )
-from server.operations.backup_times import keep_outcome
+from server.operations.backup_times import record_outcome
 from server.operations.copies import mark_copy
-from server.operations.dumps import copy_database, restore_database, try_database
-from server.operations.hashing import Hashing, digest_of
-from server.operations.passphrase import sealed_under, unsealed
-from server.operations.pool import Pool
-from server.operations.unpacking import OF_THE_DISK, Unpacking, is_empty
+from server.operations.dumps import check_database_copy, copy_database, restore_database
+from server.operations.hashing import HashingReader, file_sha256
+from server.operations.passphrase import decrypt_keys, encrypt_keys
+from server.operations.pool import BackupPool
+from server.operations.unpacking import OF_THE_DISK, RestoreWriter, is_empty
 from server.setup.machine import start_command
-from server.signatures.trust_files import ENDINGS
+from server.signatures.trust_files import FILE_SUFFIXES
 from server.store import receipts
 from server.store.database import Database
 from server.store.schema import head
 from server.texts import say
-from server.trouble import explained
+from server.trouble import explain_error
 
 TRUST = "trust"
 
 
 def make_backup(
-    config: Config, target: Path, passphrase_file: Path | None, pool: Pool | None = None
+    config: Config, target: Path, passphrase_file: Path | None, pool: BackupPool | None = None
 ) -> str:
     """Writes the archive and returns what it holds, as a sentence. An existing file stays.
 
@@ -71,7 +71,7 @@ def make_backup(
                         _add(archive, name, path, listed)
                     else:
                         with suppress(FileNotFoundError):  # as in _add
-                            listed[name] = pool.keep(name, path)
+                            listed[name] = pool.store(name, path)
                 if passphrase_file:
                     _add_keys(archive, config, passphrase_file, listed)
                 _add_list(archive, listed, pool)
@@ -99,7 +99,7 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
     # Never into a folder that the operator keeps: a root taken out there must not come back.
     trust = (config.data_dir / TRUST).resolve()
     try:
-        with Unpacking(config.data_dir) as unpacking, opened(source) as archive:
+        with RestoreWriter(config.data_dir) as unpacking, open_archive(source) as archive:
             listed = archive.listed
             work = config.data_dir / ".restoring"
             folders = dict(copied_folders(config)) | {TRUST: trust}
@@ -108,9 +108,11 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
                 kind, _, rest = name.partition("/")
                 path = folders.get(kind, work) / (rest or name)
                 with archive.file(name) as file:
-                    require_same(name, unpacking.place(path, file), listed[name])
+                    require_digest(name, unpacking.write_file(path, file), listed[name])
                 if name == KEYS and passphrase_file:
-                    _restore_keys(config, unsealed(path.read_bytes(), passphrase_file), unpacking)
+                    _restore_keys(
+                        config, decrypt_keys(path.read_bytes(), passphrase_file), unpacking
+                    )
             # The database last: we do not empty one of PostgreSQL again.
             for name in listed:
                 if name.startswith("database/"):
@@ -118,7 +120,7 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
                     _mark(config, archive.made_at)
         shutil.rmtree(work)
     except (OSError, tarfile.TarError, BackupFailed) as error:
-        why = explained(error) or str(error)
+        why = explain_error(error) or str(error)
         raise BackupFailed(f"Chưa khôi phục được: {why}") from error
     told = "" if passphrase_file and KEYS in listed else f" Chép khóa vào {config.keys_dir}."
     if trust.exists() and trust != config.signing.trust_dir:
@@ -129,26 +131,28 @@ def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -
 
 def _mark(config: Config, made_at: datetime) -> None:
     with closing(Database(config.database_url)) as database:
-        database.write_now(mark_copy, made_at)
-        database.write_now(keep_outcome, "", made_at)  # it knows only of the backup before itself
-        database.write_now(receipts.begin_series, made_at, datetime.now(UTC))
+        database.write_blocking(mark_copy, made_at)
+        database.write_blocking(
+            record_outcome, "", made_at
+        )  # it knows only of the backup before itself
+        database.write_blocking(receipts.begin_series, made_at, datetime.now(UTC))
 
 
 def check_backup(source: Path, passphrase_file: Path | None, scratch: Path) -> None:
     """Restores the database into `scratch` and reads all else. Raises BackupFailed."""
-    with opened(source) as archive, tempfile.TemporaryDirectory(dir=scratch) as work:
+    with open_archive(source) as archive, tempfile.TemporaryDirectory(dir=scratch) as work:
         for name, digest in archive.listed.items():
             path = Path(work) / Path(name).name
             with archive.file(name) as file:
                 aside = name.startswith("database/") or name == KEYS
-                found = place(path, file) if aside else digest_of(file)
+                found = write_file(path, file) if aside else file_sha256(file)
             if found != digest:
                 archive.forget(name)  # the next backup copies it anew
-            require_same(name, found, digest)
+            require_digest(name, found, digest)
             if name.startswith("database/"):
-                try_database(path)
+                check_database_copy(path)
             elif name == KEYS and passphrase_file:
-                unsealed(path.read_bytes(), passphrase_file)
+                decrypt_keys(path.read_bytes(), passphrase_file)
 
 
 def copied_folders(config: Config) -> Iterator[tuple[str, Path]]:
@@ -165,7 +169,7 @@ def files(config: Config) -> Iterator[tuple[str, Path]]:
         for path in _files(folder, config.keys_dir):
             yield f"{kind}/{path.relative_to(folder).as_posix()}", path
     for path in sorted(config.signing.trust_dir.glob("[!.]*")):  # links too, as it is read
-        if path.suffix.lower() in ENDINGS and path.is_file():
+        if path.suffix.lower() in FILE_SUFFIXES and path.is_file():
             yield f"{TRUST}/{path.name}", path
 
 
@@ -199,7 +203,7 @@ def _add(archive: tarfile.TarFile, name: str, path: Path, listed: dict[str, str]
     except FileNotFoundError:
         return  # a part that was just renamed into place
     with file:
-        reader = Hashing(file)
+        reader = HashingReader(file)
         archive.addfile(_entry(name, os.fstat(file.fileno()).st_size), reader)
     listed[name] = reader.hash.hexdigest()
 
@@ -214,7 +218,7 @@ def _entry(name: str, size: int) -> tarfile.TarInfo:
     return entry
 
 
-def _add_list(archive: tarfile.TarFile, listed: dict[str, str], pool: Pool | None) -> None:
+def _add_list(archive: tarfile.TarFile, listed: dict[str, str], pool: BackupPool | None) -> None:
     made = datetime.now(UTC).isoformat()
     facts = {"format": FORMAT, "schema": head(), "made_at": made, "files": listed}
     if pool is not None:
@@ -235,15 +239,15 @@ def _add_keys(
     with tarfile.open(fileobj=inner, mode="w") as keys:
         for name, path in found.items():
             _add_bytes(keys, name, path.read_bytes())
-    sealed = sealed_under(passphrase_file, inner.getvalue())
+    sealed = encrypt_keys(passphrase_file, inner.getvalue())
     _add_bytes(archive, KEYS, sealed)
     listed[KEYS] = hashlib.sha256(sealed).hexdigest()
 
 
-def _restore_keys(config: Config, packed: bytes, unpacking: Unpacking) -> None:
+def _restore_keys(config: Config, packed: bytes, unpacking: RestoreWriter) -> None:
     with tarfile.open(fileobj=io.BytesIO(packed)) as keys:
         for entry in keys.getmembers():
-            unpacking.place(config.keys_dir / Path(entry.name).name, member(keys, entry.name))
+            unpacking.write_file(config.keys_dir / Path(entry.name).name, member(keys, entry.name))
 
 
 def _sync(path: Path) -> None:

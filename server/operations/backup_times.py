@@ -7,34 +7,36 @@ from datetime import datetime, time, timedelta
 import structlog
 
 from server.core import CoreServices
-from server.operations.condition import Backups
-from server.priority import stand_back
+from server.operations.condition import BackupStatus
+from server.priority import lower_priority
 from server.session.log.times import VIETNAM
 from server.store import sessions, upkeep
 from server.store.database import Connection
 from server.supervisor import CHIBO
 
-AGAIN = timedelta(hours=1)  # after one that failed
+RETRY_AFTER = timedelta(hours=1)  # after one that failed
 WEEKS, MONTHS = 5, 12
-PATIENCE = timedelta(hours=12)  # a backup reads a lot of the disk that a running session writes to
+BACKUP_TIMEOUT = timedelta(
+    hours=12
+)  # a backup reads a lot of the disk that a running session writes to
 log = structlog.get_logger()
 
 
-def due(now: datetime, at: time, last: Backups | None) -> bool:
+def due(now: datetime, at: time, last: BackupStatus | None) -> bool:
     """Once a day at that hour in Vietnam, and as soon as possible when that hour was missed."""
     if last is None or last.tried_at is None:
         return True
-    if last.tried_at > now + AGAIN:  # by a clock that was ahead: that day may be years away
+    if last.tried_at > now + RETRY_AFTER:  # by a clock that was ahead: that day may be years away
         return True
     planned = now.astimezone(VIETNAM).replace(
         hour=at.hour, minute=at.minute, second=0, microsecond=0
     )
     if planned > now:
         planned -= timedelta(days=1)
-    return last.tried_at < planned or (bool(last.problem) and now - last.tried_at >= AGAIN)
+    return last.tried_at < planned or (bool(last.problem) and now - last.tried_at >= RETRY_AFTER)
 
 
-def staying(made: Iterable[datetime], days: int) -> set[datetime]:
+def backups_to_keep(made: Iterable[datetime], days: int) -> set[datetime]:
     """The backups to keep: the last of each of `days` days, 5 weeks and 12 months.
 
     Periods without a backup do not count, so a server that was off for a year loses
@@ -48,20 +50,20 @@ def staying(made: Iterable[datetime], days: int) -> set[datetime]:
     return found
 
 
-def kept_backups(conn: Connection) -> Backups:
+def backup_status(conn: Connection) -> BackupStatus:
     kept = upkeep.get(conn, "backup")
     said = kept[0] if kept else {}
     good, tried = said.get("good_at"), said.get("tried_at")
-    return Backups(
+    return BackupStatus(
         datetime.fromisoformat(good) if good else None,
         said.get("problem", ""),
         datetime.fromisoformat(tried) if tried else None,
     )
 
 
-def keep_outcome(conn: Connection, problem: str, now: datetime) -> None:
+def record_outcome(conn: Connection, problem: str, now: datetime) -> None:
     """Stores the outcome of the attempt that began at `now`."""
-    good_at = kept_backups(conn).good_at if problem else now
+    good_at = backup_status(conn).good_at if problem else now
     said = {
         "good_at": good_at.isoformat() if good_at else None,
         "problem": problem,
@@ -76,17 +78,17 @@ async def back_up_when_due(services: CoreServices) -> None:
     The child can be stopped at any time, and its memory is freed when it exits.
     """
     now, at = services.clock(), services.config.upkeep.backup_at
-    last = await services.database.read(kept_backups)
+    last = await services.database.read(backup_status)
     if not due(now, at, last):
         return
-    if await services.database.read(sessions.running) and not due(now - PATIENCE, at, last):
+    if await services.database.read(sessions.running) and not due(now - BACKUP_TIMEOUT, at, last):
         return
     process = await asyncio.create_subprocess_exec(
         *(*CHIBO, "backup", "--scheduled"),
         stdin=asyncio.subprocess.DEVNULL,
         stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.STDOUT,
-        preexec_fn=stand_back,
+        preexec_fn=lower_priority,
     )
     try:
         said = (await process.communicate())[0].decode().strip()
@@ -95,8 +97,8 @@ async def back_up_when_due(services: CoreServices) -> None:
             process.terminate()
     if process.returncode:
         log.error("backup_failed", reason=said)
-        if (await services.database.read(kept_backups)).tried_at == last.tried_at:
+        if (await services.database.read(backup_status)).tried_at == last.tried_at:
             problem = said or f"exit status {process.returncode}"  # it could not say so itself
-            await services.database.write(keep_outcome, problem[-300:], now)
+            await services.database.write(record_outcome, problem[-300:], now)
     else:
         log.info("backed_up", result=said)

@@ -10,17 +10,17 @@ from datetime import datetime
 from pathlib import Path
 
 from server.config import Config
-from server.operations.archive import BackupFailed, Unreadable, listed_in
+from server.operations.archive import BackupFailed, BackupUnreadable, read_listing
 from server.operations.backup import check_backup, copied_folders, files, make_backup
-from server.operations.backup_times import keep_outcome, staying
-from server.operations.pool import Pool
-from server.operations.words import size
+from server.operations.backup_times import backups_to_keep, record_outcome
+from server.operations.pool import BackupPool
+from server.operations.words import format_size
 from server.session.log.times import VIETNAM
 from server.store import accounts, stored_files
 from server.store.database import Connection, Database
 from server.store.schema import current, head
 from server.texts import say
-from server.trouble import explained
+from server.trouble import explain_error
 
 STAMPS = ("%Y%m%d-%H%M", "%Y%m%d-%H%M%S")  # the second for another one in the same minute
 SPARE = 1024**3  # bytes that a backup leaves on its disk
@@ -31,28 +31,28 @@ def back_up(config: Config, now: datetime) -> str:
     if config.upkeep.backup_dir is None:
         raise BackupFailed(say("backup.no_folder"))
     with closing(Database(config.database_url)) as database, _alone(config):
-        row = database.write_now(accounts.installation_row)
+        row = database.write_blocking(accounts.installation_row)
         if row is None:
             raise BackupFailed(say("backup.empty"))
         try:
             said = _Series(config, database, config.upkeep.backup_dir, str(row["id"])).add(now)
         except (BackupFailed, OSError, tarfile.TarError) as error:
-            why = explained(error) or str(error)
-            database.write_now(keep_outcome, why, now)
+            why = explain_error(error) or str(error)
+            database.write_blocking(record_outcome, why, now)
             raise BackupFailed(why) from error
-        database.write_now(keep_outcome, "", now)
+        database.write_blocking(record_outcome, "", now)
         return said
 
 
-def note_by_hand(config: Config, now: datetime) -> None:
+def record_manual_backup(config: Config, now: datetime) -> None:
     """Records a manual backup, so that an operator's own schedule raises no alarm."""
     with closing(Database(config.database_url)) as database:
-        database.write_now(_note, now)
+        database.write_blocking(_note, now)
 
 
 def _note(conn: Connection, now: datetime) -> None:
     if current(conn) == head():  # before an upgrade there is nowhere to write it
-        keep_outcome(conn, "", now)
+        record_outcome(conn, "", now)
 
 
 @contextmanager
@@ -78,7 +78,9 @@ class _Series:
         for left in self.folder.glob(f".{self.name}-*.part"):
             left.unlink()
         earlier, unreadable = self._earlier()
-        pool = Pool(self.folder / f"{self.name}-files", listed_in(earlier[-1]) if earlier else None)
+        pool = BackupPool(
+            self.folder / f"{self.name}-files", read_listing(earlier[-1]) if earlier else None
+        )
         pool.folder.mkdir(exist_ok=True, mode=0o700)
         self._require_room(pool)
         first, second = (f"{self.name}-{now.astimezone(VIETNAM):{one}}.tar" for one in STAMPS)
@@ -111,8 +113,8 @@ class _Series:
         whole, unreadable = [], []
         for _, path in sorted(self.made().items()):
             try:
-                listed_in(path)
-            except Unreadable:
+                read_listing(path)
+            except BackupUnreadable:
                 unreadable.append(path)
             except OSError:
                 continue
@@ -123,9 +125,9 @@ class _Series:
     def _require_folders(self, new: Path, earlier: list[Path]) -> None:
         """A folder that has lost all that should last of an earlier backup is a disk that is not
         mounted. Thinned night by night, the backups would lose its files as well."""
-        stored = {f"blobs/{name}" for name in self.database.write_now(stored_files.names)}
-        there = listed_in(new)
-        for names in map(listed_in, earlier):  # one at a time: years of segments make long lists
+        stored = {f"blobs/{name}" for name in self.database.write_blocking(stored_files.names)}
+        there = read_listing(new)
+        for names in map(read_listing, earlier):  # one at a time: years of segments make long lists
             lasting = {
                 "blobs": stored.intersection(names),
                 # Manifests outlast the moving and the destruction of a recording.
@@ -139,28 +141,30 @@ class _Series:
     def _drop_repeat(self, new: Path, last: Path) -> None:
         """It is tried again every hour: of one day, what the next holds too need not stay."""
         days = {time.date() for time, path in self.made().items() if path in (new, last)}
-        if len(days) == 1 and listed_in(last).keys() <= listed_in(new).keys():
+        if len(days) == 1 and read_listing(last).keys() <= read_listing(new).keys():
             last.unlink()
 
-    def _require_room(self, pool: Pool) -> None:
-        new = (path for name, path in files(self.config) if not pool.held(name, path))
+    def _require_room(self, pool: BackupPool) -> None:
+        new = (path for name, path in files(self.config) if not pool.unchanged_digest(name, path))
         needed = sum(path.stat().st_size for path in new) + SPARE
         if (free := shutil.disk_usage(self.folder).free) < needed:
-            raise BackupFailed(say("backup.no_room", needed=size(needed), free=size(free)))
+            raise BackupFailed(
+                say("backup.no_room", needed=format_size(needed), free=format_size(free))
+            )
 
-    def _thin(self, pool: Pool, now: datetime) -> int:
+    def _thin(self, pool: BackupPool, now: datetime) -> int:
         """How many are left. Nothing that one of them names is removed.
 
         Those of a clock that was ahead stay, and take the place of no day that has been.
         """
         made = self.made()
         ahead = {time for time in made if time > now}
-        stay = staying(made.keys() - ahead, self.config.upkeep.backup_keep) | ahead
-        used = {digest for time in stay for digest in listed_in(made[time]).values()}
+        stay = backups_to_keep(made.keys() - ahead, self.config.upkeep.backup_keep) | ahead
+        used = {digest for time in stay for digest in read_listing(made[time]).values()}
         for path in set(self.folder.glob("*.tar")) - set(made.values()):
-            with suppress(Unreadable, PermissionError):  # else one that the operator keeps
-                used.update(listed_in(path).values())
+            with suppress(BackupUnreadable, PermissionError):  # else one that the operator keeps
+                used.update(read_listing(path).values())
         for time in made.keys() - stay:
             made[time].unlink()
-        pool.thin(used)
+        pool.prune(used)
         return len(stay)

@@ -13,14 +13,14 @@ from server.config import Config, is_here
 from server.setup import certificate
 from server.setup.reach import UNKNOWN_ISSUER
 from server.texts import say
-from server.trouble import explained
+from server.trouble import explain_error
 
 UNUSABLE = "certificate_unusable"  # new files that no server could start with: ours goes on
 ANY_TIME = 0x200000  # X509_V_FLAG_NO_CHECK_TIME: ends are judged by our own clock
 
 
 @dataclass(frozen=True, slots=True)
-class Met:
+class ServedCertificate:
     """The files of one certificate. `key` is None for a proxy's, which we do not read."""
 
     cert: Path
@@ -28,27 +28,27 @@ class Met:
     host: str  # that it must name; empty where nobody comes from elsewhere
 
 
-def met(config: Config) -> list[Met]:
+def served_certificates(config: Config) -> list[ServedCertificate]:
     found = []
     for files in config.upkeep.certificates:
         url = config.livekit_url if files.media else config.public_url
         host = urlsplit(url).hostname or ""
         named = "" if config.demo or is_here(host) else host
-        found.append(Met(files.cert, files.key, named))
+        found.append(ServedCertificate(files.cert, files.key, named))
     return list(dict.fromkeys(found))
 
 
 @dataclass(frozen=True, slots=True)
-class Examined:
+class CertificateReport:
     """The result of an inspection, valid until the files or the trust store change."""
 
-    one: Met
+    one: ServedCertificate
     chain: tuple[x509.Certificate, ...] = ()
     unusable: str = ""  # why, as a sentence
     issuer_known: bool = True
 
     @property
-    def ends(self) -> datetime | None:
+    def expires_at(self) -> datetime | None:
         return self.chain[0].not_valid_after_utc if self.chain else None
 
     def faults(self, now: datetime) -> Iterator[tuple[str, str]]:
@@ -60,29 +60,29 @@ class Examined:
         codes = list(certificate.faults(own, host, now))
         if host and not self.issuer_known:
             codes.append("unknown_issuer")
-        told = {"file": self.one.cert} | certificate.words(own, host)
+        told = {"file": self.one.cert} | certificate.message_params(own, host)
         for code in codes:
             yield f"certificate_{code}", say(f"answer.certificate_{code}", **told)
 
 
-def examine(one: Met) -> Examined:
+def inspect_certificate(one: ServedCertificate) -> CertificateReport:
     """Loads the files as a starting server would. Never raises."""
     try:
         chain = tuple(certificate.read_chain(one.cert.read_bytes()))
         key = one.key.read_bytes() if one.key else None
     except OSError as error:
-        return Examined(one, unusable=explained(error) or str(error))
+        return CertificateReport(one, unusable=explain_error(error) or str(error))
     except ValueError:
-        return Examined(one, unusable=say("answer.no_certificate", file=one.cert))
+        return CertificateReport(one, unusable=say("answer.no_certificate", file=one.cert))
     if one.key is None or key is None:
-        return Examined(one, chain)
+        return CertificateReport(one, chain)
     try:
-        if not certificate.fits(chain[0], key):
+        if not certificate.matches_key(chain[0], key):
             said = say("answer.other_key", file=one.key, certificate=one.cert)
-            return Examined(one, unusable=said)
-        return Examined(one, chain, issuer_known=_issuer_known(one.cert, one.key))
+            return CertificateReport(one, unusable=said)
+        return CertificateReport(one, chain, issuer_known=_issuer_known(one.cert, one.key))
     except (ValueError, ssl.SSLError):
-        return Examined(one, unusable=say("answer.no_key", file=one.key))
+        return CertificateReport(one, unusable=say("answer.no_key", file=one.key))
 
 
 def _issuer_known(cert: Path, key: Path) -> bool:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
 
-from server.session.law.recording import DISK_FLOOR  # below it no session opens
+from server.session.law.recording import MIN_DISK_FREE  # below it no session opens
 
 DISK_LOW = 10 * 1024**3  # bytes: a long session with twenty-five cameras
 CERTIFICATE_SOON = timedelta(days=14)  # authorities that renew by themselves do it a month before
@@ -30,7 +30,7 @@ BACKUP_LATE = timedelta(hours=36)  # one is due every day
 
 
 @dataclass(frozen=True, slots=True)
-class Backups:
+class BackupStatus:
     """The last good backup, and the outcome of the last attempt."""
 
     good_at: datetime | None = None  # when the last good one was made
@@ -39,7 +39,7 @@ class Backups:
 
 
 @dataclass(frozen=True, slots=True)
-class Condition:
+class HealthStatus:
     """The result of one health check. The status values are those of `/readyz`."""
 
     app: str = "ok"  # ok, away
@@ -56,7 +56,7 @@ class Condition:
     upload_waits: datetime | None = None  # since when the store of recordings takes nothing
     certificate_ends: datetime | None = None  # of the first that ends
     certificate_faults: Mapping[str, str] = field(default_factory=dict)  # sentences by alarm
-    backups: Backups | None = None  # None: of a trial, nobody keeps any
+    backups: BackupStatus | None = None  # None: of a trial, nobody keeps any
     damaged: int = 0  # sessions of which something that is kept was found damaged
     waiting_since: datetime | None = None  # the oldest delivery that was not taken
     committee_away: datetime | None = None  # since when it countersigns nothing of a session
@@ -75,7 +75,7 @@ class Alarm:
     params: dict[str, Any] = field(default_factory=dict)
 
 
-def alarms_of(seen: Condition, now: datetime) -> list[Alarm]:
+def evaluate_alarms(seen: HealthStatus, now: datetime) -> list[Alarm]:
     """Everything that somebody should do something about, the urgent first."""
     found = [*_stopped(seen, now), *_soon(seen, now)]
     if any(alarm.code == "disk_full" for alarm in found):
@@ -83,10 +83,10 @@ def alarms_of(seen: Condition, now: datetime) -> list[Alarm]:
     return sorted(found, key=lambda alarm: not alarm.urgent)
 
 
-def _stopped(seen: Condition, now: datetime) -> list[Alarm]:
+def _stopped(seen: HealthStatus, now: datetime) -> list[Alarm]:
     """Why no session can be held."""
     found = []
-    full = [place for place, free in seen.disks.items() if free < DISK_FLOOR]
+    full = [place for place, free in seen.disks.items() if free < MIN_DISK_FREE]
     if seen.app != "ok":
         found.append("app_away")
     if full or seen.database == "full":
@@ -108,10 +108,10 @@ def _stopped(seen: Condition, now: datetime) -> list[Alarm]:
     return alarms
 
 
-def _soon(seen: Condition, now: datetime) -> list[Alarm]:
+def _soon(seen: HealthStatus, now: datetime) -> list[Alarm]:
     """The alarms that are not urgent: sessions can still be held."""
     found = []
-    low = [free for free in seen.disks.values() if DISK_FLOOR <= free < DISK_LOW]
+    low = [free for free in seen.disks.values() if MIN_DISK_FREE <= free < DISK_LOW]
     if low:
         found.append(Alarm("disk_low", params={"free": min(low)}))
     elif DISK_LOW <= (free := seen.disks.get("recordings", 0)) < seen.disk_needed:
@@ -152,7 +152,7 @@ def _soon(seen: Condition, now: datetime) -> list[Alarm]:
     return found
 
 
-def _backups(seen: Backups, now: datetime) -> list[Alarm]:
+def _backups(seen: BackupStatus, now: datetime) -> list[Alarm]:
     if seen.problem:
         return [Alarm("backup_bad", params={"problem": seen.problem})]
     if seen.good_at is None:

@@ -35,7 +35,7 @@ def require_original(conn: Connection, config: Config) -> None:
 
 def take_over(config: Config, now: datetime) -> str:
     with closing(Database(config.database_url)) as database:
-        return database.write_now(_take_over, config, now)
+        return database.write_blocking(_take_over, config, now)
 
 
 def _take_over(conn: Connection, config: Config, now: datetime) -> str:

@@ -9,12 +9,12 @@ from contextlib import closing
 from pathlib import Path
 
 from server.config import Config
-from server.operations.archive import BackupFailed, place
+from server.operations.archive import BackupFailed, write_file
 from server.store.database import Database
 from server.store.schema import upgrade
-from server.store.whole import damage
+from server.store.whole import check_integrity
 from server.texts import say
-from server.trouble import explained
+from server.trouble import explain_error
 
 SQLITE, POSTGRES = "chibo.db", "chibo.dump"  # names of copies
 _VERSION = re.compile(r"FROM stdin;\n(\w+)\n")
@@ -41,12 +41,12 @@ def copy_database(config: Config, work: Path) -> Path:
         _run("pg_dump", ["--format=custom", f"--file={target}"], database)
         return target
     except sqlite3.Error as error:  # the disk is full, or the file damaged
-        raise BackupFailed(explained(error) or str(error)) from error
+        raise BackupFailed(explain_error(error) or str(error)) from error
     finally:
         database.close()
 
 
-def version_of(copy: Path) -> str:
+def schema_version_of(copy: Path) -> str:
     """Of which schema a copy is. Raises BackupFailed if it is no database of ours, or not whole."""
     try:
         if copy.name == POSTGRES:
@@ -65,7 +65,7 @@ def version_of(copy: Path) -> str:
     return str(found[0])
 
 
-def put_back(database: Database, copy: Path) -> None:
+def roll_back_database(database: Database, copy: Path) -> None:
     """Restores a database that is in use to the state of the copy."""
     if not database.sqlite:
         command = shlex.join(["pg_restore", *_where(database), str(copy)])
@@ -82,7 +82,7 @@ def restore_database(config: Config, copy: Path) -> None:
             raise BackupFailed("bản sao lưu là của loại cơ sở dữ liệu khác.")
         if database.sqlite:
             with copy.open("rb") as file:
-                place(Path(str(database.url.database)), file)
+                write_file(Path(str(database.url.database)), file)
         else:
             _run("pg_restore", ["--exit-on-error", str(copy)], database)
         upgrade(database)  # it may have been made by an earlier version
@@ -112,10 +112,10 @@ def _call(program: str, arguments: list[str], env: dict[str, str]) -> str:
         raise ProgramFailed(f"{program}: {error.stderr.strip()[:300]}") from None
 
 
-def try_database(copy: Path) -> None:
+def check_database_copy(copy: Path) -> None:
     if copy.suffix != ".db":
         _call("pg_restore", [f"--file={os.devnull}", str(copy)], {})
         return
     with closing(Database(f"sqlite:///{copy}")) as database:
-        if found := database.write_now(damage):
+        if found := database.write_blocking(check_integrity):
             raise BackupFailed(say("backup.damaged", what=found))

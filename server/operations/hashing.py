@@ -6,7 +6,7 @@ from typing import IO
 CHUNK = 1 << 20  # bytes
 
 
-class Hashing:
+class HashingReader:
     def __init__(self, file: IO[bytes]) -> None:
         self._file = file
         self.hash = hashlib.sha256()
@@ -17,8 +17,8 @@ class Hashing:
         return data
 
 
-def digest_of(file: IO[bytes]) -> str:
-    reader = Hashing(file)
+def file_sha256(file: IO[bytes]) -> str:
+    reader = HashingReader(file)
     while reader.read(CHUNK):
         pass
     return reader.hash.hexdigest()

@@ -16,9 +16,13 @@ from server.config import Config
 from server.core import CoreServices
 from server.http.errors import Unavailable
 from server.operations import unsent
-from server.operations.backup_times import kept_backups
-from server.operations.certificates import Examined, examine, met
-from server.operations.condition import Backups, Condition
+from server.operations.backup_times import backup_status
+from server.operations.certificates import (
+    CertificateReport,
+    inspect_certificate,
+    served_certificates,
+)
+from server.operations.condition import BackupStatus, HealthStatus
 from server.operations.receivers import receivers
 from server.setup.machine import free_bytes
 from server.store import archive, heartbeats, leases, upkeep
@@ -31,7 +35,9 @@ from signaling.shared import overload
 
 TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
 RECORDER_SILENCE = timedelta(seconds=5)  # it asks every second
-RECORDER_TOLD = timedelta(seconds=25)  # by another process, which writes it down now and then
+RECORDER_STATUS_LASTS = timedelta(
+    seconds=25
+)  # by another process, which writes it down now and then
 STORAGE_EVERY = timedelta(seconds=15)
 CERTIFICATES_EVERY = timedelta(minutes=1)  # also when no file changed: what we trust may have
 STORAGE_WORDS = {"disk_full": "full", "storage_refused": "refused"}
@@ -42,7 +48,7 @@ _tls = cache(tls_context)
 
 
 @dataclass(slots=True)
-class Senses:
+class ProbeState:
     """The state that one process keeps between health checks."""
 
     storage: tuple[datetime, str] | None = None  # when the blob store was tried, and how
@@ -52,15 +58,17 @@ class Senses:
     listening_since: datetime | None = None
     clocks: tuple[datetime, float] | None = None  # the wall's and the steady one, read together
     jumped: tuple[datetime, float] | None = None
-    certificates: tuple[datetime, list[int], list[Examined]] | None = None  # at which file times
+    certificates: tuple[datetime, list[int], list[CertificateReport]] | None = (
+        None  # at which file times
+    )
 
-    def hear(self, recorder: str, problem: str, now: datetime) -> None:
+    def record_recorder_status(self, recorder: str, problem: str, now: datetime) -> None:
         """Records the disk status that a recorder reports with each poll."""
         said = {**self.disks_refuse, recorder: (now, problem)}
         lately = {name: one for name, one in said.items() if now - one[0] < RECORDER_SILENCE}
         self.disks_refuse = {name: one for name, one in lately.items() if one[1]}
 
-    def hear_of_overload(self, ago: str, now: datetime) -> None:
+    def record_overload(self, ago: str, now: datetime) -> None:
         """Records an overload. `ago` is seconds or empty, as engine and recorder send it."""
         if ago.isascii() and ago.isdigit() and len(ago) < 9:
             at = now - timedelta(seconds=int(ago))
@@ -70,7 +78,7 @@ class Senses:
         """The disk problem of any live recorder, whose sessions cannot be recorded."""
         return next((problem for _, problem in self.disks_refuse.values()), "")
 
-    def step(self, now: datetime, steady: float) -> None:
+    def detect_clock_step(self, now: datetime, steady: float) -> None:
         """Detects a step of the wall clock against the monotonic clock."""
         if self.clocks is not None:
             before, then = self.clocks
@@ -81,12 +89,14 @@ class Senses:
         self.clocks = (now, steady)
 
 
-async def look(services: CoreServices, senses: Senses, now: datetime) -> Condition:
+async def check_health(services: CoreServices, senses: ProbeState, now: datetime) -> HealthStatus:
     """The health status as this process sees it. Never raises; takes seconds at most."""
     config = services.config
     cell = config.installation_kind == "cell"
     senses.listening_since = senses.listening_since or now
-    senses.step(services.clock(), time.monotonic())  # `now` may have waited on a busy machine
+    senses.detect_clock_step(
+        services.clock(), time.monotonic()
+    )  # `now` may have waited on a busy machine
     database, media, storage, certificates = await asyncio.gather(
         _database(services),
         _media(config, senses, now),
@@ -100,8 +110,8 @@ async def look(services: CoreServices, senses: Senses, now: datetime) -> Conditi
                 kept = await services.database.read(_kept, config, now)
     told = [receiver.name for receiver in receivers(config)]
     seen = max((t for t in (senses.recorder_seen, kept.recorder_at) if t), default=None)
-    scribe = kept.scribe or pulse.Pulse(now)
-    return Condition(
+    scribe = kept.scribe or pulse.TranscriberHeartbeat(now)
+    return HealthStatus(
         database=database,
         media=media,
         storage=storage,
@@ -113,7 +123,9 @@ async def look(services: CoreServices, senses: Senses, now: datetime) -> Conditi
         disks=_free(config),
         disk_needed=kept.disk_needed,
         upload_waits=kept.upload_waits,
-        certificate_ends=min((one.ends for one in certificates if one.ends), default=None),
+        certificate_ends=min(
+            (one.expires_at for one in certificates if one.expires_at), default=None
+        ),
         certificate_faults=dict(fault for one in certificates for fault in one.faults(now)),
         backups=None if config.demo else kept.backups,
         damaged=kept.damaged,
@@ -133,7 +145,7 @@ class _Kept:
     worker: str = "unknown"
     recorder_at: datetime | None = None
     recorder_problem: str = ""
-    scribe: pulse.Pulse | None = None  # also where none is wanted
+    scribe: pulse.TranscriberHeartbeat | None = None  # also where none is wanted
     damaged: int = 0
     waiting_since: datetime | None = None
     committee_away: datetime | None = None
@@ -141,7 +153,7 @@ class _Kept:
     disk_needed: int = 0
     upload_waits: datetime | None = None
     overloaded_at: datetime | None = None
-    backups: Backups | None = None
+    backups: BackupStatus | None = None
     unsent: Mapping[str, datetime] = field(default_factory=dict)
 
 
@@ -156,16 +168,16 @@ def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
         worker=worker,
         recorder_at=recorder[1] if recorder else None,
         recorder_problem=recorder[0]["problem"] if recorder else "",
-        scribe=pulse.last(conn) if config.words.recognises else None,
+        scribe=pulse.last_heartbeat(conn) if config.words.recognises else None,
         damaged=archive.count_damaged(conn),
         waiting_since=min(waiting, default=None),
         committee_away=committee[1] if committee else None,
         history_differs=upkeep.get(conn, "history_differs") is not None,
-        disk_needed=space.needed(conn, bool(config.recording_url), now),
+        disk_needed=space.bytes_needed(conn, bool(config.recording_url), now),
         upload_waits=upload[1] if upload else None,
         overloaded_at=overloaded[1] if overloaded else None,
-        backups=kept_backups(conn),
-        unsent=unsent.kept(conn),
+        backups=backup_status(conn),
+        unsent=unsent.failed_receivers(conn),
     )
 
 
@@ -180,7 +192,7 @@ async def _database(services: CoreServices) -> str:
     return "full" if services.database.trouble == FULL else "ok"
 
 
-async def _storage(services: CoreServices, senses: Senses, now: datetime) -> str:
+async def _storage(services: CoreServices, senses: ProbeState, now: datetime) -> str:
     """Probes the blob store, which attachments and reports need but a session does not.
 
     The result is cached, because the probe writes a file.
@@ -199,16 +211,20 @@ async def _storage(services: CoreServices, senses: Senses, now: datetime) -> str
     return word
 
 
-def _recorder(senses: Senses, kept: _Kept, now: datetime) -> str:
+def _recorder(senses: ProbeState, kept: _Kept, now: datetime) -> str:
     """Heard by this process, or lately by another."""
     if senses.recorder_seen and now - senses.recorder_seen < RECORDER_SILENCE:
         return "refused" if senses.recorder_problem() else "ok"
-    if senses.recorder_seen is None and kept.recorder_at and now - kept.recorder_at < RECORDER_TOLD:
+    if (
+        senses.recorder_seen is None
+        and kept.recorder_at
+        and now - kept.recorder_at < RECORDER_STATUS_LASTS
+    ):
         return "refused" if kept.recorder_problem else "ok"
     return "away"
 
 
-async def _media(config: Config, senses: Senses, now: datetime) -> str:
+async def _media(config: Config, senses: ProbeState, now: datetime) -> str:
     """A cell's installation needs the media server; whether it answers. That its port takes
     connections says nothing: `chibo serve` holds it open for an engine that is dead."""
     if config.installation_kind != "cell":
@@ -224,7 +240,7 @@ async def _media(config: Config, senses: Senses, now: datetime) -> str:
                 allow_redirects=False,
             ) as answer,
         ):
-            senses.hear_of_overload(answer.headers.get(overload.HEADER, ""), now)
+            senses.record_overload(answer.headers.get(overload.HEADER, ""), now)
             return "ok" if answer.status < 500 else "away"  # LiveKit knows no such page
     except (aiohttp.ClientError, OSError, TimeoutError):
         return "away"
@@ -242,14 +258,16 @@ def _free(config: Config) -> dict[str, int]:
     return found
 
 
-async def _certificates(config: Config, senses: Senses, now: datetime) -> list[Examined]:
+async def _certificates(
+    config: Config, senses: ProbeState, now: datetime
+) -> list[CertificateReport]:
     """Examined anew when a file has changed."""
-    all_met = met(config)
+    all_met = served_certificates(config)
     times = [_changed(file) for one in all_met for file in (one.cert, one.key) if file]
     known = senses.certificates
     if known and known[1] == times and now - known[0] < CERTIFICATES_EVERY:
         return known[2]
-    found = await asyncio.to_thread(lambda: [examine(one) for one in all_met])
+    found = await asyncio.to_thread(lambda: [inspect_certificate(one) for one in all_met])
     senses.certificates = now, times, found
     return found
 

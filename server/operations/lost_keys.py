@@ -9,7 +9,7 @@ one-time link that `chibo serve` then prints, the others by invitation.
 from datetime import datetime
 
 from server.config import Config
-from server.keys import FILES, ROTATIONS, Keyring, KeysUnusable, make
+from server.keys import FILES, ROTATIONS, Keyring, KeysUnusable, create_key_files
 from server.operations.rotation import RotationRefused, require_stopped
 from server.store import accounts, people, sessions
 from server.store.database import Connection, Database
@@ -22,13 +22,13 @@ def replace_lost_keys(config: Config, now: datetime) -> str:
     """What was done, and what is left to people. Raises RotationRefused."""
     database = Database(config.database_url)
     try:
-        installation, going_on = database.write_now(_forget, config, now)
+        installation, going_on = database.write_blocking(_forget, config, now)
     finally:
         database.close()
-    archive.salvage(config.keys_dir)
+    archive.preserve_derived_key(config.keys_dir)
     for name in (*FILES, ROTATIONS):
         (config.keys_dir / name).unlink(missing_ok=True)  # of another installation, or not whole
-    make(config.keys_dir, installation)
+    create_key_files(config.keys_dir, installation)
     print_ = fingerprint(Keyring.open(config.keys_dir).seal.public.spki)
     again = f"Triệu tập lại: {', '.join(going_on)}; nhật ký đã mở nêu khóa cũ. " if going_on else ""
     return (

@@ -4,18 +4,18 @@ from datetime import datetime
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 
-from server.operations.condition import Condition, alarms_of
+from server.operations.condition import HealthStatus, evaluate_alarms
 
-Said = dict[str, tuple[str, float]]
+GaugeValues = dict[str, tuple[str, float]]
 
 
-def gauges(seen: Condition, now: datetime) -> Said:
+def gauges(seen: HealthStatus, now: datetime) -> GaugeValues:
     """The health status as gauges: help text and value by metric name. Pure.
 
     An unknown value is omitted.
     """
-    alarms = {alarm.code: alarm for alarm in alarms_of(seen, now)}
-    found: Said = {
+    alarms = {alarm.code: alarm for alarm in evaluate_alarms(seen, now)}
+    found: GaugeValues = {
         "ready": ("1 while a session could be held.", not any(a.urgent for a in alarms.values())),
         "alarms": ("Alarms that stand, as /readyz names them.", len(alarms)),
         "database_writable": ("1 while the database takes writes.", seen.database == "ok"),
@@ -50,7 +50,7 @@ def _age(since: datetime | None, now: datetime) -> float:
     return (now - since).total_seconds() if since else 0
 
 
-class Measures:
+class Metrics:
     """The metrics of one process, in a registry of their own so that tests can run many."""
 
     def __init__(self) -> None:
@@ -70,16 +70,16 @@ class Measures:
         )
         self._gauges: dict[str, Gauge] = {}
 
-    def request(self, method: str, route: str, status: int, seconds: float) -> None:
+    def observe_request(self, method: str, route: str, status: int, seconds: float) -> None:
         self._requests.labels(method, route, str(status)).inc()
         self._seconds.labels(method, route).observe(seconds)
 
-    def gauge(self, name: str, text: str, value: float) -> None:
+    def set_gauge(self, name: str, text: str, value: float) -> None:
         """Sets `chibo_<name>`; `text` says what it counts."""
         if name not in self._gauges:
             self._gauges[name] = Gauge(f"chibo_{name}", text, registry=self.registry)
         self._gauges[name].set(value)
 
-    def page(self) -> bytes:
+    def render(self) -> bytes:
         """The text format that Prometheus scrapes."""
         return generate_latest(self.registry)

@@ -11,18 +11,18 @@ from unicodedata import normalize
 import pyrage
 
 from server.operations.archive import BackupFailed
-from server.setup.file import BadSettings, decoded
+from server.setup.file import BadSettings, decode_text
 
-LEAST = 12  # characters
+MIN_LENGTH = 12  # characters
 MARK = "\ufeff"
 
 
-def sealed_under(file: Path, keys: bytes) -> bytes:
+def encrypt_keys(file: Path, keys: bytes) -> bytes:
     sealed: bytes = pyrage.passphrase.encrypt(keys, _spellings(file)[0])
     return sealed
 
 
-def unsealed(sealed: bytes, file: Path) -> bytes:
+def decrypt_keys(sealed: bytes, file: Path) -> bytes:
     for spelling in _spellings(file):
         with suppress(pyrage.DecryptError):
             keys: bytes = pyrage.passphrase.decrypt(sealed, spelling)
@@ -33,12 +33,12 @@ def unsealed(sealed: bytes, file: Path) -> bytes:
 def _spellings(file: Path) -> list[str]:
     """Ours first; then those of earlier versions, which took the file as it was."""
     try:
-        text = decoded(file.read_bytes(), file)
+        text = decode_text(file.read_bytes(), file)
     except BadSettings as error:
         raise BackupFailed(str(error)) from None
     typed = text.strip()
-    if len(typed) < LEAST:
-        raise BackupFailed(f"mật khẩu của khóa cần ít nhất {LEAST} ký tự.")
+    if len(typed) < MIN_LENGTH:
+        raise BackupFailed(f"mật khẩu của khóa cần ít nhất {MIN_LENGTH} ký tự.")
     plain = [normalize("NFC", typed), typed, normalize("NFD", typed)]
     marked = [MARK + one for one in (text.rstrip(), *plain)]
     return list(dict.fromkeys(plain + marked))

@@ -9,10 +9,10 @@ import secrets
 from collections.abc import Collection, Mapping
 from pathlib import Path
 
-from server.operations.hashing import CHUNK, Hashing
+from server.operations.hashing import CHUNK, HashingReader
 
 
-class Pool:
+class BackupPool:
     """The pool in one folder. `known` maps the last backup's file names to digests."""
 
     def __init__(self, folder: Path, known: Mapping[str, str] | None = None) -> None:
@@ -21,7 +21,7 @@ class Pool:
     def path(self, digest: str) -> Path:
         return self.folder / digest[:2] / digest
 
-    def held(self, name: str, path: Path) -> str:
+    def unchanged_digest(self, name: str, path: Path) -> str:
         """The digest if the last backup had this file as it is now, by size and time; else ''."""
         if digest := self._known.get(name, ""):
             try:
@@ -32,16 +32,16 @@ class Pool:
                 return digest
         return ""
 
-    def keep(self, name: str, path: Path) -> str:
+    def store(self, name: str, path: Path) -> str:
         """Makes sure that the file is here; its digest. Raises FileNotFoundError if it is gone."""
-        if digest := self.held(name, path):
+        if digest := self.unchanged_digest(name, path):
             return digest
         with path.open("rb") as source:
             seen = os.fstat(source.fileno())
             self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
             part = self.folder / f"{secrets.token_hex(8)}.part"
             try:
-                reader = Hashing(source)
+                reader = HashingReader(source)
                 with part.open("wb") as copy:
                     while data := reader.read(CHUNK):
                         copy.write(data)
@@ -55,7 +55,7 @@ class Pool:
                 part.unlink(missing_ok=True)
         return digest
 
-    def thin(self, used: Collection[str]) -> None:
+    def prune(self, used: Collection[str]) -> None:
         """Removes what no backup names any more, and what an interrupted one left."""
         for path in self.folder.rglob("*"):
             if path.is_file() and path.name not in used:

@@ -12,8 +12,8 @@ import httpx
 
 from server.config import Config
 from server.operations.condition import Alarm
-from server.operations.telling import News
-from server.operations.words import shown
+from server.operations.telling import AlertNotification
+from server.operations.words import describe_alarm
 from server.outgoing.settings import MailServer
 from server.session.log.times import hour_vi
 from server.texts import say
@@ -21,7 +21,7 @@ from server.texts import say
 TIMEOUT = 10.0  # seconds
 
 
-class Receiver(Protocol):
+class AlertReceiver(Protocol):
     """A destination for alerts.
 
     `name` is the key of its stored alert state. `kind` is safe to log.
@@ -30,21 +30,25 @@ class Receiver(Protocol):
     name: str
     kind: str
 
-    async def send(self, found: Sequence[News], standing: Sequence[Alarm] = ()) -> None:
+    async def send(
+        self, found: Sequence[AlertNotification], standing: Sequence[Alarm] = ()
+    ) -> None:
         """Returns once the other side has taken it; raises whatever kept it from that."""
         ...
 
 
-def receivers(config: Config) -> list[Receiver]:
-    found: list[Receiver] = []
+def receivers(config: Config) -> list[AlertReceiver]:
+    found: list[AlertReceiver] = []
     if config.upkeep.webhook:
-        found.append(Webhook(config))
+        found.append(WebhookReceiver(config))
     if config.mail:
-        found += [Letter(config, config.mail, address) for address in config.upkeep.mail_to]
+        found += [EmailReceiver(config, config.mail, address) for address in config.upkeep.mail_to]
     return found
 
 
-def message(config: Config, found: Sequence[News], standing: Sequence[Alarm]) -> tuple[str, str]:
+def format_alert(
+    config: Config, found: Sequence[AlertNotification], standing: Sequence[Alarm]
+) -> tuple[str, str]:
     """The subject and text of an alert. `standing` is every active alarm, new or not."""
     kinds = {one.what for one in found} | ({"stands"} if standing else set())
     kind = next(kind for kind in ("began", "stands", "over") if kind in kinds)
@@ -53,22 +57,22 @@ def message(config: Config, found: Sequence[News], standing: Sequence[Alarm]) ->
         if one.alarm is None:
             parts.append(say("alarm_mail.over_line", title=title_of(one)))
             continue
-        words = shown(one.alarm)
+        words = describe_alarm(one.alarm)
         dated = any(isinstance(value, datetime) for value in one.alarm.params.values())
         line = say("alarm_mail.line", title=words.title, since=hour_vi(one.since))
         parts.append(f"{f'{words.title}.' if dated else line}\n{words.todo}")
     told = {one.code for one in found}
-    if others := [shown(alarm).title for alarm in standing if alarm.code not in told]:
+    if others := [describe_alarm(alarm).title for alarm in standing if alarm.code not in told]:
         parts.append("\n".join(say("alarm_mail.still_line", title=title) for title in others))
     parts.append(say("alarm_mail.page", url=f"{config.public_url}/quan-tri?phan=health"))
     return say(f"alarm_mail.{kind}", name=config.name), "\n\n".join(parts)
 
 
-def title_of(one: News) -> str:
-    return shown(one.alarm).title if one.alarm else say(f"alarm.{one.code}.name")
+def title_of(one: AlertNotification) -> str:
+    return describe_alarm(one.alarm).title if one.alarm else say(f"alarm.{one.code}.name")
 
 
-class Webhook:
+class WebhookReceiver:
     """POST of JSON; `text` is what chat programs show."""
 
     name = kind = "webhook"
@@ -76,8 +80,10 @@ class Webhook:
     def __init__(self, config: Config) -> None:
         self._config = config
 
-    async def send(self, found: Sequence[News], standing: Sequence[Alarm] = ()) -> None:
-        subject, text = message(self._config, found, standing)
+    async def send(
+        self, found: Sequence[AlertNotification], standing: Sequence[Alarm] = ()
+    ) -> None:
+        subject, text = format_alert(self._config, found, standing)
         body: dict[str, Any] = {
             "text": f"{subject}\n\n{text}",
             "installation": self._config.name,
@@ -92,7 +98,7 @@ class Webhook:
                 raise WebhookRefused(f"status {answer.status_code}")
 
 
-class Letter:
+class EmailReceiver:
     """E-mail to one address."""
 
     kind = "mail"
@@ -101,10 +107,12 @@ class Letter:
         self.name = address
         self._config, self._server = config, server
 
-    async def send(self, found: Sequence[News], standing: Sequence[Alarm] = ()) -> None:
+    async def send(
+        self, found: Sequence[AlertNotification], standing: Sequence[Alarm] = ()
+    ) -> None:
         from server.outgoing.mail import send  # most processes never need it
 
-        subject, text = message(self._config, found, standing)
+        subject, text = format_alert(self._config, found, standing)
         missed = await asyncio.to_thread(send, self._server, [self.name], subject, text)
         for error in missed.values():
             raise error
@@ -114,8 +122,8 @@ class WebhookRefused(Exception):
     """The address answered, and did not take the alarm."""
 
 
-def _told(one: News) -> dict[str, Any]:
-    words = {"title": title_of(one), "todo": shown(one.alarm).todo if one.alarm else ""}
+def _told(one: AlertNotification) -> dict[str, Any]:
+    words = {"title": title_of(one), "todo": describe_alarm(one.alarm).todo if one.alarm else ""}
     urgent = one.alarm.urgent if one.alarm else False
     since = one.since.isoformat()
     return {"code": one.code, "state": one.what, "urgent": urgent, "since": since, **words}

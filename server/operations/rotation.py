@@ -20,7 +20,7 @@ class RotationRefused(Exception):
 def rotate_key(config: Config, now: datetime) -> str:
     """What was done, as one sentence. Raises RotationRefused, KeysUnusable."""
     with closing(Database(config.database_url)) as database:
-        database.write_now(_require_calm, now)
+        database.write_blocking(_require_calm, now)
     change = rotate(config.keys_dir, to_text(now))
     return (
         f"Đã đổi khóa. Mã đối chiếu cũ: {fingerprint(from_base64url(change.former))}. "
@@ -32,7 +32,7 @@ def rotate_key(config: Config, now: datetime) -> str:
 
 def require_stopped(conn: Connection, now: datetime) -> None:
     require_current(conn)
-    if heartbeats.server_lives(conn, now):
+    if heartbeats.is_server_running(conn, now):
         raise RotationRefused("Hãy dừng chibo trước khi đổi khóa.")
 
 

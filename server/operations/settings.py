@@ -22,7 +22,7 @@ class CertificateFiles:
 
 
 @dataclass(frozen=True, slots=True)
-class UpkeepSettings:
+class OperationsSettings:
     certificates: tuple[CertificateFiles, ...] = ()  # ours, and that of a proxy in front
     webhook: str = ""
     mail_to: tuple[str, ...] = ()

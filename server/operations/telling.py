@@ -11,8 +11,10 @@ from typing import Literal
 
 from server.operations.condition import OF_FULL_DISK, Alarm
 
-STANDS = timedelta(seconds=60)  # what passes sooner, a process that is started again, is no news
-AGAIN = timedelta(days=1)
+PENDING_FOR = timedelta(
+    seconds=60
+)  # what passes sooner, a process that is started again, is no news
+REPEAT_INTERVAL = timedelta(days=1)
 _BACKUPS = ("backup_none", "backup_late", "backup_bad")
 _KEPT = (  # what only the database can tell
     *_BACKUPS,
@@ -30,7 +32,7 @@ HIDES = {
 
 
 @dataclass(frozen=True, slots=True)
-class Told:
+class AlertState:
     """One alarm's state for a receiver: when it began, was last sent, and cleared."""
 
     since: datetime
@@ -39,7 +41,7 @@ class Told:
 
 
 @dataclass(frozen=True, slots=True)
-class News:
+class AlertNotification:
     """One notification about an alarm. `alarm` is None when it has ended."""
 
     code: str
@@ -48,40 +50,42 @@ class News:
     alarm: Alarm | None = None
 
 
-def news(
-    told: Mapping[str, Told], alarms: Iterable[Alarm], now: datetime
-) -> tuple[list[News], dict[str, Told]]:
+def due_notifications(
+    told: Mapping[str, AlertState], alarms: Iterable[Alarm], now: datetime
+) -> tuple[list[AlertNotification], dict[str, AlertState]]:
     """The notifications that are due, and the state to store once they are sent.
 
     Time differences are absolute, so a timestamp from a clock that was ahead suppresses
     nothing.
     """
-    found: list[News] = []
-    after: dict[str, Told] = {}
+    found: list[AlertNotification] = []
+    after: dict[str, AlertState] = {}
     standing = {alarm.code: alarm for alarm in alarms}
     for code, alarm in standing.items():
-        one = told.get(code) or Told(now)
+        one = told.get(code) or AlertState(now)
         told_at = one.told_at
-        if told_at is None and abs(now - one.since) >= STANDS:
-            found.append(News(code, "began", one.since, alarm))
+        if told_at is None and abs(now - one.since) >= PENDING_FOR:
+            found.append(AlertNotification(code, "began", one.since, alarm))
             told_at = now
-        elif told_at is not None and abs(now - told_at) >= AGAIN:
-            found.append(News(code, "stands", one.since, alarm))
+        elif told_at is not None and abs(now - told_at) >= REPEAT_INTERVAL:
+            found.append(AlertNotification(code, "stands", one.since, alarm))
             told_at = now
-        after[code] = Told(one.since, told_at)
+        after[code] = AlertState(one.since, told_at)
     hidden = {other for code in standing for other in HIDES.get(code, ())}
     for code, one in told.items():
         if code in standing or one.told_at is None:
             continue  # nobody heard that it began
         gone_at = None if code in hidden else one.gone_at or now
-        if gone_at and abs(now - gone_at) >= STANDS:
-            found.append(News(code, "over", one.since))
+        if gone_at and abs(now - gone_at) >= PENDING_FOR:
+            found.append(AlertNotification(code, "over", one.since))
         else:
-            after[code] = Told(one.since, one.told_at, gone_at)
+            after[code] = AlertState(one.since, one.told_at, gone_at)
     return found, after
 
 
-def unheard(before: Mapping[str, Told], after: Mapping[str, Told]) -> dict[str, Told]:
+def state_after_failed_send(
+    before: Mapping[str, AlertState], after: Mapping[str, AlertState]
+) -> dict[str, AlertState]:
     """The state after a failed send: as before, plus the start times of new alarms."""
-    new = {code: Told(one.since) for code, one in after.items() if code not in before}
+    new = {code: AlertState(one.since) for code, one in after.items() if code not in before}
     return {**before, **new}

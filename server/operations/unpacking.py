@@ -4,7 +4,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import IO, Self
 
-from server.operations.archive import place
+from server.operations.archive import write_file
 
 OF_THE_DISK = "lost+found"  # at the top of every ext4 file system, and root's alone
 
@@ -16,7 +16,7 @@ def is_empty(folder: Path) -> bool:
     )
 
 
-class Unpacking:
+class RestoreWriter:
     """Writes the restored files, and removes them if the block fails.
 
     `data` is empty at the start. Attachments, recordings and keys may have folders outside
@@ -43,12 +43,12 @@ class Unpacking:
             with suppress(OSError):
                 folder.rmdir()
 
-    def place(self, path: Path, data: IO[bytes]) -> str:
+    def write_file(self, path: Path, data: IO[bytes]) -> str:
         """Writes a new file; its SHA-256."""
         self._make(path.parent)
         if not path.exists():  # else it is refused, and stays
             self._files.append(path)
-        return place(path, data)
+        return write_file(path, data)
 
     def _make(self, folder: Path) -> None:
         if not folder.exists():

@@ -10,12 +10,14 @@ from server.store import upkeep
 from server.store.database import Connection
 
 
-def keep(conn: Connection, unsent: Mapping[str, datetime], now: datetime) -> None:
+def record_failed_receivers(
+    conn: Connection, unsent: Mapping[str, datetime], now: datetime
+) -> None:
     told = {receiver: since.isoformat() for receiver, since in unsent.items()}
     upkeep.put(conn, "unsent", told, now)
 
 
-def kept(conn: Connection) -> dict[str, datetime]:
+def failed_receivers(conn: Connection) -> dict[str, datetime]:
     found = upkeep.get(conn, "unsent")
     told = found[0] if found else {}
     return {receiver: datetime.fromisoformat(since) for receiver, since in told.items()}

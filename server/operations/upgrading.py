@@ -6,11 +6,17 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from server.config import Config
-from server.operations.dumps import POSTGRES, SQLITE, copy_database, put_back, version_of
+from server.operations.dumps import (
+    POSTGRES,
+    SQLITE,
+    copy_database,
+    roll_back_database,
+    schema_version_of,
+)
 from server.session.log.times import date_vi
 from server.store import heartbeats, sessions
 from server.store.database import Database
-from server.store.schema import alone, current, head, upgrade
+from server.store.schema import current, head, migration_lock, upgrade
 from server.texts import say
 
 
@@ -18,20 +24,22 @@ class UpgradeRefused(Exception):
     """A sentence: what stands in the way, and what to do first."""
 
 
-def require_quiet(database: Database) -> None:
+def require_idle(database: Database) -> None:
     """Raises UpgradeRefused unless this program could take over now and disturb nobody."""
-    found = database.write_now(current)
+    found = database.write_blocking(current)
     if found is not None:
         _require(database, found, "disturbs")
 
 
-def bring_up_to_date(config: Config, database: Database, *, at_once: bool = False) -> str:
+def upgrade_database(config: Config, database: Database, *, at_once: bool = False) -> str:
     """Upgrades the database. Returns what was done and how to undo it, or "".
 
     Refuses during a session unless `at_once`: a failure would keep its members waiting.
     """
-    with alone(database):  # from the first look on, lest the copy be of what another has upgraded
-        found = database.write_now(current)
+    with migration_lock(
+        database
+    ):  # from the first look on, lest the copy be of what another has upgraded
+        found = database.write_blocking(current)
         if found is None or found == head() or config.demo:
             upgrade(database)
             return ""
@@ -45,11 +53,11 @@ def _require(database: Database, found: str, session: str) -> None:
     """Refuses a newer database; and while a session is held, by the sentence `session`, if any."""
     if found > head():
         raise UpgradeRefused(say("upgrade.newer", found=found, ours=head()))
-    if session and (titles := database.write_now(sessions.titles, sessions.GOING_ON)):
+    if session and (titles := database.write_blocking(sessions.titles, sessions.GOING_ON)):
         raise UpgradeRefused(say(f"upgrade.{session}", titles=", ".join(titles)))
 
 
-def go_back(config: Config, *, at_once: bool = False) -> str:
+def roll_back_upgrade(config: Config, *, at_once: bool = False) -> str:
     """Restores the database from before the last upgrade. Newer data is kept in a file.
 
     Refuses if a session was held since, unless `at_once`: the server would lose it.
@@ -58,27 +66,29 @@ def go_back(config: Config, *, at_once: bool = False) -> str:
     kept = _former(config) / (SQLITE if sqlite else POSTGRES)
     if not kept.exists():
         raise UpgradeRefused(say("upgrade.no_way_back", folder=_former(config)))
-    before = version_of(kept)
+    before = schema_version_of(kept)
     with closing(Database(config.database_url)) as database:
-        if before >= (found := database.write_now(current) or ""):  # gone back, or never upgraded
+        if before >= (
+            found := database.write_blocking(current) or ""
+        ):  # gone back, or never upgraded
             raise UpgradeRefused(say("upgrade.is_back", found=found))
-        if database.write_now(heartbeats.server_lives, datetime.now(UTC)):
+        if database.write_blocking(heartbeats.is_server_running, datetime.now(UTC)):
             raise UpgradeRefused(say("upgrade.stop_first"))
         upgraded = datetime.fromtimestamp(kept.stat().st_mtime, UTC)
-        if not at_once and (titles := database.write_now(sessions.held_since, upgraded)):
+        if not at_once and (titles := database.write_blocking(sessions.held_since, upgraded)):
             told = {"day": date_vi(upgraded), "titles": ", ".join(titles)}
             raise UpgradeRefused(say("upgrade.held_since", **told))
         aside = f"after-upgrade-{datetime.now(UTC):%Y%m%d-%H%M%S-%f}"
         newer = _keep(config, config.data_dir / aside)
-        put_back(database, kept)
-        return say("upgrade.back", found=database.write_now(current), file=newer)
+        roll_back_database(database, kept)
+        return say("upgrade.back", found=database.write_blocking(current), file=newer)
 
 
 def _keep(config: Config, folder: Path) -> Path:
     """A copy of the database in the folder. Until it is whole, the one before stays there."""
     with tempfile.TemporaryDirectory(dir=config.data_dir, prefix=".copying-") as work:
         copy = copy_database(config, Path(work))
-        version_of(copy)
+        schema_version_of(copy)
         folder.mkdir(mode=0o700, exist_ok=True)
         return copy.replace(folder / copy.name)
 

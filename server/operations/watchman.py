@@ -15,10 +15,15 @@ import structlog
 from server.core import CoreServices
 from server.http.errors import Unavailable
 from server.operations import unsent
-from server.operations.condition import Alarm, Condition, alarms_of
-from server.operations.looking import Senses, look
-from server.operations.receivers import Receiver, receivers
-from server.operations.telling import News, Told, news, unheard
+from server.operations.condition import Alarm, HealthStatus, evaluate_alarms
+from server.operations.looking import ProbeState, check_health
+from server.operations.receivers import AlertReceiver, receivers
+from server.operations.telling import (
+    AlertNotification,
+    AlertState,
+    due_notifications,
+    state_after_failed_send,
+)
 from server.store import heartbeats, leases, upkeep
 from server.store.database import Connection
 
@@ -27,7 +32,7 @@ LEASE = 30
 log = structlog.get_logger()
 
 
-class Watchman:
+class Monitor:
     """Runs the health checks and sends the alerts.
 
     `others` adds what the process cannot check of itself, e.g. whether the application
@@ -38,17 +43,19 @@ class Watchman:
     def __init__(
         self,
         services: CoreServices,
-        senses: Senses,
+        senses: ProbeState,
         *,
         speaks: bool,
-        others: Callable[[Condition], Awaitable[Condition]] | None = None,
+        others: Callable[[HealthStatus], Awaitable[HealthStatus]] | None = None,
     ) -> None:
         self.services, self.senses = services, senses
         self.receivers = receivers(services.config)
         self._speaks = speaks
         self._others = others
         self._holder = f"{services.config.seat}/{services.config.instance}"
-        self._told: dict[str, dict[str, Told]] | None = None  # by receiver; None: not read yet
+        self._told: dict[str, dict[str, AlertState]] | None = (
+            None  # by receiver; None: not read yet
+        )
         self._unsent: dict[str, datetime] = {}  # receivers that news did not reach, since when
         self._unkept = False
         self._task: asyncio.Task[None] | None = None
@@ -62,7 +69,7 @@ class Watchman:
         self._task.cancel()
         await asyncio.gather(self._task, return_exceptions=True)
         try:
-            await self.services.database.write(leases.give_up, "watchman", self._holder)
+            await self.services.database.write(leases.release, "watchman", self._holder)
         except Unavailable:
             log.warning("lease_stays", name="watchman")
 
@@ -70,19 +77,19 @@ class Watchman:
         while True:
             await asyncio.sleep(EVERY)
             try:
-                await self.turn(self.services.clock())
+                await self.run_once(self.services.clock())
             except Exception:
                 log.exception("watchman_failed")
 
-    async def turn(self, now: datetime) -> None:
+    async def run_once(self, now: datetime) -> None:
         """Runs one health check and sends the due alerts, if this monitor has the lease."""
         await self._take_turn(now)
         if not self._speaks or not self.receivers:
             return
-        seen = await look(self.services, self.senses, now)
+        seen = await check_health(self.services, self.senses, now)
         if self._others:
             seen = await self._others(seen)
-        await self.tell(alarms_of(seen, now), now)
+        await self.send_alerts(evaluate_alarms(seen, now), now)
 
     async def _take_turn(self, now: datetime) -> None:
         """Also tries whether the database takes writes, which `/readyz` then knows."""
@@ -103,20 +110,20 @@ class Watchman:
             if kept is None or kept[1] < overloaded:
                 upkeep.put(conn, "overloaded", {}, overloaded)
         config = self.services.config
-        return leases.take(conn, "watchman", self._holder, LEASE, config.seat)
+        return leases.acquire(conn, "watchman", self._holder, LEASE, config.seat)
 
-    async def tell(self, alarms: list[Alarm], now: datetime) -> None:
+    async def send_alerts(self, alarms: list[Alarm], now: datetime) -> None:
         """Sends the due alerts to each receiver. A failed one is retried in a later run."""
         told = await self._known()
         for receiver in self.receivers:
             before = told.get(receiver.name, {})
-            found, after = news(before, alarms, now)
+            found, after = due_notifications(before, alarms, now)
             missed = self._unsent.get(receiver.name)
             if found and await self._sent(receiver, found, alarms):
                 self._unsent.pop(receiver.name, None)
             elif found:
                 self._unsent.setdefault(receiver.name, now)
-                after = unheard(before, after)
+                after = state_after_failed_send(before, after)
             if after != before or self._unsent.get(receiver.name) != missed:
                 told[receiver.name], self._unkept = after, True
         if self._unkept:
@@ -126,11 +133,15 @@ class Watchman:
             except Unavailable:
                 log.warning("alarms_not_kept")  # remembered here until it can be written
 
-    def _keep(self, conn: Connection, told: dict[str, dict[str, Told]], now: datetime) -> None:
+    def _keep(
+        self, conn: Connection, told: dict[str, dict[str, AlertState]], now: datetime
+    ) -> None:
         upkeep.put(conn, "alarms", _as_json(told), now)
-        unsent.keep(conn, self._unsent, now)
+        unsent.record_failed_receivers(conn, self._unsent, now)
 
-    async def _sent(self, receiver: Receiver, found: list[News], alarms: list[Alarm]) -> bool:
+    async def _sent(
+        self, receiver: AlertReceiver, found: list[AlertNotification], alarms: list[Alarm]
+    ) -> bool:
         try:
             await receiver.send(found, alarms)
         except Exception as error:
@@ -139,11 +150,11 @@ class Watchman:
         log.info("alarm_sent", receiver=receiver.kind, alarms=[one.code for one in found])
         return True
 
-    async def _known(self) -> dict[str, dict[str, Told]]:
+    async def _known(self) -> dict[str, dict[str, AlertState]]:
         if self._told is None:
             try:
                 kept = await self.services.database.read(upkeep.get, "alarms")
-                self._unsent = await self.services.database.read(unsent.kept)
+                self._unsent = await self.services.database.read(unsent.failed_receivers)
             except Unavailable:
                 self._told = {}  # told again rather than not at all
                 return self._told
@@ -151,7 +162,7 @@ class Watchman:
         return self._told
 
 
-def _as_json(told: dict[str, dict[str, Told]]) -> Any:
+def _as_json(told: dict[str, dict[str, AlertState]]) -> Any:
     def text(value: Any) -> Any:
         return value.isoformat() if isinstance(value, datetime) else value
 
@@ -161,13 +172,13 @@ def _as_json(told: dict[str, dict[str, Told]]) -> Any:
     }
 
 
-def _from_json(kept: Any) -> dict[str, dict[str, Told]]:
+def _from_json(kept: Any) -> dict[str, dict[str, AlertState]]:
     def time(text: str | None) -> datetime | None:
         return datetime.fromisoformat(text) if text else None
 
     return {
         name: {
-            code: Told(
+            code: AlertState(
                 datetime.fromisoformat(one["since"]), time(one["told_at"]), time(one["gone_at"])
             )
             for code, one in alarms.items()

@@ -9,7 +9,7 @@ from server.session.log.times import date_vi, hour_vi
 from server.texts import say
 
 
-def shown(alarm: Alarm) -> AlarmShown:
+def describe_alarm(alarm: Alarm) -> AlarmShown:
     told = {name: _text(name, value) for name, value in alarm.params.items()}
     return AlarmShown(
         code=alarm.code,
@@ -19,12 +19,12 @@ def shown(alarm: Alarm) -> AlarmShown:
     )
 
 
-def in_short(code: str) -> str:
+def describe_code(code: str) -> str:
     """Describes an alarm from its code alone, with what to do."""
     return f"{say(f'alarm.{code}.name')}. {say(f'alarm.{code}.todo', problem='')}".strip()
 
 
-def size(count: int) -> str:
+def format_size(count: int) -> str:
     """Formats a number of bytes."""
     return f"{count / 1024**3:.1f} GB".replace(".", ",")
 
@@ -34,6 +34,6 @@ def _text(name: str, value: Any) -> str:
         case datetime():
             return date_vi(value) if name == "ends" else hour_vi(value)
         case int() if name in ("free", "needed"):
-            return size(value)
+            return format_size(value)
         case _:
             return str(value)

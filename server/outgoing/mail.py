@@ -55,7 +55,7 @@ def send(
     """Sends each address a message of its own. Returns those that were not reached, and why."""
     missed: dict[str, NotSent] = {}
     away: NotSent | None = None
-    with MailLine(server) as line:
+    with SmtpConnection(server) as line:
         for to in dict.fromkeys(addresses):
             try:
                 if away:
@@ -67,7 +67,7 @@ def send(
     return missed
 
 
-class MailLine:
+class SmtpConnection:
     """A connection that takes several messages, one after the other."""
 
     def __init__(self, server: MailServer) -> None:
@@ -88,7 +88,7 @@ class MailLine:
 
     def send(self, mail: Mail) -> None:
         """Raises NotSent; the next message then gets a new connection if it needs one."""
-        message = composed(self.server, mail)
+        message = compose_message(self.server, mail)
         if self.given >= EACH:
             self.close()
         try:
@@ -145,7 +145,7 @@ def _log_in(smtp: smtplib.SMTP, user: str, password: str) -> None:
         raise smtplib.SMTPAuthenticationError(status, words)
 
 
-def composed(server: MailServer, mail: Mail) -> EmailMessage:
+def compose_message(server: MailServer, mail: Mail) -> EmailMessage:
     message = EmailMessage(POLICY)
     message["From"] = Address(server.sender_name, addr_spec=server.sender)
     message["To"] = Address(addr_spec=mail.to)

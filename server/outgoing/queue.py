@@ -8,10 +8,10 @@ from server.outgoing.timing import reminders
 from server.store import messages as store
 from server.store.database import Connection
 
-WAYS = ("email", "sms")
+CHANNELS = ("email", "sms")
 
 
-def tell(
+def enqueue_notifications(
     conn: Connection,
     actor: Actor,
     session_id: str,
@@ -39,8 +39,8 @@ def tell(
             "due_at": time,
             "next_try_at": time,
         }
-        for member_id in store.summoned(conn, session_id)
-        for way in WAYS
+        for member_id in store.summoned_member_ids(conn, session_id)
+        for way in CHANNELS
         for kind, time in due.items()
     ]
     store.put(conn, rows)

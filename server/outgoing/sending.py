@@ -16,17 +16,17 @@ from server.core import CoreServices
 from server.outgoing import gateway, words
 from server.outgoing.calendar import Appointment, calendar
 from server.outgoing.failures import NotSent
-from server.outgoing.mail import Mail, MailLine
-from server.outgoing.timing import is_too_late, not_at_night, pause
-from server.people.names import is_made_number
+from server.outgoing.mail import Mail, SmtpConnection
+from server.outgoing.timing import defer_past_quiet_hours, is_too_late, retry_backoff
+from server.people.names import is_generated_number
 from server.store import messages as store
 from server.store import presence
 from server.store.database import Connection
 from server.store.people import Line
 from server.texts import say
 
-AT_ONCE = 200  # messages looked up together
-IN_HAND = timedelta(minutes=5)  # longer than any server takes for one message
+BATCH_SIZE = 200  # messages looked up together
+CLAIM_TIMEOUT = timedelta(minutes=5)  # longer than any server takes for one message
 REST = timedelta(minutes=1)  # for a server that could not be used
 USUAL = 120  # minutes, of a session whose agenda gives none
 log = structlog.get_logger()
@@ -35,8 +35,8 @@ log = structlog.get_logger()
 async def send_due(services: CoreServices, way: str) -> None:
     """One after the other, until the server cannot be used. Only the leading worker calls it."""
     config, database, clock = services.config, services.database, services.clock
-    due = await database.read(store.due, way, clock(), AT_ONCE)
-    with MailLine(config.mail) if due and config.mail else nullcontext() as line:
+    due = await database.read(store.due, way, clock(), BATCH_SIZE)
+    with SmtpConnection(config.mail) if due and config.mail else nullcontext() as line:
         for message_id in due:
             message = await database.write(claim, message_id, clock())
             if message is None:
@@ -46,7 +46,7 @@ async def send_due(services: CoreServices, way: str) -> None:
             except NotSent as error:
                 if str(error) != message["error"]:
                     log.warning("message_not_sent", way=way, kind=message["kind"], why=error.code)
-                await database.write(not_sent, message, error, clock())
+                await database.write(record_failure, message, error, clock())
                 if not error.personal:
                     break
             else:
@@ -54,7 +54,7 @@ async def send_due(services: CoreServices, way: str) -> None:
                 await database.write(store.change, message_id, values)
 
 
-async def _hand_over(config: Config, line: MailLine | None, message: Line) -> None:
+async def _hand_over(config: Config, line: SmtpConnection | None, message: Line) -> None:
     kind, starts_at, to = message["kind"], message["starts_at"], address(message)
     if config.demo:
         return  # its start page shows the words
@@ -62,7 +62,7 @@ async def _hand_over(config: Config, line: MailLine | None, message: Line) -> No
     if message["way"] == "sms":
         if config.sms is None:
             raise NotSent("sms_unset")
-        await gateway.send(config.sms, to, words.short(kind, starts_at, link))
+        await gateway.send(config.sms, to, words.sms_text(kind, starts_at, link))
         return
     if config.mail is None or line is None:
         raise NotSent("email_unset")
@@ -78,8 +78,8 @@ async def _hand_over(config: Config, line: MailLine | None, message: Line) -> No
     )
     mail = Mail(
         to=to,
-        subject=words.line(kind, starts_at),
-        text=words.letter(kind, starts_at, link),
+        subject=words.subject_line(kind, starts_at),
+        text=words.email_body(kind, starts_at, link),
         message_id=f"<{message['id']}@{config.mail.domain}>",
         calendar=calendar(appointment) if kind in store.NEWS else None,
     )
@@ -94,7 +94,7 @@ def link_to(url: str, message: Line) -> str:
 
 def claim(conn: Connection, message_id: str, now: datetime) -> Line | None:
     """Claims the message for sending. None if it is not to be sent, or not yet."""
-    message = store.one(conn, message_id)
+    message = store.get_message(conn, message_id)
     pending = message is not None and message["state"] in ("waiting", "sending")
     if message is None or not pending or message["next_try_at"] > now:
         return None  # dropped, settled, or another worker's
@@ -104,7 +104,7 @@ def claim(conn: Connection, message_id: str, now: datetime) -> Line | None:
     if (instead := _not_now(conn, message, now)) is not None:
         store.change(conn, message_id, instead)
         return None
-    store.change(conn, message_id, {"state": "sending", "next_try_at": now + IN_HAND})
+    store.change(conn, message_id, {"state": "sending", "next_try_at": now + CLAIM_TIMEOUT})
     return message
 
 
@@ -115,9 +115,9 @@ def _not_now(conn: Connection, message: Line, now: datetime) -> dict[str, object
         return {"state": "failed", "error": message["error"] or say("outgoing.error.late")}
     if not to:
         return {"state": "failed", "error": say(f"outgoing.error.no_{message['way']}")}
-    if (later := not_at_night(now, _needed_by(conn, message, now))) > now:
+    if (later := defer_past_quiet_hours(now, _needed_by(conn, message, now))) > now:
         return {"next_try_at": later, "error": say("outgoing.error.night")}
-    if message["way"] == "email" and store.went_to(conn, message, to):
+    if message["way"] == "email" and store.already_sent_to(conn, message, to):
         return {"state": "sent", "sent_at": now, "error": ""}
     return None
 
@@ -125,7 +125,7 @@ def _not_now(conn: Connection, message: Line, now: datetime) -> dict[str, object
 def _needed_by(conn: Connection, message: Line, now: datetime) -> datetime:
     """The session's hour, or the earlier one for which the person would still set out."""
     starts_at: datetime = message["starts_at"]
-    told = store.hour_told(conn, message) if message["kind"] in store.NEWS else None
+    told = store.last_notified_start(conn, message) if message["kind"] in store.NEWS else None
     return told if told is not None and now < told < starts_at else starts_at
 
 
@@ -147,12 +147,12 @@ def address(message: Line) -> str:
     """Empty when they have none."""
     if message["way"] == "email":
         return str(message["email"])
-    return "" if is_made_number(message["phone"]) else str(message["phone"])
+    return "" if is_generated_number(message["phone"]) else str(message["phone"])
 
 
-def not_sent(conn: Connection, message: Line, error: NotSent, now: datetime) -> None:
-    again = now + (pause(message["due_at"], now) if error.personal else REST)
+def record_failure(conn: Connection, message: Line, error: NotSent, now: datetime) -> None:
+    again = now + (retry_backoff(message["due_at"], now) if error.personal else REST)
     state = "failed" if error.final else "waiting"
     store.change(conn, message["id"], {"state": state, "next_try_at": again, "error": str(error)})
     if not error.personal:
-        store.put_off(conn, message["way"], now, again, str(error))
+        store.postpone_channel(conn, message["way"], now, again, str(error))

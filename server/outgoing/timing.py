@@ -6,16 +6,16 @@ from server.session.log.times import VIETNAM
 
 QUIET_FROM, QUIET_UNTIL = 22, 6  # hours of the day in Vietnam
 SOON = timedelta(minutes=10)
-JUST_TOLD = timedelta(hours=1)  # somebody told of the session that lately needs no reminder
+RECENTLY_NOTIFIED = timedelta(hours=1)  # somebody told of the session that lately needs no reminder
 
 
 def reminders(starts_at: datetime, now: datetime) -> dict[str, datetime]:
     """By kind, when each reminder of a session that is told of now is due."""
     due = {"day": starts_at - timedelta(days=1), "soon": starts_at - SOON}
-    return {kind: time for kind, time in due.items() if time - now >= JUST_TOLD}
+    return {kind: time for kind, time in due.items() if time - now >= RECENTLY_NOTIFIED}
 
 
-def not_at_night(time: datetime, starts_at: datetime) -> datetime:
+def defer_past_quiet_hours(time: datetime, starts_at: datetime) -> datetime:
     """The next morning for what would come at night, unless the session is too near for that."""
     local = time.astimezone(VIETNAM)
     if QUIET_UNTIL <= local.hour < QUIET_FROM:
@@ -37,6 +37,6 @@ def is_too_late(kind: str, starts_at: datetime, now: datetime) -> bool:
             return now >= starts_at
 
 
-def pause(due_at: datetime, now: datetime) -> timedelta:
+def retry_backoff(due_at: datetime, now: datetime) -> timedelta:
     """The delay before a retry: the time waited so far, from a minute to an hour."""
     return min(max(now - due_at, timedelta(minutes=1)), timedelta(hours=1))

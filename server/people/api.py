@@ -9,12 +9,12 @@ from server.identity.models import Role
 from server.people import members, rulings
 from server.people import models as m
 from server.people.csv_import import import_members
-from server.people.documents import checked_document
+from server.people.documents import validate_document
 from server.people.names import name_order, title_order
 from server.people.roster import eligibility_view, in_roster_order
 from server.people.rules_view import rules_in_force
 from server.session.log.times import VIETNAM
-from server.session.running.gathering import recounted
+from server.session.running.gathering import roster_changes_since_convening
 from server.store import convening
 from server.store import people as store
 from server.store.database import Connection
@@ -74,8 +74,8 @@ async def _touched(call: Call) -> list[m.SummonedOtherwise]:
     """Said where the roster is changed: at the opening everybody has gathered for nothing."""
     found = []
     read, sessions = call.services.database.read, call.services.session
-    for row in await read(convening.summoned, call.path["cell_id"]):
-        names = await read(recounted, await sessions.state(row["id"]))
+    for row in await read(convening.upcoming_sessions, call.path["cell_id"]):
+        names = await read(roster_changes_since_convening, await sessions.state(row["id"]))
         if names:
             told = {name: row[name] for name in ("id", "title", "starts_at")}
             found.append(m.SummonedOtherwise(**told, names=list(names)))
@@ -115,7 +115,7 @@ async def list_authorisations(call: Call) -> m.Authorisations:
 
 async def create_authorisation(call: Call) -> m.Authorisation:
     actor, body = call.actor, call.body
-    document = checked_document(body, actor.today)
+    document = validate_document(body, actor.today)
     if body.valid_until < body.date:
         raise BadInput("authorisation_backwards")
     values: dict[str, Any] = {

@@ -2,13 +2,13 @@
 
 import base64
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.caller import Actor
 from server.http.errors import Refused
-from server.people.lists.lines import SELDOM, Parsed, Reading, read_list
+from server.people.lists.lines import SELDOM, ParsedLine, ParsedList, read_list
 from server.people.members import change_member, create_member
 from server.people.models import CsvBody, CsvLine, CsvPreview, MemberBody
-from server.people.names import is_made_number, same_name, spelled
+from server.people.names import canonical_spelling, is_generated_number, same_name
 from server.store import people as store
 from server.store.database import Connection, Database
 from server.texts import say
@@ -24,14 +24,14 @@ async def import_members(
 
     Members are found again by phone, so the same file twice changes nothing the second time.
     """
-    reading = await aside(_read, body, actor)
+    reading = await in_thread_pool(_read, body, actor)
     try:
         return await database.write(_Import(actor, cell_id, reading, body).apply, keep)
     except _Undone as undone:
         return undone.preview
 
 
-def _read(body: CsvBody, actor: Actor) -> Reading:
+def _read(body: CsvBody, actor: Actor) -> ParsedList:
     source: str | bytes = body.text
     if body.file:
         try:
@@ -50,14 +50,14 @@ class _Undone(Exception):
 
 
 class _Import:
-    def __init__(self, actor: Actor, cell_id: str, reading: Reading, body: CsvBody) -> None:
+    def __init__(self, actor: Actor, cell_id: str, reading: ParsedList, body: CsvBody) -> None:
         self._actor = actor
         self._cell_id = cell_id
         self._reading = reading
         self._body = body
         self._found: set[str] = set()  # members that a line was about
         self._without = {
-            spelled(line.member.name)
+            canonical_spelling(line.member.name)
             for line in reading.lines
             if line.member is not None and not line.member.phone
         }
@@ -80,7 +80,7 @@ class _Import:
                         errors = (refusal.message,)
                     elif keep:
                         raise
-            lines.append(parsed.shown(errors, notes))
+            lines.append(parsed.to_csv_line(errors, notes))
         wrong = sum(1 for line in lines if line.errors)
         right = len(lines) - wrong
         done = keep and (not wrong or (self._body.without_wrong and right > 0))
@@ -98,7 +98,7 @@ class _Import:
         self._actor.audit(conn, "member.import", audited)
         return preview
 
-    def _unasked(self, parsed: Parsed) -> tuple[str, ...]:
+    def _unasked(self, parsed: ParsedLine) -> tuple[str, ...]:
         """What a person would have to agree to, for a caller that shows them nothing of it."""
         if parsed.shares_with:
             return (say("csv.phone_twice", line=parsed.shares_with),)
@@ -107,7 +107,7 @@ class _Import:
         return (*self._reading.guesses, *parsed.notes)
 
     def _line(
-        self, conn: Connection, parsed: Parsed, body: MemberBody
+        self, conn: Connection, parsed: ParsedLine, body: MemberBody
     ) -> tuple[bool, tuple[str, ...]]:
         """Whether anything was written, and what is to be said of it."""
         known = store.member_by_phone(conn, self._cell_id, body.phone) if body.phone else None
@@ -132,12 +132,12 @@ class _Import:
 
     def _without_phone(self, conn: Connection, body: MemberBody) -> store.Line | None:
         """Whom the cell has by that name without a telephone, if no other line is about them."""
-        name = spelled(body.name)
+        name = canonical_spelling(body.name)
         alike = [
             member
             for member in store.current_members(conn, self._cell_id)
-            if is_made_number(member["phone"])
-            and spelled(member["name"]) == name
+            if is_generated_number(member["phone"])
+            and canonical_spelling(member["name"]) == name
             and member["id"] not in self._found
         ]
         if body.phone and (len(alike) > 1 or name in self._without):

@@ -16,7 +16,7 @@ class Cited(Protocol):
     def date(self) -> date: ...
 
 
-def checked_document(body: Cited, today: date) -> dict[str, Any]:
+def validate_document(body: Cited, today: date) -> dict[str, Any]:
     """Its three fields, tidied. Raises BadInput for an incomplete one, or one of a day to come."""
     issuer, number = one_line(body.issuer), one_line(body.number)
     if not (2 <= len(issuer) <= 160 and 2 <= len(number) <= 160):

@@ -11,7 +11,7 @@ from server.identity import ways
 from server.identity.models import Role
 from server.outgoing.settings import mail_address
 from server.people.models import MemberBody
-from server.people.names import is_made_number, same_name, tidy_name, tidy_phone
+from server.people.names import is_generated_number, normalise_name, normalise_phone, same_name
 from server.store import access, accounts, messages
 from server.store import people as store
 from server.store.database import Connection
@@ -59,7 +59,7 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
     cell = _locked_cell(conn, before["cell_id"])
     values = _checked(actor, body, before["phone"])
     if not values["phone"]:
-        made = is_made_number(before["phone"])
+        made = is_generated_number(before["phone"])
         values["phone"] = before["phone"] if made else _made_number(conn, actor)
     changed = {name: value for name, value in values.items() if before[name] != value}
     if not changed:
@@ -88,7 +88,7 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
     # Who returns comes last: a cell that took them in meanwhile answers for them.
     store.change_member(conn, member_id, changed | ({"created_at": actor.now} if returns else {}))
     if "phone" in changed or "email" in changed:
-        messages.try_again(conn, member_id, actor.now)
+        messages.requeue_failed(conn, member_id, actor.now)
     subject = f"{values['name']} ({cell['name']}): {_differences(before, changed)}"
     actor.audit(conn, "member.change", subject)
     return True
@@ -112,7 +112,7 @@ def change_roles(conn: Connection, actor: Actor, member_id: str, wanted: set[Rol
         ids = {"id": actor.new_id(), "account_id": member["account_id"], "cell_id": cell_id}
         words = {"role": say(f"role.{name}"), "cell": cell["name"]}
         others = accounts.administrator_ids(conn)
-        ways.hand_out(conn, ways.ROLE, actor, member["account_id"], others, **words)
+        ways.prepare_grant(conn, ways.ROLE, actor, member["account_id"], others, **words)
         store.grant_role(conn, {**ids, "role": name, "granted_at": actor.now})
         actor.audit(conn, "role.grant", _role_subject(name, member["name"], cell["name"]))
     for name in sorted(set(held) - wanted):
@@ -141,7 +141,7 @@ def _made_number(conn: Connection, actor: Actor) -> str:
 
 def _checked(actor: Actor, body: MemberBody, present: str) -> dict[str, Any]:
     """`present` is the number they have: it may stay, whatever it is."""
-    name, phone = tidy_name(body.name), tidy_phone(body.phone)
+    name, phone = normalise_name(body.name), normalise_phone(body.phone)
     if (typed := "".join(body.phone.split())) in ("", present):
         phone = typed
     if name is None:
@@ -175,15 +175,17 @@ def _require_keeper(conn: Connection, actor: Actor, account_id: str) -> None:
     if ("administrator", None) in access.roles_held(conn, actor_id):
         return
     nobodys = not access.memberships(conn, account_id) and not access.roles_held(conn, account_id)
-    if not nobodys and not access.answers_for(conn, actor_id, account_id):
+    if not nobodys and not access.may_manage_account(conn, actor_id, account_id):
         raise Conflict("account_elsewhere")
 
 
-def _hand_out(conn: Connection, way: ways.Way, actor: Actor, account_id: str, **words: str) -> None:
+def _hand_out(
+    conn: Connection, way: ways.PrivilegeGrant, actor: Actor, account_id: str, **words: str
+) -> None:
     """Whoever has no password yet gets nothing by it: for them the invitation is the way in."""
     account = accounts.by_id(conn, account_id)
     if account is not None and account["password_hash"]:
-        ways.hand_out(conn, way, actor, account_id, **words)
+        ways.prepare_grant(conn, way, actor, account_id, **words)
     elif way is ways.NUMBER:  # the link may have gone to the wrong one
         accounts.end_links(conn, account_id, actor.now)
 

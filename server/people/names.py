@@ -36,7 +36,7 @@ def normalized(form: Literal["NFC", "NFD", "NFKC"], text: str) -> str:
     return unicodedata.normalize(form, "".join(kept))
 
 
-def tidy_name(text: str) -> str | None:
+def normalise_name(text: str) -> str | None:
     """The name with single spaces, in composed Unicode; None when it is not a person's name."""
     name = " ".join(_HIDDEN.sub("", normalized("NFC", text)).translate(_ETH).split())
     return name if 2 <= len(name) <= 80 and _NAME.fullmatch(name) else None
@@ -45,10 +45,10 @@ def tidy_name(text: str) -> str | None:
 def same_name(one: str, other: str) -> bool:
     """Whether two offices may write one person so: Hòa and Hoà, Thúy and Thuý, H'Hen and H’ Hen,
     the family name first or last. Tones and letters themselves must agree."""
-    return sorted(spelled(one).split()) == sorted(spelled(other).split())
+    return sorted(canonical_spelling(one).split()) == sorted(canonical_spelling(other).split())
 
 
-def spelled(name: str) -> str:
+def canonical_spelling(name: str) -> str:
     """One spelling of a name, to compare: each word's letters, then its tone."""
     words = _QUOTE.sub("'", normalized("NFC", name).translate(_ETH).casefold()).split()
     return " ".join(_tone_last(word) for word in words)
@@ -68,7 +68,7 @@ def title_order(title: str) -> tuple[object, ...]:
     )
 
 
-def tidy_phone(text: str) -> str | None:
+def normalise_phone(text: str) -> str | None:
     """`0912345678`, or `+4915…` for a line abroad; None when it is neither.
 
     Spreadsheets drop the leading 0 or +; the mobile numbers without it are recognised. Or they keep
@@ -85,17 +85,17 @@ def tidy_phone(text: str) -> str | None:
     return phone if _FOREIGN_PHONE.fullmatch(phone) else None
 
 
-def is_made_number(phone: str) -> bool:
+def is_generated_number(phone: str) -> bool:
     """Whether this is a sign-in number generated for somebody without a telephone."""
     return re.fullmatch(r"[1-9][0-9]{5}", phone) is not None
 
 
 def sign_in_number(text: str) -> str:
     """The telephone or the number made for them, however it was typed."""
-    return tidy_phone(text) or re.sub(r"[\s.\-]", "", text)
+    return normalise_phone(text) or re.sub(r"[\s.\-]", "", text)
 
 
-def plain(text: str) -> str:
+def fold_for_matching(text: str) -> str:
     """Lower case without diacritics, words joined by one space: to recognise what people type."""
     base = normalized("NFD", text.casefold().replace("đ", "d"))
     letters = "".join(c for c in base if not unicodedata.combining(c))

@@ -22,8 +22,8 @@ def rules_in_force(conn: Connection, day: date) -> RulesInForce:
         rules=[
             RuleListed(
                 key=rule.key,
-                value=plain(rule.value),
-                words=shown(rule.key, rule.value),
+                value=serialise_value(rule.value),
+                words=format_value(rule.key, rule.value),
                 source=rule.source,
                 confidence=rule.confidence.value,
                 effective_from=rule.effective_from,
@@ -40,7 +40,7 @@ def _listed(key: str, rulings: Sequence[Line]) -> list[RulingListed]:
     return [
         RulingListed(
             id=row["id"],
-            words=shown(key, value_of(row)),
+            words=format_value(key, value_of(row)),
             source=cited(row),
             effective_from=row["effective_from"],
         )
@@ -66,11 +66,13 @@ def _open_to(rule: Rule) -> dict[str, Any]:
             kind = "points"
         case _:
             kind = "share"
-    named = [RuleChoice(value=plain(one), words=shown(rule.key, one)) for one in choices]
+    named = [
+        RuleChoice(value=serialise_value(one), words=format_value(rule.key, one)) for one in choices
+    ]
     return {"open_to": kind, "unit": unit, "choices": named}
 
 
-def plain(value: RuleValue) -> str:
+def serialise_value(value: RuleValue) -> str:
     match value:
         case None:
             return ""
@@ -82,10 +84,10 @@ def plain(value: RuleValue) -> str:
             return str(value)
 
 
-def meant(rule: Rule, text: str) -> RuleValue:
+def parse_value(rule: Rule, text: str) -> RuleValue:
     """The inverse of `serialise_value` for that rule. Raises ValueError."""
     match rule.value:
-        case _ if text == plain(rule.value):
+        case _ if text == serialise_value(rule.value):
             return rule.value
         case bool():
             return {"true": True, "false": False}[text]
@@ -97,7 +99,7 @@ def meant(rule: Rule, text: str) -> RuleValue:
             return text or None
 
 
-def shown(key: str, value: RuleValue) -> str:
+def format_value(key: str, value: RuleValue) -> str:
     """A rule's value as people read it."""
     match value:
         case None:

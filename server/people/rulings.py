@@ -5,9 +5,9 @@ from typing import Any
 
 from server.caller import Actor
 from server.http.errors import BadInput, Conflict, NotFound
-from server.people.documents import checked_document
+from server.people.documents import validate_document
 from server.people.models import RuleSetting, RulingBody
-from server.people.rules_view import meant, plain, shown
+from server.people.rules_view import format_value, parse_value, serialise_value
 from server.store import accounts
 from server.store import people as store
 from server.store import rulings as kept
@@ -21,7 +21,7 @@ from voting.rules import Rule, RuleSet, RuleValue, rules_at
 
 def rule_on(conn: Connection, actor: Actor, body: RulingBody) -> None:
     """All that one document decides, or nothing of it."""
-    document, since = checked_document(body, actor.today), body.effective_from
+    document, since = validate_document(body, actor.today), body.effective_from
     if since < body.date:
         raise BadInput("ruling_backwards", day=f"{body.date:%d/%m/%Y}")
     decided = [_decided(setting, rules_at(since)) for setting in body.settings]
@@ -37,7 +37,7 @@ def _enter(conn: Connection, actor: Actor, rule: Rule, row: Line) -> None:
     words = _words(rule, row)
     actor.audit(conn, "rule.decide", say("people.ruling_audit", **words))
     if _value_on(conn, actor, row) != before:
-        _tell(conn, actor, "rule_changed", {**words, "before": shown(rule.key, before)})
+        _tell(conn, actor, "rule_changed", {**words, "before": format_value(rule.key, before)})
 
 
 def withdraw(conn: Connection, actor: Actor, ruling_id: str, reason: str) -> None:
@@ -56,7 +56,12 @@ def withdraw(conn: Connection, actor: Actor, ruling_id: str, reason: str) -> Non
     actor.audit(conn, "rule.withdraw", say("people.ruling_withdrawn_audit", **words))
     if (now := _value_on(conn, actor, row)) != before:
         day = f"{_felt(actor, row):%d/%m/%Y}"
-        _tell(conn, actor, "rule_restored", {**words, "day": day, "value": shown(rule.key, now)})
+        _tell(
+            conn,
+            actor,
+            "rule_restored",
+            {**words, "day": day, "value": format_value(rule.key, now)},
+        )
 
 
 def _decided(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue]:
@@ -67,11 +72,11 @@ def _decided(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue]:
         raise BadInput("rule_not_in_force") from None
     if not rule.adjustable and not rule.to_be_confirmed:
         raise Conflict("rule_fixed", source=rule.source)
-    if not rule.adjustable and setting.value != plain(rule.value):
-        words = shown(rule.key, rule.value)
+    if not rule.adjustable and setting.value != serialise_value(rule.value):
+        words = format_value(rule.key, rule.value)
         raise Conflict("rule_value_changed", rule=rule.note_vi, value=words)
     try:
-        value = meant(rule, setting.value.strip())
+        value = parse_value(rule, setting.value.strip())
         rules.adjusted({rule.key: value}, rule.source)
     except (LookupError, ValueError, RuleNotAdjustable):
         raise BadInput("rule_value_unfit") from None
@@ -91,7 +96,7 @@ def _value_on(conn: Connection, actor: Actor, row: Line) -> RuleValue:
 def _words(rule: Rule, row: Line) -> dict[str, Any]:
     return {
         "rule": rule.note_vi,
-        "value": shown(rule.key, kept.value_of(row)),
+        "value": format_value(rule.key, kept.value_of(row)),
         "day": f"{row['effective_from']:%d/%m/%Y}",
         "document": kept.cited(row),
     }

@@ -10,14 +10,14 @@ from server.http.model import Done
 from server.portal import dossiers, follows, live_board, playback, taking
 from server.portal.export import export
 from server.portal.live_board import current_board
-from server.portal.verdict import AT_ONCE, MORE, package_verdict
+from server.portal.verdict import CONTINUE_BUDGET, INITIAL_BUDGET, verify_received_report
 from server.recordings import accesses
 from server.recordings.models import HandedRecording, Verdict
 from server.recordings.timeline import THUMBNAIL
 from server.reports.api import file_response, zip_response
 from server.reports.downloads import record_download
 from server.store import submission as store
-from server.submission.inbox import received_package
+from server.submission.inbox import load_received_package
 from server.submission.models import (
     CellBoard,
     Dossier,
@@ -34,48 +34,48 @@ async def show_board(call: Call) -> CellBoard:
     return await current_board(call.services, call.principal.account_id or "")
 
 
-async def live(call: Call, socket: WebSocket) -> None:
+async def board_socket(call: Call, socket: WebSocket) -> None:
     await live_board.serve(call, socket)
 
 
 async def show_dossier(call: Call) -> Dossier:
-    return await dossiers.show(call.services, await dossiers.received(call))
+    return await dossiers.load_dossier(call.services, await dossiers.access_dossier(call))
 
 
 async def read_document(call: Call) -> Response:
     """One file of the package, as it was received."""
-    row = await dossiers.received(call)
-    package = await received_package(call.services, row["blob"])
+    row = await dossiers.access_dossier(call)
+    package = await load_received_package(call.services, row["blob"])
     data = package.files.get(call.path["name"])
     if data is None:
         raise NotFound
-    await accesses.record_sitting(call, "read", about=call.path["name"])
+    await accesses.log_access_once(call, "read", about=call.path["name"])
     return file_response(call.path["name"], data)
 
 
 async def read_version(call: Call) -> Response:
     """One file of a version of the report: a returned one is kept as it was received."""
-    package = await dossiers.version(call)
+    package = await dossiers.load_report_version(call)
     data = package.files.get(call.path["name"])
     if data is None:
         raise NotFound
-    await accesses.record_sitting(call, "read", about=call.path["name"])
+    await accesses.log_access_once(call, "read", about=call.path["name"])
     return file_response(call.path["name"], data)
 
 
 async def review(call: Call) -> Dossier:
     """Accepts the report that the officer has read, or returns it with a note that the cell's
     leaders will read. What is accepted stays so, whatever others press at the same time."""
-    row, note = await dossiers.received(call), paragraphs(call.body.note)
+    row, note = await dossiers.access_dossier(call), paragraphs(call.body.note)
     if call.body.sha256 != row["sha256"]:
         raise Conflict("dossier_changed")
     if row["state"] == "accepted":
         raise Conflict("already_accepted")
     if not call.body.accept and len(note) < NOTE_MIN:
         raise BadInput("return_without_note")
-    state: accesses.Act = "accepted" if call.body.accept else "returned"
+    state: accesses.AccessAction = "accepted" if call.body.accept else "returned"
     by = call.principal.account_id or ""
-    if not await accesses.record(
+    if not await accesses.log_access(
         call, state, lambda conn: store.review(conn, row, state, note, by, call.now)
     ):
         raise Conflict("dossier_changed")
@@ -83,35 +83,39 @@ async def review(call: Call) -> Dossier:
 
 
 async def show_verdict(call: Call) -> Verdict:
-    return await package_verdict(call.services, await dossiers.received(call), call.now, AT_ONCE)
+    return await verify_received_report(
+        call.services, await dossiers.access_dossier(call), call.now, INITIAL_BUDGET
+    )
 
 
-async def go_on_checking(call: Call) -> Verdict:
+async def continue_verification(call: Call) -> Verdict:
     """Fetches and hashes more of the recording's files; asked again until none is left."""
-    return await package_verdict(call.services, await dossiers.received(call), call.now, MORE)
+    return await verify_received_report(
+        call.services, await dossiers.access_dossier(call), call.now, CONTINUE_BUDGET
+    )
 
 
 async def show_recording(call: Call) -> HandedRecording:
-    found = await playback.recording(call, await dossiers.received(call))
-    await accesses.record(call, "opened", purpose=await follows.purpose_of(call))
+    found = await playback.describe_recording(call, await dossiers.access_dossier(call))
+    await accesses.log_access(call, "opened", purpose=await follows.stated_purpose(call))
     return found
 
 
 async def read_recording_file(call: Call) -> Response:
-    found = await playback.recording_file(call, await dossiers.received(call))
+    found = await playback.serve_recording_file(call, await dossiers.access_dossier(call))
     if call.path["file"] != THUMBNAIL:
-        await accesses.record_sitting(call, "played")
+        await accesses.log_access_once(call, "played")
     return found
 
 
-async def show_copy(call: Call) -> RecordingCopy:
-    return await taking.copy_of(call.services, await dossiers.received(call), call.now)
+async def show_replica_status(call: Call) -> RecordingCopy:
+    return await taking.replica_status(call.services, await dossiers.access_dossier(call), call.now)
 
 
-async def ask_for_all(call: Call) -> RecordingCopy:
+async def request_full_recording(call: Call) -> RecordingCopy:
     """Request the files that the rules leave at the cell; they come after its next poll."""
-    await taking.ask_for_all(call.services, await dossiers.received(call))
-    return await show_copy(call)
+    await taking.request_all_files(call.services, await dossiers.access_dossier(call))
+    return await show_replica_status(call)
 
 
 async def export_dossier(call: Call) -> Response:
@@ -119,23 +123,23 @@ async def export_dossier(call: Call) -> Response:
 
     `?recording=1` puts the media in, which is opening the recording, and takes what that takes.
     """
-    row = await dossiers.received(call)
+    row = await dossiers.access_dossier(call)
     with_recording = await record_download(call)
     path = await export(call.services, row, with_recording)
     return zip_response(path, row["session_id"])
 
 
-async def list_wanted(call: Call) -> RecordingsWanted:
-    return await taking.wanted_sessions(call.services, call.principal.peer_id or "", call.now)
+async def list_requested_recordings(call: Call) -> RecordingsWanted:
+    return await taking.requested_recordings(call.services, call.principal.peer_id or "", call.now)
 
 
-async def take_offer(call: Call) -> WantedFiles:
+async def receive_recording_offer(call: Call) -> WantedFiles:
     peer_id, session_id = call.principal.peer_id or "", call.path["session_id"]
-    return await taking.offered(call.services, peer_id, session_id, call.now)
+    return await taking.next_files_to_transfer(call.services, peer_id, session_id, call.now)
 
 
-async def take_file(call: Call) -> Done:
+async def receive_recording_file(call: Call) -> Done:
     assert isinstance(call.request, Request)
     of = call.principal.peer_id or "", call.path["session_id"], call.path["file"]
-    await taking.take(call.services, *of, await call.request.body(), call.now)
+    await taking.accept_recording_file(call.services, *of, await call.request.body(), call.now)
     return Done()

@@ -14,28 +14,30 @@ from itertools import groupby
 from server.http.peers import SKEW  # a clock that is further off sends us nothing
 from server.session.log.times import from_text, stamp_vi
 from server.texts import say
-from server.verify.chain import Line
+from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
 from server.verify.session import ENDS
 from voting.signing import PublicKey
 
-SOON = timedelta(minutes=2)  # a session tells its lines every ten seconds; clocks differ a little
-LAST = timedelta(minutes=1)  # what was written before the end and told after it
-A_WHILE = timedelta(minutes=15)  # a line that was gone for so long, and back before the end
+LIVE_DELAY = timedelta(
+    minutes=2
+)  # a session tells its lines every ten seconds; clocks differ a little
+CLOSING_DELAY = timedelta(minutes=1)  # what was written before the end and told after it
+SHORT_OUTAGE = timedelta(minutes=15)  # a line that was gone for so long, and back before the end
 NONE = timedelta(0)
-MOST_SPANS = 5  # named one by one
+MAX_LISTED_SPANS = 5  # named one by one
 
 
 @dataclass(frozen=True, slots=True)
 class Arrivals:
     """The log entries up to the session's end, grouped by how promptly they arrived."""
 
-    live: Sequence[Line]  # during the session
-    closing: Sequence[Line]  # right after its end, and written right before it
-    delayed: Sequence[Line]  # by a short outage, and still before the end
-    late: Sequence[Line]  # when whoever has the cell's server could have written them anew
-    undated: Sequence[Line]  # from before the times were written down
-    ahead: Sequence[Line]  # here before the time they bear: that clock tells nothing
+    live: Sequence[VerifiedEntry]  # during the session
+    closing: Sequence[VerifiedEntry]  # right after its end, and written right before it
+    delayed: Sequence[VerifiedEntry]  # by a short outage, and still before the end
+    late: Sequence[VerifiedEntry]  # when whoever has the cell's server could have written them anew
+    undated: Sequence[VerifiedEntry]  # from before the times were written down
+    ahead: Sequence[VerifiedEntry]  # here before the time they bear: that clock tells nothing
     times: Mapping[int, datetime]  # by the clock of the cell's server
     slow: timedelta  # by how much that one is behind, or all was held back; small steps are nothing
 
@@ -44,8 +46,8 @@ class Arrivals:
         return frozenset(line.seq for line in (*self.late, *self.ahead))
 
 
-def sort_lines(
-    log: Sequence[Line],
+def classify_arrivals(
+    log: Sequence[VerifiedEntry],
     told: Mapping[int, datetime | None],
     ours: Iterable[PublicKey],
     received_at: datetime,
@@ -59,7 +61,7 @@ def sort_lines(
     times = _times(log, told, ours)
     opened = next((line.time for line in log if line.type == "opened"), log[0].time)
     end = next((line for line in log if line.type in ENDS), log[-1])
-    kinds: dict[str, list[Line]] = {
+    kinds: dict[str, list[VerifiedEntry]] = {
         kind: [] for kind in ("live", "closing", "delayed", "late", "undated", "ahead")
     }
     times = {line.seq: min(times.get(line.seq, received_at), received_at) for line in log}
@@ -67,18 +69,18 @@ def sort_lines(
     behind = {line.seq: times[line.seq] - max(line.time, opened) for line in lines}
     # Nothing is told before the opening. What even the quickest line took is for the clocks.
     quickest = min((behind[line.seq] for line in lines if told.get(line.seq)), default=NONE)
-    slow = quickest if LAST < quickest <= SKEW else NONE
+    slow = quickest if CLOSING_DELAY < quickest <= SKEW else NONE
     times = {seq: at - slow for seq, at in times.items()}
     behind = {seq: late - slow for seq, late in behind.items()}
-    clocks = min(max(quickest - slow, NONE), LAST)
+    clocks = min(max(quickest - slow, NONE), CLOSING_DELAY)
     for line in lines:
         at, late = times[line.seq], behind[line.seq]
-        if line.time - at > A_WHILE:
+        if line.time - at > SHORT_OUTAGE:
             kind = "ahead"
         elif at <= end.time + clocks:
-            kind = "live" if late <= SOON else "delayed" if late <= A_WHILE else "late"
+            kind = "live" if late <= LIVE_DELAY else "delayed" if late <= SHORT_OUTAGE else "late"
         else:
-            kind = "closing" if late <= LAST + clocks else "late"
+            kind = "closing" if late <= CLOSING_DELAY + clocks else "late"
         if kind == "late" and line.seq in told and told[line.seq] is None:
             kind = "undated"  # it came some time before its report
         kinds[kind].append(line)
@@ -86,7 +88,7 @@ def sort_lines(
 
 
 def _times(
-    log: Sequence[Line], told: Mapping[int, datetime | None], ours: Iterable[PublicKey]
+    log: Sequence[VerifiedEntry], told: Mapping[int, datetime | None], ours: Iterable[PublicKey]
 ) -> dict[int, datetime]:
     """Line by line, the earliest time at which we certainly had it."""
     signed = sorted(_countersigned(log, {key.key_id: key for key in ours}))
@@ -104,7 +106,7 @@ def _times(
 
 
 def _countersigned(
-    log: Sequence[Line], keys: Mapping[str, PublicKey]
+    log: Sequence[VerifiedEntry], keys: Mapping[str, PublicKey]
 ) -> Iterable[tuple[int, datetime]]:
     for line in log:
         if line.type != "head-witnessed" or line.data is None:
@@ -118,7 +120,7 @@ def _countersigned(
             yield data["seq"], from_text(data["received_at"])
 
 
-def findings(found: Arrivals) -> Iterable[Finding]:
+def check_arrival_times(found: Arrivals) -> Iterable[Finding]:
     kinds = (
         found.live,
         found.closing,
@@ -150,7 +152,7 @@ def findings(found: Arrivals) -> Iterable[Finding]:
         yield Finding("note", _say("undated", count=len(found.undated), lines=lines))
 
 
-def _behind(lines: Sequence[Line], times: Mapping[int, datetime]) -> Iterable[Finding]:
+def _behind(lines: Sequence[VerifiedEntry], times: Mapping[int, datetime]) -> Iterable[Finding]:
     """One sentence for each run of lines that came together."""
     runs = [
         [line for _, line in run]
@@ -158,13 +160,13 @@ def _behind(lines: Sequence[Line], times: Mapping[int, datetime]) -> Iterable[Fi
             enumerate(lines), lambda one: (one[1].seq - one[0], times[one[1].seq])
         )
     ]
-    for run in runs[:MOST_SPANS]:
+    for run in runs[:MAX_LISTED_SPANS]:
         first, last = run[0], run[-1]
         told = {"first": first.seq, "last": last.seq, "at": stamp_vi(times[first.seq])}
         span = {"begin": stamp_vi(first.time), "end": stamp_vi(last.time)}
         yield Finding("unchecked", _say("late", **told, **span))
-    if len(runs) > MOST_SPANS:
-        count = sum(map(len, runs[MOST_SPANS:]))
+    if len(runs) > MAX_LISTED_SPANS:
+        count = sum(map(len, runs[MAX_LISTED_SPANS:]))
         yield Finding("unchecked", _say("more_late", count=count))
 
 

@@ -16,12 +16,14 @@ from server.submission.models import CellBoard, CellTile, DossierListed
 
 ORDER = ("late", "returned", "in_session", "due", "reported", "idle")
 # A running session that has not been heard of for so long is shown as it was, without counts.
-SILENT = timedelta(seconds=60)
-LATELY = timedelta(days=60)  # an accepted dossier stays among the tasks for its signatures
-MOST_DOSSIERS = 12  # listed with each cell
+STALE_AFTER = timedelta(seconds=60)
+UNSIGNED_LIST_PERIOD = timedelta(
+    days=60
+)  # an accepted dossier stays among the tasks for its signatures
+MAX_DOSSIERS = 12  # listed with each cell
 
 # A tile without a session, or with one whose content is not for who looks.
-UNTOLD: dict[str, Any] = {
+EMPTY_TILE: dict[str, Any] = {
     "session_id": None,
     "title": "",
     "starts_at": None,
@@ -39,7 +41,7 @@ UNTOLD: dict[str, Any] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Cell:
+class CellInstallation:
     """A confirmed installation of a cell, which may serve several cells."""
 
     peer_id: str
@@ -48,9 +50,9 @@ class Cell:
     phone: str = ""
 
 
-def board(
+def build_board(
     committee: str,
-    peers: Iterable[Cell],
+    peers: Iterable[CellInstallation],
     sessions: Iterable[Mapping[str, Any]],
     deadline_days: int,
     now: datetime,
@@ -72,7 +74,7 @@ def board(
         if (
             row["review"] == "accepted"
             and _signatures(row, now)
-            and now - row["received_at"] < LATELY
+            and now - row["received_at"] < UNSIGNED_LIST_PERIOD
         ):
             unsigned.append(_tile(row, deadline_days, now))
         if row["review"] == "accepted" and past:
@@ -135,10 +137,10 @@ def _with_dossiers(
     listed = of.get((tile.peer_id, tile.cell_id), ())
     found = [one for one in listed if one.session_id != tile.session_id]
     newest = sorted(found, key=lambda one: one.starts_at, reverse=True)
-    return tile.model_copy(update={"dossiers": newest[:MOST_DOSSIERS]})
+    return tile.model_copy(update={"dossiers": newest[:MAX_DOSSIERS]})
 
 
-def _with_contact(tile: CellTile, known: Mapping[str, Cell]) -> CellTile:
+def _with_contact(tile: CellTile, known: Mapping[str, CellInstallation]) -> CellTile:
     cell = known.get(tile.peer_id)
     if cell is None:
         return tile
@@ -162,7 +164,7 @@ def _tile(row: Mapping[str, Any], deadline_days: int, now: datetime) -> CellTile
     late = max(0, int((now - deadline).total_seconds() // 3600)) if now > deadline else 0
     state = _state(row, stage, deadline, now)
     results = status.get("results") or []
-    live = state == "in_session" and now - row["heard_at"] < SILENT
+    live = state == "in_session" and now - row["heard_at"] < STALE_AFTER
     return CellTile(
         cell_id=row["cell_id"],
         peer_id=row["peer_id"],
@@ -213,4 +215,4 @@ def _state(row: Mapping[str, Any], stage: Stage, deadline: datetime, now: dateti
 
 def _idle(peer_id: str, cell_id: str, name: str) -> CellTile:
     told = {"peer_id": peer_id, "cell_id": cell_id, "name": name, "state": "idle"}
-    return CellTile.model_validate(UNTOLD | told)
+    return CellTile.model_validate(EMPTY_TILE | told)

@@ -8,13 +8,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 from server.texts import say
-from server.verify.chain import Line
+from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
-from server.verify.held import held
+from server.verify.held import session_timeline
 from voting.kinds import REGULAR
 
-MOST_NAMED, MOST_QUOTED = 5, 80  # tasks of each kind; characters of each
-Log = Sequence[Line]
+MAX_LISTED, MAX_QUOTED = 5, 80  # tasks of each kind; characters of each
+Log = Sequence[VerifiedEntry]
 
 
 @dataclass(slots=True)
@@ -25,17 +25,19 @@ class Task:
     dues: set[str] = field(default_factory=set)  # every deadline that it was given
 
 
-def kind_of(log: Log) -> str:
+def session_kind(log: Log) -> str:
     return str((log[0].data or {}).get("kind", "monthly"))
 
 
-def findings(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
+def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
     """Never "broken": a session whose report has not come may have given or ended a task."""
-    first, kind = log[0].data or {}, kind_of(log)
+    first, kind = log[0].data or {}, session_kind(log)
     if kind not in (*REGULAR, "committee", "group"):
         return
     convened = log[0].time.timestamp()
-    ended = [one for one in earlier if (session := held(one)) and session.ended < convened]
+    ended = [
+        one for one in earlier if (session := session_timeline(one)) and session.ended < convened
+    ]
     known, settled = _tasks(ended)
     brought = {row["id"]: row for row in first.get("tasks", ())}
     summoned = {row["member_id"] for row in first["roster"]}
@@ -48,7 +50,7 @@ def findings(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
         and (kind != "group" or task.member_id in summoned)
     ]
     # Only a monthly session tells all that was open before it.
-    all_known = kind != "committee" and any(kind_of(one) in REGULAR for one in ended)
+    all_known = kind != "committee" and any(session_kind(one) in REGULAR for one in ended)
     changed, unfounded = [], []
     for name, row in brought.items():
         task = known.get(name)
@@ -58,7 +60,7 @@ def findings(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
             changed.append(task.text)
     for how, texts in (("dropped", dropped), ("changed", changed), ("unfounded", unfounded)):
         if texts:
-            named = "; ".join(f"“{text[:MOST_QUOTED]}”" for text in texts[:MOST_NAMED])
+            named = "; ".join(f"“{text[:MAX_QUOTED]}”" for text in texts[:MAX_LISTED])
             yield Finding("unchecked", say(f"portal.carried.{how}", count=len(texts), tasks=named))
 
 
@@ -67,7 +69,7 @@ def _tasks(logs: Sequence[Log]) -> tuple[dict[str, Task], set[str]]:
     known: dict[str, Task] = {}
     settled: set[str] = set()
     for log in logs:
-        first, of_committee = log[0].data or {}, kind_of(log) == "committee"
+        first, of_committee = log[0].data or {}, session_kind(log) == "committee"
         members = {row["id"]: row["member_id"] for row in first["roster"]}
         rows, reviews = list(first.get("tasks", ())), {}
         for line in log:

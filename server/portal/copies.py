@@ -13,36 +13,38 @@ from server.store import vault
 from server.store.database import RowMapping
 from server.store.handed_files import File
 
-MOST_FILE = 64 * 1024 * 1024  # bytes of a segment, of ten seconds or so, and of a manifest
-RESERVE = 1024**3  # bytes that recordings leave free: reports need little, and must come in
+MAX_FILE_BYTES = 64 * 1024 * 1024  # bytes of a segment, of ten seconds or so, and of a manifest
+DISK_RESERVE = 1024**3  # bytes that recordings leave free: reports need little, and must come in
 log = structlog.get_logger()
 
 
-async def require_room(services: CoreServices, data: bytes) -> None:
-    room = await asyncio.to_thread(services.blobs.room)
-    if room is not None and room < RESERVE + len(data):
+async def require_disk_space(services: CoreServices, data: bytes) -> None:
+    room = await asyncio.to_thread(services.blobs.free_bytes)
+    if room is not None and room < DISK_RESERVE + len(data):
         raise Unavailable("committee_full")
 
 
-async def keep(services: CoreServices, row: RowMapping, file: File, data: bytes) -> None:
+async def store_replica(services: CoreServices, row: RowMapping, file: File, data: bytes) -> None:
     """Store a file whose hash was checked. Raises Unavailable if space is short."""
-    await require_room(services, data)
+    await require_disk_space(services, data)
     await services.blobs.put(_blob(row["session_id"], file.sha256), data)
     key, now = (row["peer_id"], row["session_id"]), services.clock()
-    await services.database.write(store.keep, *key, file, now)
+    await services.database.write(store.mark_stored, *key, file, now)
     if await services.database.read(vault.destroyed, row["session_id"]):  # while it was on its way
         await services.blobs.delete(_blob(row["session_id"], file.sha256))
         await services.database.write(store.forget, row["session_id"], True)
 
 
-async def kept(services: CoreServices, row: RowMapping, name: str, sha256: str) -> bytes | None:
+async def read_replica(
+    services: CoreServices, row: RowMapping, name: str, sha256: str
+) -> bytes | None:
     """Return the verified replica of a file, or None if there is none.
 
     A damaged replica is marked as lost, so that it is requested again. Raises Unavailable
     while the store is down.
     """
     key = row["peer_id"], row["session_id"], name
-    known = await services.database.read(store.row, *key)
+    known = await services.database.read(store.get_file, *key)
     if known is None or known["kept_at"] is None or known["sha256"] != sha256:
         return None
     try:
@@ -52,7 +54,7 @@ async def kept(services: CoreServices, row: RowMapping, name: str, sha256: str) 
     if await asyncio.to_thread(digest_of, data) == sha256:
         return data
     log.error("copy_damaged", session=row["session_id"], file=name)
-    await services.database.write(store.lose, *key)
+    await services.database.write(store.mark_lost, *key)
     return None
 
 

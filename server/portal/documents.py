@@ -11,22 +11,32 @@ from html import unescape
 from itertools import zip_longest
 from typing import Any
 
-from server.issuing.comparing import reads_as_logged
+from server.issuing.comparing import pdf_matches_log
 from server.minutes.facts import NotEnded
-from server.reports.bundle import LOG, MANIFEST, Package, contents
+from server.reports.bundle import LOG, MANIFEST, ReportPackage, report_contents
 from server.session.log.chain import Entry
 from server.session.log.fold import BrokenLog
-from server.texts import formerly, say
-from server.verify.chain import Line
-from server.verify.documents import CONCLUSION, quoted, said
+from server.texts import former_wording, say
+from server.verify.chain import VerifiedEntry
+from server.verify.documents import CONCLUSION, logged_remarks, quoted
 from server.verify.findings import Finding
 from voting.errors import VotingError
 
-ODD = (ValueError, KeyError, TypeError, AttributeError, RecursionError, NotEnded, BrokenLog)
+MALFORMED_LOG_ERRORS = (
+    ValueError,
+    KeyError,
+    TypeError,
+    AttributeError,
+    RecursionError,
+    NotEnded,
+    BrokenLog,
+)
 _MARKUP = re.compile(r"<[^<>]*>")  # in time that grows with the page
 
 
-def findings(package: Package, log: Sequence[Line]) -> Iterator[Finding]:
+def check_documents_against_log(
+    package: ReportPackage, log: Sequence[VerifiedEntry]
+) -> Iterator[Finding]:
     """`log` are the package's own lines, as far as they hold."""
     emptied = [line.seq for line in log if line.data is None]
     if emptied:  # no report can be written from such a log
@@ -34,47 +44,47 @@ def findings(package: Package, log: Sequence[Line]) -> Iterator[Finding]:
         return
     yield from _read_otherwise(log)
     try:
-        manifest, files = _made(package.files[LOG])
+        manifest, files = _render_from_log(package.files[LOG])
         if differing := _differing(package, files):
-            with formerly():
-                _, before = _made.__wrapped__(package.files[LOG])
+            with former_wording():
+                _, before = _render_from_log.__wrapped__(package.files[LOG])
             same = set(differing) - set(_differing(package, before))
             files = files | {name: before[name] for name in same}
         found = list(_faults(package, manifest, files))
-    except (*ODD, VotingError):
+    except (*MALFORMED_LOG_ERRORS, VotingError):
         yield Finding("unchecked", _say("not_made"))
         return
     yield from found or [Finding("ok", _say("same"))]
 
 
-def _read_otherwise(log: Sequence[Line]) -> Iterator[Finding]:
+def _read_otherwise(log: Sequence[VerifiedEntry]) -> Iterator[Finding]:
     """Find conclusions of a closed session that were missing from the minutes read out."""
     ending = [line for line in log if line.type in ("minutes-read", "closed")]
     if len(ending) < 2 or ending[-1].type != "closed":
         return
     read = ending[-2]
     text = str((read.data or {}).get("text", ""))
-    for seq, what, words in said(log[: read.seq]):
+    for seq, what, words in logged_remarks(log[: read.seq]):
         if what == CONCLUSION and words not in text:
             yield Finding("broken", _say("read_otherwise", text=quoted(words), line=seq))
 
 
 @lru_cache(maxsize=4)  # an officer who has files checked asks again and again
-def _made(log: bytes) -> tuple[dict[str, Any], dict[str, bytes]]:
+def _render_from_log(log: bytes) -> tuple[dict[str, Any], dict[str, bytes]]:
     entries = [Entry(**json.loads(raw)) for raw in log.split(b"\n")[:-1]]
-    return contents(entries[0].session, entries)
+    return report_contents(entries[0].session, entries)
 
 
-_reads_alike = lru_cache(maxsize=6)(reads_as_logged)
+_reads_alike = lru_cache(maxsize=6)(pdf_matches_log)
 
 
-def _differing(package: Package, files: Mapping[str, bytes]) -> list[str]:
+def _differing(package: ReportPackage, files: Mapping[str, bytes]) -> list[str]:
     names = sorted(package.files.keys() | files.keys())
     return [name for name in names if package.files.get(name) != files.get(name)]
 
 
 def _faults(
-    package: Package, manifest: Mapping[str, Any], files: Mapping[str, bytes]
+    package: ReportPackage, manifest: Mapping[str, Any], files: Mapping[str, bytes]
 ) -> Iterator[Finding]:
     if found := _first_difference(package.manifest, manifest):
         yield _finding("broken", "other_facts", MANIFEST, *found)

@@ -3,19 +3,19 @@
 import json
 from typing import Any
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.http.call import Call
 from server.http.errors import NotFound
-from server.recordings.accesses import record_sitting
-from server.recordings.accesses import shown as access_record
-from server.reports.bundle import Package
+from server.recordings.accesses import build_access_log as access_record
+from server.recordings.accesses import log_access_once
+from server.reports.bundle import ReportPackage
 from server.services import Services
 from server.session.log.times import from_text
 from server.store import accesses
 from server.store import submission as store
 from server.store.database import RowMapping
-from server.submission.corrections import corrections_of, differences, version_of
-from server.submission.inbox import received_package
+from server.submission.corrections import corrections_of, describe_differences, version_of
+from server.submission.inbox import load_received_package
 from server.submission.models import (
     Dossier,
     DossierDocument,
@@ -25,7 +25,7 @@ from server.submission.models import (
 from server.texts import say
 
 
-async def received(call: Call) -> RowMapping:
+async def access_dossier(call: Call) -> RowMapping:
     """Return the inbox row of the session in the path, and log the access.
 
     Raises NotFound.
@@ -33,27 +33,29 @@ async def received(call: Call) -> RowMapping:
     row = await call.services.database.read(store.received, call.path["session_id"])
     if row is None:
         raise NotFound
-    await record_sitting(call, "looked")
+    await log_access_once(call, "looked")
     return row
 
 
-async def show(services: Services, row: RowMapping) -> Dossier:
+async def load_dossier(services: Services, row: RowMapping) -> Dossier:
     """The dossier with every version of its report. Raises Unavailable when a file is gone."""
-    new = await received_package(services, row["blob"])
-    whole, shown = await aside(dossier, row, new), list[FormerReport]()
-    rows = await services.database.read(store.former, row["peer_id"], row["session_id"])
+    new = await load_received_package(services, row["blob"])
+    whole, shown = await in_thread_pool(build_dossier, row, new), list[FormerReport]()
+    rows = await services.database.read(store.returned_reports, row["peer_id"], row["session_id"])
     for one in reversed(rows):  # from the newest on, so that two packages at most are in memory
-        old = await received_package(services, one["blob"])
-        shown.append(await aside(_former, row, one, old, new))
+        old = await load_received_package(services, one["blob"])
+        shown.append(await in_thread_pool(_former, row, one, old, new))
         new = old
     read = services.database.read
     by = await read(accesses.name_of, row["reviewed_by"]) if row["reviewed_by"] else ""
-    record = access_record(await read(accesses.lines, row["session_id"]))
+    record = access_record(await read(accesses.list_entries, row["session_id"]))
     more = {"former": shown[::-1], "reviewed_by": by, "reviewed_at": row["reviewed_at"]}
     return whole.model_copy(update={**more, "access": record})
 
 
-def _former(row: RowMapping, one: RowMapping, old: Package, new: Package) -> FormerReport:
+def _former(
+    row: RowMapping, one: RowMapping, old: ReportPackage, new: ReportPackage
+) -> FormerReport:
     version = version_of(old.manifest)
     base = f"/api/officer/sessions/{one['session_id']}/versions/{version}"
     return FormerReport(
@@ -64,22 +66,22 @@ def _former(row: RowMapping, one: RowMapping, old: Package, new: Package) -> For
         returned_at=one["reviewed_at"],
         review_note=one["review_note"],
         documents=[_document(row, old, file, base) for file in old.manifest["files"]],
-        differences=differences(old, new),
+        differences=describe_differences(old, new),
     )
 
 
-async def version(call: Call) -> Package:
+async def load_report_version(call: Call) -> ReportPackage:
     """The package of the version in the path. Raises NotFound."""
-    row, services = await received(call), call.services
-    rows = await services.database.read(store.former, row["peer_id"], row["session_id"])
+    row, services = await access_dossier(call), call.services
+    rows = await services.database.read(store.returned_reports, row["peer_id"], row["session_id"])
     for one in (row, *rows):
-        package = await received_package(services, one["blob"])
+        package = await load_received_package(services, one["blob"])
         if str(version_of(package.manifest)) == call.path["version"]:
             return package
     raise NotFound
 
 
-def dossier(row: RowMapping, package: Package) -> Dossier:
+def build_dossier(row: RowMapping, package: ReportPackage) -> Dossier:
     manifest = package.manifest
     receipt = ReportReceipt.model_validate_json(row["receipt"])
     base = f"/api/officer/sessions/{row['session_id']}/documents"
@@ -105,7 +107,7 @@ def dossier(row: RowMapping, package: Package) -> Dossier:
 
 
 def _document(
-    row: RowMapping, package: Package, file: dict[str, Any], base: str
+    row: RowMapping, package: ReportPackage, file: dict[str, Any], base: str
 ) -> DossierDocument:
     kind = file["name"].partition(".")[0]
     return DossierDocument(

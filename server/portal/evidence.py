@@ -10,37 +10,45 @@ from urllib.parse import quote
 
 from recording import playback
 from recording.manifest import NAME as MANIFEST
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.blobs import BlobMissing
 from server.core import CoreServices
 from server.portal import copies
 from server.portal.recorded import (
-    Answer,
-    Copy,
-    Received,
+    ManifestCopy,
+    ManifestFetchResult,
     Record,
-    believed,
-    holds,
-    short_name,
-    to_fetch,
+    RecordingEvidence,
+    has_replica,
+    segment_basename,
+    segments_to_verify,
+    trusted_manifest,
 )
 from server.session.log.times import from_text
 from server.store import handed_files, submission, vault
 from server.store import received as store
 from server.store.database import Connection, RowMapping
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
-from server.verify.chain import Line
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.verify.chain import VerifiedEntry
 from server.verify.recordings import read_manifest
 
-MOST_COPIES = 20  # of one manifest: a recording is finished soon after its report comes
-AT_ONCE = 4  # files on the way
-LATELY = timedelta(days=2)  # the cell's line may be away for a while after its report
-SETTLED = timedelta(minutes=10)  # a recording is finished by then
-ODD = (ValueError, KeyError, TypeError, AttributeError, AssertionError, OverflowError, OSError)
+MAX_MANIFEST_COPIES = 20  # of one manifest: a recording is finished soon after its report comes
+CONCURRENT_DOWNLOADS = 4  # files on the way
+COLLECTION_PERIOD = timedelta(days=2)  # the cell's line may be away for a while after its report
+RECORDING_FINISH_DELAY = timedelta(minutes=10)  # a recording is finished by then
+MALFORMED_DATA_ERRORS = (
+    ValueError,
+    KeyError,
+    TypeError,
+    AttributeError,
+    AssertionError,
+    OverflowError,
+    OSError,
+)
 
 
 @dataclass(frozen=True, slots=True)
-class Budget:
+class FetchBudget:
     """Limits of time and bytes for verifying files while a user waits.
 
     Files last verified more than `again` ago are verified again, since a cell can lose them
@@ -52,36 +60,38 @@ class Budget:
     again: timedelta = timedelta(days=1)
 
 
-async def renew(services: CoreServices, client: PeerClient, row: RowMapping) -> Answer:
+async def refresh_manifest(
+    services: CoreServices, client: PeerClient, row: RowMapping
+) -> ManifestFetchResult:
     """Asks the cell for its manifest, and keeps it when it is another than before.
 
     `row` has `peer_id`, `url` and `session_id`.
     """
-    to, session_id = To(row["peer_id"], row["url"]), row["session_id"]
+    to, session_id = PeerAddress(row["peer_id"], row["url"]), row["session_id"]
     try:
-        data = await client.fetch(to, path_of(session_id, MANIFEST))
-    except PeerAway:
+        data = await client.fetch(to, evidence_path(session_id, MANIFEST))
+    except PeerUnavailable:
         return "away"
     except PeerRefused as refusal:
         return "gone" if refusal.code == "no_recording" else "unasked"
-    return "given" if await keep_manifest(services, row, data) else "garbled"
+    return "given" if await store_manifest(services, row, data) else "garbled"
 
 
-async def keep_manifest(services: CoreServices, row: RowMapping, data: bytes) -> bool:
+async def store_manifest(services: CoreServices, row: RowMapping, data: bytes) -> bool:
     """A copy of what the cell gave as its manifest; False when it cannot be read."""
     session_id = row["session_id"]
     data = data[: data.rfind(b"\n") + 1]  # what is being written was told to nobody yet
-    if not await aside(_usable, data):
+    if not await in_thread_pool(_usable, data):
         return False
     known = await services.database.read(store.files, row["peer_id"], session_id, MANIFEST)
     digest = hashlib.sha256(data).hexdigest()
-    if digest not in {one["sha256"] for one in known} and len(known) < MOST_COPIES:
+    if digest not in {one["sha256"] for one in known} and len(known) < MAX_MANIFEST_COPIES:
         await services.blobs.put(_blob(session_id, digest), data)
-        await keep(services, row, [(MANIFEST, digest)])
+        await store_file_hashes(services, row, [(MANIFEST, digest)])
     return True
 
 
-class Keeper:
+class ManifestCollector:
     """Fetches each recording's manifest soon after its report has arrived.
 
     A later alteration then differs from this copy and can be pinpointed.
@@ -91,15 +101,18 @@ class Keeper:
         self.services, self.client = services, client
         self.done: set[str] = set()
 
-    async def look(self) -> None:
-        since = self.services.clock() - LATELY
+    async def poll(self) -> None:
+        since = self.services.clock() - COLLECTION_PERIOD
         rows = await self.services.database.read(submission.received_since, since)
         for row in rows:
             if row["session_id"] in self.done:
                 continue
-            answer = await renew(self.services, self.client, row)
+            answer = await refresh_manifest(self.services, self.client, row)
             # While the recorder is at work the manifest grows; then it has been told as finished.
-            finished = "recorded" in row["status"] or row["received_at"] < since + LATELY - SETTLED
+            finished = (
+                "recorded" in row["status"]
+                or row["received_at"] < since + COLLECTION_PERIOD - RECORDING_FINISH_DELAY
+            )
             if answer != "away" and finished:
                 self.done.add(row["session_id"])
         self.done &= {row["session_id"] for row in rows}
@@ -118,11 +131,13 @@ def _usable(data: bytes) -> bool:
             if len(bytes.fromhex(one["sha256"])) != 32:
                 return False
         return len(playback.timeline_of(manifest.records).tracks) >= 0
-    except ODD:
+    except MALFORMED_DATA_ERRORS:
         return False
 
 
-async def gathered(services: CoreServices, row: RowMapping, answer: Answer) -> Received:
+async def load_recording_evidence(
+    services: CoreServices, row: RowMapping, answer: ManifestFetchResult
+) -> RecordingEvidence:
     """All that we have of the recording."""
     peer_id, session_id = row["peer_id"], row["session_id"]
     rows = await services.database.read(store.files, peer_id, session_id)
@@ -131,16 +146,18 @@ async def gathered(services: CoreServices, row: RowMapping, answer: Answer) -> R
     for one in rows:
         files[one["name"]][one["sha256"]] = one["received_at"]
     files.pop(MANIFEST, None)
-    handed = await services.database.read(handed_files.rows, peer_id, session_id)
-    return Received(
+    handed = await services.database.read(handed_files.list_files, peer_id, session_id)
+    return RecordingEvidence(
         answer,
-        await copies_of(services, session_id, [one for one in rows if one["name"] == MANIFEST]),
+        await load_manifest_copies(
+            services, session_id, [one for one in rows if one["name"] == MANIFEST]
+        ),
         files,
         head,
         told_at,
         held={one["name"]: (one["sha256"], one["kept_at"]) for one in handed if one["kept_at"]},
         destroyed=await services.database.read(vault.certificates, session_id),
-        seals=services.keys.seals,
+        seals=services.keys.public_keys,
     )
 
 
@@ -152,36 +169,38 @@ async def last_head(services: CoreServices, row: RowMapping) -> tuple[str, datet
     return last.get("head", ""), from_text(last["at"]) if last else None
 
 
-async def copies_of(services: CoreServices, session_id: str, rows: list[RowMapping]) -> list[Copy]:
+async def load_manifest_copies(
+    services: CoreServices, session_id: str, rows: list[RowMapping]
+) -> list[ManifestCopy]:
     found = []
     for row in rows:
         try:
             data = await services.blobs.get(_blob(session_id, row["sha256"]))
         except BlobMissing:
             continue
-        found.append(Copy(row["received_at"], lines_of(data)))
+        found.append(ManifestCopy(row["received_at"], lines_of(data)))
     return found
 
 
-async def fetch_files(
+async def hash_segments(
     services: CoreServices,
     client: PeerClient,
     row: RowMapping,
-    log: list[Line],
-    received: Received,
-    budget: Budget,
+    log: list[VerifiedEntry],
+    received: RecordingEvidence,
+    budget: FetchBudget,
 ) -> bool:
     """Hash segments not verified recently, from our replicas or else from the cell.
 
     Returns False if nothing new was learnt.
     """
-    copy = believed(log, received)
+    copy = trusted_manifest(log, received)
     manifest = read_manifest(copy.lines) if copy else 0
     if isinstance(manifest, int):
         return False
-    left = to_fetch(manifest, received, services.clock() - budget.again)
+    left = segments_to_verify(manifest, received, services.clock() - budget.again)
     if received.answer != "given" or received.destroyed:
-        left = [record for record in left if holds(received, record)]
+        left = [record for record in left if has_replica(received, record)]
     until = time.monotonic() + budget.seconds
     found: list[tuple[str, str]] = []
     taken, lost = 0, False
@@ -192,8 +211,10 @@ async def fetch_files(
             record = left.pop(0)
             taken += record["bytes"]
             digest: str | None = record["sha256"]
-            held = holds(received, record)
-            if not held or not await copies.kept(services, row, short_name(record), digest or ""):
+            held = has_replica(received, record)
+            if not held or not await copies.read_replica(
+                services, row, segment_basename(record), digest or ""
+            ):
                 lost |= held
                 digest = await _hash(client, row, record)
             if digest is None:
@@ -201,12 +222,12 @@ async def fetch_files(
             else:
                 found.append((record["file"], digest))
 
-    tasks = [asyncio.create_task(fetch()) for _ in range(AT_ONCE)]
+    tasks = [asyncio.create_task(fetch()) for _ in range(CONCURRENT_DOWNLOADS)]
     await asyncio.wait(tasks, timeout=until - time.monotonic())
     for task in tasks:
         task.cancel()
     await asyncio.gather(*tasks, return_exceptions=True)
-    await keep(services, row, found)
+    await store_file_hashes(services, row, found)
     return bool(found) or lost
 
 
@@ -217,8 +238,8 @@ async def _hash(client: PeerClient, row: RowMapping, record: Record) -> str | No
     """
     digest, size = hashlib.sha256(), 0
     try:
-        path = path_of(row["session_id"], short_name(record))
-        async with client.stream(To(row["peer_id"], row["url"]), path, {}) as response:
+        path = evidence_path(row["session_id"], segment_basename(record))
+        async with client.stream(PeerAddress(row["peer_id"], row["url"]), path, {}) as response:
             if response.status_code == 404:
                 return ""
             if response.status_code != 200:
@@ -228,12 +249,14 @@ async def _hash(client: PeerClient, row: RowMapping, record: Record) -> str | No
                 size += len(piece)
                 if size > record["bytes"]:
                     break
-    except PeerAway:
+    except PeerUnavailable:
         return None
     return digest.hexdigest()
 
 
-async def keep(services: CoreServices, row: RowMapping, found: list[tuple[str, str]]) -> None:
+async def store_file_hashes(
+    services: CoreServices, row: RowMapping, found: list[tuple[str, str]]
+) -> None:
     now = services.clock()
 
     def write(conn: Connection) -> None:
@@ -244,7 +267,7 @@ async def keep(services: CoreServices, row: RowMapping, found: list[tuple[str, s
         await services.database.write(write)
 
 
-def path_of(session_id: str, name: str) -> str:
+def evidence_path(session_id: str, name: str) -> str:
     return f"/api/peer/sessions/{session_id}/evidence/{quote(name, safe='')}"
 
 

@@ -12,14 +12,14 @@ import tempfile
 import zipfile
 from pathlib import Path
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.blobs import BlobMissing
 from server.http.errors import Unavailable
-from server.reports.bundle import LOG, unpacked
+from server.reports.bundle import LOG, unpack_report
 from server.reports.export import EPOCH, add_recording
 from server.services import Services
 from server.store.database import RowMapping
-from server.vault.custody import statements_of
+from server.vault.custody import load_recorder_statements
 from server.verify.recordings import STATEMENTS
 from server.verify.reports import PACKAGE, SIGNATURE
 from voting.signing import canonical_bytes, to_base64url
@@ -31,8 +31,8 @@ async def export(services: Services, row: RowMapping, with_recording: bool) -> P
         data = await services.blobs.get(row["blob"])
     except BlobMissing:
         raise Unavailable("report_damaged") from None
-    package = await aside(unpacked, data)
-    statements, recorder = await statements_of(services, row["session_id"])
+    package = await in_thread_pool(unpack_report, data)
+    statements, recorder = await load_recorder_statements(services, row["session_id"])
     keys = _keys(services, data) | {"recorder": recorder}
     with tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target:
         try:
@@ -60,7 +60,7 @@ def _keys(services: Services, package: bytes) -> dict[str, object]:
     name = services.config.name
     ours = [
         {"name": name, "key_id": key.key_id, "spki": to_base64url(key.spki)}
-        for key in services.keys.seals
+        for key in services.keys.public_keys
     ]
     sender = {"spki": seal["spki"], "rotations": seal.get("rotations", [])}
     return {"installation": sender, "committees": ours}

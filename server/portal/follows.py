@@ -11,7 +11,7 @@ from server.http.authorise import is_administrator
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound
 from server.http.model import Done
-from server.identity.lasting import watching_lasts
+from server.identity.lasting import playback_lifetime
 from server.portal.models import (
     CellFollowed,
     Followers,
@@ -49,7 +49,7 @@ def _followers(conn: Connection) -> Followers:
     )
 
 
-async def assign(call: Call) -> Followers:
+async def assign_followers(call: Call) -> Followers:
     """These officers follow the cell; with none everybody does again."""
     cell, chosen, actor = (call.body.peer_id, call.body.cell_id), call.body.officers, call.actor
 
@@ -110,28 +110,28 @@ def _grant(row: Line, cell_name: str, today: date, keeps: bool) -> Grant:
     )
 
 
-def _said(purpose: str) -> str:
+def _require_purpose(purpose: str) -> str:
     if len(purpose) < 3:
         raise BadInput("purpose_missing")
     return purpose
 
 
-async def ask(call: Call) -> Grants:
+async def request_grant(call: Call) -> Grants:
     """An officer who does not follow a cell asks to see one session, or all of it."""
-    body, actor, purpose = call.body, call.actor, _said(call.body.purpose)
+    body, actor, purpose = call.body, call.actor, _require_purpose(call.body.purpose)
     me = actor.account_id or ""
 
     def write(conn: Connection) -> Grants:
         names = store.cells(conn)
         cell = _asked(conn, body.session_id, (body.peer_id, body.cell_id), names)
-        sight = store.sight(conn, me, actor.today)
-        if sight.sees(cell, body.session_id):
+        sight = store.access_scope(conn, me, actor.today)
+        if sight.covers_session(cell, body.session_id):
             raise Conflict("grant_not_needed")
         values = {"peer_id": cell[0], "cell_id": cell[1], "session_id": body.session_id}
-        if store.waiting(conn, me, values):
+        if store.has_pending_request(conn, me, values):
             raise Conflict("grant_waiting")
         asked = {"purpose": purpose, "account_id": me, "asked_at": actor.now}
-        store.ask(conn, {"id": actor.new_id(), **values, **asked})
+        store.request_grant(conn, {"id": actor.new_id(), **values, **asked})
         actor.audit(conn, "grant.ask", f"{names[cell]}: {purpose}")
         return _grants(conn, call)
 
@@ -145,7 +145,7 @@ def _asked(conn: Connection, session_id: str, cell: Cell, known: Collection[Cell
     return found
 
 
-async def decide(call: Call) -> Grants:
+async def decide_grant(call: Call) -> Grants:
     """Granted until the end of a day, or refused."""
     grant_id, until, actor = call.path["grant_id"], call.body.until, call.actor
 
@@ -153,9 +153,9 @@ async def decide(call: Call) -> Grants:
         most = _most_days(conn, actor.today)
         if until and not actor.today <= until <= actor.today + timedelta(days=most):
             raise BadInput("grant_until", most=most)
-        if not store.decide(conn, grant_id, actor.account_id or "", until, actor.now):
+        if not store.decide_grant(conn, grant_id, actor.account_id or "", until, actor.now):
             raise Conflict("grant_decided")
-        who, cell = store.asker(conn, grant_id)
+        who, cell = store.grant_requester(conn, grant_id)
         told = f"{who}, {store.cells(conn).get(cell, '')}"
         told += f", {until:%d/%m/%Y}" if until else ""
         actor.audit(conn, "grant.give" if until else "grant.refuse", told)
@@ -164,14 +164,14 @@ async def decide(call: Call) -> Grants:
     return await call.services.database.write(write)
 
 
-async def end(call: Call) -> Grants:
+async def revoke_grant(call: Call) -> Grants:
     """Revoke a grant early. The holder's next request is refused, even from a player."""
     grant_id, actor = call.path["grant_id"], call.actor
 
     def write(conn: Connection) -> Grants:
-        if not store.end(conn, grant_id, actor.today, actor.now):
+        if not store.end_grant(conn, grant_id, actor.today, actor.now):
             raise Conflict("grant_not_running")
-        who, cell = store.asker(conn, grant_id)
+        who, cell = store.grant_requester(conn, grant_id)
         actor.audit(conn, "grant.end", f"{who}, {store.cells(conn, cell[0]).get(cell, '')}")
         return _grants(conn, call)
 
@@ -183,18 +183,18 @@ async def state_purpose(call: Call) -> Done:
     values = {
         "session_id": call.path["session_id"],
         "account_id": call.principal.account_id,
-        "purpose": _said(call.body.purpose),
+        "purpose": _require_purpose(call.body.purpose),
         "stated_at": call.now,
     }
     await call.services.database.write(store.state_purpose, values)
     return Done()
 
 
-async def purpose_of(call: Call) -> str:
+async def stated_purpose(call: Call) -> str:
     """Return the stated purpose, or "": clients that state none may still open recordings."""
 
     def read(conn: Connection) -> str:
-        since = call.now - watching_lasts(conn, call.now)
+        since = call.now - playback_lifetime(conn, call.now)
         return store.purpose(conn, call.path["session_id"], call.principal.account_id or "", since)
 
     return await call.services.database.read(read)

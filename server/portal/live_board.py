@@ -7,9 +7,9 @@ import time
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
 from server.http.call import Call
-from server.http.sockets import barred, close
-from server.portal.board import Cell, board, month_start
-from server.portal.narrowed import narrowed
+from server.http.sockets import close, wait_for_revocation
+from server.portal.board import CellInstallation, build_board, month_start
+from server.portal.narrowed import filter_board
 from server.services import Services
 from server.session.log.times import VIETNAM
 from server.store import need_to_know
@@ -18,9 +18,9 @@ from server.store.database import Connection
 from server.store.rulings import rules_on
 from server.submission.models import CellBoard
 
-ORDINARY = 1000  # close code
-LOOK = 1.0  # seconds between two looks at what was heard
-REST = 4  # times as long as a look took: a large board takes a fifth of the process at most
+NORMAL_CLOSURE = 1000  # close code
+POLL_INTERVAL = 1.0  # seconds between two looks at what was heard
+PAUSE_FACTOR = 4  # times as long as a look took: a large board takes a fifth of the process at most
 
 
 async def current_board(services: Services, account_id: str) -> CellBoard:
@@ -30,16 +30,16 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
 
     def read(conn: Connection) -> CellBoard:
         cells = [
-            Cell(row["id"], row["name"], row["contact"], row["phone"])
+            CellInstallation(row["id"], row["name"], row["contact"], row["phone"])
             for row in store.peers(conn)
             if row["kind"] == "cell" and row["confirmed_at"] is not None
         ]
         days = rules_on(conn, today).number("report.deadline_days")
-        sight = need_to_know.sight(conn, account_id, today)
+        sight = need_to_know.access_scope(conn, account_id, today)
         sessions = [dict(row) for row in store.all_followed(conn, month_start(now), sight)]
-        whole = board(services.config.name, cells, sessions, days, now)
+        whole = build_board(services.config.name, cells, sessions, days, now)
         of = {row["session_id"]: (row["peer_id"], row["cell_id"]) for row in sessions}
-        return narrowed(whole, sight, of)
+        return filter_board(whole, sight, of)
 
     return await services.database.read(read)
 
@@ -47,7 +47,7 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
 async def serve(call: Call, socket: WebSocket) -> None:
     """Sends the board at once and after each change, until the officer leaves or is signed out."""
     await socket.accept()
-    ending = asyncio.create_task(barred(call, socket))
+    ending = asyncio.create_task(wait_for_revocation(call, socket))
     tasks = [ending, *map(asyncio.create_task, (_send(call, socket), _receive(socket)))]
     try:
         await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
@@ -55,7 +55,7 @@ async def serve(call: Call, socket: WebSocket) -> None:
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
-    await close(socket, ORDINARY if ending.cancelled() else ending.result())
+    await close(socket, NORMAL_CLOSURE if ending.cancelled() else ending.result())
 
 
 async def _send(call: Call, socket: WebSocket) -> None:
@@ -67,7 +67,7 @@ async def _send(call: Call, socket: WebSocket) -> None:
             with contextlib.suppress(WebSocketDisconnect, RuntimeError):
                 await socket.send_text(newest.model_dump_json())
             sent = newest
-        await asyncio.sleep(max(LOOK, REST * (time.monotonic() - began)))
+        await asyncio.sleep(max(POLL_INTERVAL, PAUSE_FACTOR * (time.monotonic() - began)))
 
 
 async def _receive(socket: WebSocket) -> None:

@@ -2,12 +2,12 @@
 
 from collections.abc import Collection, Mapping
 
-from server.portal.board import UNTOLD
-from server.sight import Cell, Sight
+from server.portal.board import EMPTY_TILE
+from server.sight import AccessScope, Cell
 from server.submission.models import CellBoard, CellTile
 
 # What everybody may know of a cell.
-HOW_IT_STANDS = (
+PUBLIC_TILE_FIELDS = (
     "peer_id",
     "cell_id",
     "name",
@@ -19,22 +19,22 @@ HOW_IT_STANDS = (
 )
 
 
-def narrowed(board: CellBoard, sight: Sight, cells: Mapping[str, Cell]) -> CellBoard:
+def filter_board(board: CellBoard, sight: AccessScope, cells: Mapping[str, Cell]) -> CellBoard:
     """The board as this officer may see it; `cells` are those of its sessions."""
-    hidden = {one for one, cell in cells.items() if not sight.sees(cell, one)}
+    hidden = {one for one, cell in cells.items() if not sight.covers_session(cell, one)}
     return board.model_copy(
         update={
-            "tiles": [_narrowed(tile, sight, hidden) for tile in board.tiles],
+            "tiles": [_filter_tile(tile, sight, hidden) for tile in board.tiles],
             "unsigned": tuple(tile for tile in board.unsigned if tile.session_id not in hidden),
             "waiting": [tile for tile in board.waiting if tile.session_id not in hidden],
         }
     )
 
 
-def _narrowed(tile: CellTile, sight: Sight, hidden: Collection[str]) -> CellTile:
+def _filter_tile(tile: CellTile, sight: AccessScope, hidden: Collection[str]) -> CellTile:
     cell = tile.peer_id, tile.cell_id
     dossiers = [one for one in tile.dossiers if one.session_id not in hidden]
-    if sight.whole(cell):
+    if sight.covers_cell(cell):
         return tile.model_copy(update={"dossiers": dossiers})
     told = {
         "dossiers": dossiers,
@@ -43,5 +43,5 @@ def _narrowed(tile: CellTile, sight: Sight, hidden: Collection[str]) -> CellTile
     }
     if tile.session_id is not None and tile.session_id not in hidden:
         return tile.model_copy(update=told)
-    stands = {name: getattr(tile, name) for name in HOW_IT_STANDS}
-    return CellTile.model_validate(UNTOLD | stands | told)
+    stands = {name: getattr(tile, name) for name in PUBLIC_TILE_FIELDS}
+    return CellTile.model_validate(EMPTY_TILE | stands | told)

@@ -4,24 +4,24 @@ from typing import Literal
 
 from starlette.responses import Response
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.blobs import BlobMissing
-from server.convening.documents import MAX_DOCUMENTS, saved_as
+from server.convening.documents import MAX_DOCUMENTS, download_headers
 from server.core import CoreServices
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound, Unavailable
 from server.http.model import Done, Model
 from server.portal import copies, dossiers
-from server.portal.evidence import ODD, lines_of
+from server.portal.evidence import MALFORMED_DATA_ERRORS, lines_of
 from server.recordings import accesses
 from server.store import disposals, parcels, submission
 from server.store import papers as store
 from server.store.database import RowMapping
-from server.submission.inbox import received_package
+from server.submission.inbox import load_received_package
 from server.submission.models import PapersHeld
-from server.submission.parcels import body_of
+from server.submission.parcels import read_upload
 from server.verify.chain import read_log
-from server.verify.enclosed import papers_of
+from server.verify.enclosed import attachments_of
 from server.verify.findings import Findings
 from server.verify.source import LOG
 from server.written import one_line
@@ -38,33 +38,35 @@ class ReportedPapers(Model):
     papers: list[ReportedPaper]
 
 
-async def list_held(call: Call) -> PapersHeld:
+async def list_stored_attachments(call: Call) -> PapersHeld:
     return PapersHeld(
-        papers=await call.services.database.read(store.held, call.principal.peer_id or "")
+        papers=await call.services.database.read(
+            store.intact_attachments, call.principal.peer_id or ""
+        )
     )
 
 
-async def take_paper(call: Call) -> Done:
+async def receive_attachment(call: Call) -> Done:
     """Store an attachment whose hash is in the reported log. It is never parsed here."""
     services, of = call.services, (call.principal.peer_id or "", call.path["session_id"])
     report = await services.database.read(submission.inbox_row, *of)
     if report is None:
         raise Conflict("issued_before_report")
-    data = await body_of(call)
-    sha256 = await aside(copies.digest_of, data)
+    data = await read_upload(call)
+    sha256 = await in_thread_pool(copies.digest_of, data)
     if all(one.sha256 != sha256 for one in await _logged(services, report)):
         raise BadInput("paper_unknown")
     blob = f"paper/{report['session_id']}/{sha256}.pdf"
     if not await _destroyed(call):  # else it is only noted, so that it is not sent again
-        await copies.require_room(services, data)
+        await copies.require_disk_space(services, data)
         await services.blobs.put(blob, data)
     await services.database.write(store.add, *of, sha256, blob)
     await services.database.write(parcels.drop, report["peer_id"], sha256)
     return Done()
 
 
-async def list_papers(call: Call) -> ReportedPapers:
-    report, read = await dossiers.received(call), call.services.database.read
+async def list_reported_attachments(call: Call) -> ReportedPapers:
+    report, read = await dossiers.access_dossier(call), call.services.database.read
     here = await read(store.received, report["peer_id"], report["session_id"])
     kept = {"state": "destroyed" if await _destroyed(call) else "here"}
     logged = await _logged(call.services, report)
@@ -73,8 +75,8 @@ async def list_papers(call: Call) -> ReportedPapers:
     )
 
 
-async def read_paper(call: Call) -> Response:
-    report, services, sha256 = await dossiers.received(call), call.services, call.path["name"]
+async def read_reported_attachment(call: Call) -> Response:
+    report, services, sha256 = await dossiers.access_dossier(call), call.services, call.path["name"]
     here = await services.database.read(store.received, report["peer_id"], report["session_id"])
     paper = next((one for one in await _logged(services, report) if one.sha256 == sha256), None)
     if paper is None or sha256 not in here:
@@ -85,10 +87,10 @@ async def read_paper(call: Call) -> Response:
         data = await services.blobs.get(here[sha256])
     except BlobMissing:
         data = b""
-    if await aside(copies.digest_of, data) != sha256:
+    if await in_thread_pool(copies.digest_of, data) != sha256:
         raise Unavailable("paper_damaged")
-    await accesses.record_sitting(call, "read", about=f"“{paper.name}”")
-    return Response(data, 200, saved_as(paper.name), "application/pdf")
+    await accesses.log_access_once(call, "read", about=f"“{paper.name}”")
+    return Response(data, 200, download_headers(paper.name), "application/pdf")
 
 
 async def _destroyed(call: Call) -> bool:
@@ -99,14 +101,14 @@ async def _destroyed(call: Call) -> bool:
 
 async def _logged(services: CoreServices, report: RowMapping) -> list[ReportedPaper]:
     """None of a log that cannot be read; the verdict says why."""
-    log = (await received_package(services, report["blob"])).files.get(LOG, b"")
+    log = (await load_received_package(services, report["blob"])).files.get(LOG, b"")
     try:
-        found = papers_of(await aside(read_log, lines_of(log), Findings())).values()
+        found = attachments_of(await in_thread_pool(read_log, lines_of(log), Findings())).values()
         return [
             ReportedPaper(
                 name=one_line(one["name"])[:120], pages=one["pages"], sha256=one["sha256"]
             )
             for one in list(found)[:MAX_DOCUMENTS]
         ]
-    except ODD:
+    except MALFORMED_DATA_ERRORS:
         return []

@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from server.dispatches.models import Dispatch
 from server.texts import say
-from server.verify.chain import Line
+from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
 from voting.kinds import ONE_ROOM
 
 
-def findings(log: Sequence[Line], sent: Sequence[Dispatch]) -> Iterator[Finding]:
+def check_permit(log: Sequence[VerifiedEntry], sent: Sequence[Dispatch]) -> Iterator[Finding]:
     """`sent` went to any cell of that installation. Where none had by the convening, permits are
     on paper, and there is nothing to compare."""
     first = log[0].data or {}

@@ -13,32 +13,32 @@ from starlette.requests import Request
 from starlette.responses import Response, StreamingResponse
 
 from recording.manifest import NAME as MANIFEST
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.http.call import Call
 from server.http.errors import Conflict, NotFound, Unavailable
 from server.portal import segments
-from server.portal.evidence import keep, path_of, renew
-from server.portal.opened import Opened, opened
-from server.portal.recorded import Record, short_name
-from server.recordings.files import played, thumbnail_of
+from server.portal.evidence import evidence_path, refresh_manifest, store_file_hashes
+from server.portal.opened import RecordingIndex, load_recording_index
+from server.portal.recorded import Record, segment_basename
+from server.recordings.files import media_response, thumbnail_of
 from server.recordings.models import HandedRecording, Recording
 from server.recordings.timeline import THUMBNAIL, recording_of
 from server.services import Services
 from server.store import handed_files as store
 from server.store import vault
 from server.store.database import RowMapping
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.vault import keys
-from server.vault.reading import in_the_clear, is_sealed, open_recording
+from server.vault.reading import is_encrypted, open_recording, verify_and_decrypt
 
-PATIENCE = 5.0  # seconds; an officer who could play what is here waits no longer for the rest
+PROBE_TIMEOUT = 5.0  # seconds; an officer who could play what is here waits no longer for the rest
 # What a player needs of the other side's answer; nothing else of it reaches the officer's browser.
-PASSED = ("content-type", "content-length", "content-range", "accept-ranges", "etag")
+PROXIED_HEADERS = ("content-type", "content-length", "content-range", "accept-ranges", "etag")
 # What a recorder makes, and nothing that a browser would run in our origin, as it does SVG.
-MEDIA = ("video/webm", "audio/webm", "image/jpeg")
+PROXIED_MEDIA_TYPES = ("video/webm", "audio/webm", "image/jpeg")
 
 
-async def recording(call: Call, row: RowMapping) -> HandedRecording:
+async def describe_recording(call: Call, row: RowMapping) -> HandedRecording:
     """Return the recording's tracks and timeline, with file URLs on this server.
 
     It is built from our own data, and needs no cell once all files are here. While the cell
@@ -46,21 +46,23 @@ async def recording(call: Call, row: RowMapping) -> HandedRecording:
     description is used, and the verdict says so.
     """
     services, away = call.services, False
-    await keys.require_kept(services, row["session_id"])
-    ours, here = await opened(services, row), await _kept(services, row)
+    await keys.require_not_destroyed(services, row["session_id"])
+    ours, here = await load_recording_index(services, row), await _kept(services, row)
     gone = await services.database.read(vault.certificates, row["session_id"])  # at the cell
     if ours is None or not ours.whole:
         async with PeerClient(services.keys, services.clock) as client:
-            away = await renew(services, client, row) == "away"
-        ours = await opened(services, row)
+            away = await refresh_manifest(services, client, row) == "away"
+        ours = await load_recording_index(services, row)
     elif not gone and not ours.files.keys() <= here:
-        away = not await _answers(services, row)
+        away = not await _probe_cell(services, row)
     base = f"/api/officer/sessions/{row['session_id']}/recording"
-    if ours is None or (ours.sealed and not await keys.is_here(services, row["session_id"])):
-        told = await _told(services, row)  # it alone can open the files, so that it must be there
+    if ours is None or (ours.encrypted and not await keys.has_key(services, row["session_id"])):
+        told = await _fetch_from_cell(
+            services, row
+        )  # it alone can open the files, so that it must be there
         if ours is None:
-            return _shown(relocated(told, base))
-    found = _shown(await aside(recording_of, ours.state, ours.timeline, base))
+            return _shown(rebase_urls(told, base))
+    found = _shown(await in_thread_pool(recording_of, ours.state, ours.timeline, base))
     if gone:
         return _of_these(found, ours, here).model_copy(update={"elsewhere": ()})
     return _of_these(found, ours, here) if away else found
@@ -72,37 +74,39 @@ def _shown(found: Recording) -> HandedRecording:
 
 async def _kept(services: Services, row: RowMapping) -> set[str]:
     """Names of the files in our own store."""
-    files = await services.database.read(store.rows, row["peer_id"], row["session_id"])
+    files = await services.database.read(store.list_files, row["peer_id"], row["session_id"])
     return {one["name"] for one in files if one["kept_at"]}
 
 
-async def _answers(services: Services, row: RowMapping) -> bool:
+async def _probe_cell(services: Services, row: RowMapping) -> bool:
     """Probe whether the cell is reachable, without reading the response body."""
-    to, path = To(row["peer_id"], row["url"]), path_of(row["session_id"], MANIFEST)
+    to, path = PeerAddress(row["peer_id"], row["url"]), evidence_path(row["session_id"], MANIFEST)
     try:
         async with (
             PeerClient(services.keys, services.clock) as client,
-            asyncio.timeout(PATIENCE),
+            asyncio.timeout(PROBE_TIMEOUT),
             client.stream(to, path, {}),
         ):
             return True
-    except (PeerAway, TimeoutError):
+    except (PeerUnavailable, TimeoutError):
         return False
 
 
-async def _told(services: Services, row: RowMapping) -> Recording:
+async def _fetch_from_cell(services: Services, row: RowMapping) -> Recording:
     """As the cell tells it. Raises Unavailable or NotFound."""
     path = f"/api/peer/sessions/{row['session_id']}/recording"
     async with PeerClient(services.keys, services.clock) as client:
         try:
-            return await client.get(To(row["peer_id"], row["url"]), path, Recording)
-        except PeerAway:
+            return await client.get(PeerAddress(row["peer_id"], row["url"]), path, Recording)
+        except PeerUnavailable:
             raise Unavailable("cell_away") from None
         except PeerRefused:
             raise NotFound("no_recording") from None
 
 
-def _of_these(found: HandedRecording, ours: Opened, here: Collection[str]) -> HandedRecording:
+def _of_these(
+    found: HandedRecording, ours: RecordingIndex, here: Collection[str]
+) -> HandedRecording:
     """Without the files that are only at the cell, and with the names of those whom they show."""
     playable = {ours.files[name] for name in ours.files.keys() & here}
     tracks, elsewhere = [], list[str]()
@@ -116,7 +120,7 @@ def _of_these(found: HandedRecording, ours: Opened, here: Collection[str]) -> Ha
     return found.model_copy(update={"tracks": tracks, "thumbnail": None, "elsewhere": names})
 
 
-def relocated(found: Recording, base: str) -> Recording:
+def rebase_urls(found: Recording, base: str) -> Recording:
     """Move every URL under `base`; only the last path segment of the cell's is trusted."""
 
     def own(url: str) -> str:
@@ -132,29 +136,31 @@ def relocated(found: Recording, base: str) -> Recording:
     return found.model_copy(update={"tracks": tracks, "thumbnail": thumbnail})
 
 
-async def recording_file(call: Call, row: RowMapping) -> Response:
+async def serve_recording_file(call: Call, row: RowMapping) -> Response:
     """One file, or the range of it that the player asks for."""
-    await keys.require_kept(call.services, row["session_id"])
-    ours = await opened(call.services, row)
+    await keys.require_not_destroyed(call.services, row["session_id"])
+    ours = await load_recording_index(call.services, row)
     record = ours.records.get(call.path["file"]) if ours else None
     if ours and record is None and call.path["file"] != THUMBNAIL:
         raise NotFound("no_recording")  # the recorder wrote no such file
     if record is None:
         with suppress(NotFound):
             return await _thumbnail(call.services, row)
-    elif (data := await _from_here(call.services, row, record)) is not None:
-        return played(data, record["kind"])
+    elif (data := await _decrypt_locally(call.services, row, record)) is not None:
+        return media_response(data, record["kind"])
     elif "clear_sha256" in record:
-        return played(await segments.opened_by_cell(call.services, row, record), record["kind"])
-    return await _passed_on(call, row, record)
+        return media_response(
+            await segments.fetch_decrypted_segment(call.services, row, record), record["kind"]
+        )
+    return await _proxy_file(call, row, record)
 
 
-async def _passed_on(call: Call, row: RowMapping, record: Record | None) -> Response:
+async def _proxy_file(call: Call, row: RowMapping, record: Record | None) -> Response:
     """Stream a file from the cell, where we have no hash of its plaintext."""
     assert isinstance(call.request, Request)
     file = quote(call.path["file"], safe="")
     path = f"/api/peer/sessions/{row['session_id']}/recording/{file}"
-    to = To(row["peer_id"], row["url"])
+    to = PeerAddress(row["peer_id"], row["url"])
     asked = call.request.headers.get("range")
     async with AsyncExitStack() as stack:
         client = await stack.enter_async_context(
@@ -164,14 +170,16 @@ async def _passed_on(call: Call, row: RowMapping, record: Record | None) -> Resp
             response = await stack.enter_async_context(
                 client.stream(to, path, {"range": asked} if asked else {})
             )
-        except PeerAway:
+        except PeerUnavailable:
             raise Unavailable("cell_away") from None
         if response.status_code == 404 and record is not None:
-            await keep(call.services, row, [(record["file"], "")])
+            await store_file_hashes(call.services, row, [(record["file"], "")])
         kind = response.headers.get("content-type", "")
-        if response.status_code not in (200, 206, 416) or kind not in MEDIA:
+        if response.status_code not in (200, 206, 416) or kind not in PROXIED_MEDIA_TYPES:
             raise NotFound("no_recording")
-        headers = {name: response.headers[name] for name in PASSED if name in response.headers}
+        headers = {
+            name: response.headers[name] for name in PROXIED_HEADERS if name in response.headers
+        }
         headers["Cache-Control"] = "private, no-store"
         held = stack.pop_all()
 
@@ -184,14 +192,17 @@ async def _passed_on(call: Call, row: RowMapping, record: Record | None) -> Resp
     raise AssertionError("unreachable")
 
 
-async def _from_here(services: Services, row: RowMapping, record: Record) -> bytes | None:
+async def _decrypt_locally(services: Services, row: RowMapping, record: Record) -> bytes | None:
     """The segment in the clear; None when it is sealed and no key here opens it."""
-    if is_sealed(record) and not await keys.is_here(services, row["session_id"]):
+    if is_encrypted(record) and not await keys.has_key(services, row["session_id"]):
         return None
-    data = await segments.checked(services, row, record)
+    data = await segments.load_verified_segment(services, row, record)
     with suppress(Conflict):
-        return await aside(
-            in_the_clear, record, data, await keys.openers(services, row["session_id"])
+        return await in_thread_pool(
+            verify_and_decrypt,
+            record,
+            data,
+            await keys.decryption_identities(services, row["session_id"]),
         )
     return None
 
@@ -199,5 +210,5 @@ async def _from_here(services: Services, row: RowMapping, record: Record) -> byt
 async def _thumbnail(services: Services, row: RowMapping) -> Response:
     """Of what is here. Raises NotFound."""
     reader, here = await open_recording(services, row["session_id"]), await _kept(services, row)
-    held = {place for place, one in reader.records.items() if short_name(one) in here}
+    held = {place for place, one in reader.records.items() if segment_basename(one) in here}
     return await thumbnail_of(reader, held)

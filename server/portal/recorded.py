@@ -13,29 +13,29 @@ from typing import Any, Literal
 from server.session.log.times import VIETNAM, stamp_vi
 from server.texts import say
 from server.verify import coverage
-from server.verify.chain import Line
-from server.verify.contradictions import contradictions
+from server.verify.chain import VerifiedEntry
+from server.verify.contradictions import find_contradictions
 from server.verify.destruction import Certificate, check_certificate
 from server.verify.findings import Finding, Findings
-from server.verify.held import held
+from server.verify.held import session_timeline
 from server.verify.recordings import (
     Manifest,
-    clear_name,
-    goes_on,
+    decrypted_name,
     logged_heads,
     person_of,
     read_manifest,
+    recording_continues,
 )
 from voting.signing import PublicKey
 
 # Why the cell gives no manifest: it is away, has none, or does not know that we may ask.
-Answer = Literal["given", "away", "gone", "unasked", "garbled"]
-MOST_NAMED = 8  # of each kind of fault; one is enough to ask
+ManifestFetchResult = Literal["given", "away", "gone", "unasked", "garbled"]
+MAX_LISTED = 8  # of each kind of fault; one is enough to ask
 Record = Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True)
-class Copy:
+class ManifestCopy:
     """The manifest as the cell gave it out at a time."""
 
     at: datetime
@@ -43,15 +43,15 @@ class Copy:
 
 
 @dataclass(frozen=True, slots=True)
-class Received:
+class RecordingEvidence:
     """All that the committee knows about a recording.
 
     `files` maps each name to every SHA-256 received for it and when it last came; the hash
     is empty if the cell did not have the file.
     """
 
-    answer: Answer = "unasked"
-    copies: Sequence[Copy] = ()  # the oldest first
+    answer: ManifestFetchResult = "unasked"
+    copies: Sequence[ManifestCopy] = ()  # the oldest first
     files: Mapping[str, Mapping[str, datetime]] = field(default_factory=dict)
     last_head: str = ""  # of the finished manifest, told when the session ended
     last_told_at: datetime | None = None
@@ -63,7 +63,9 @@ class Received:
     unsealing: Sequence[Finding] = ()  # what came of opening some of our copy
 
 
-def believed(log: Sequence[Line], received: Received) -> Copy | None:
+def trusted_manifest(
+    log: Sequence[VerifiedEntry], received: RecordingEvidence
+) -> ManifestCopy | None:
     """Choose the copy of the manifest to trust.
 
     That is the first copy containing every hash that the log names, extended by later
@@ -73,7 +75,7 @@ def believed(log: Sequence[Line], received: Received) -> Copy | None:
     heads = {head for _, head in logged_heads(log)}
     if received.last_head:
         heads.add(received.last_head)
-    found: Copy | None = None
+    found: ManifestCopy | None = None
     for copy in received.copies:
         if found is not None and _continues(copy, found):
             found = copy
@@ -88,7 +90,9 @@ def believed(log: Sequence[Line], received: Received) -> Copy | None:
     return found
 
 
-def to_fetch(manifest: Manifest, received: Received, before: datetime) -> list[Record]:
+def segments_to_verify(
+    manifest: Manifest, received: RecordingEvidence, before: datetime
+) -> list[Record]:
     """Return the segments to verify, in order of priority.
 
     First come those never fetched, audio ahead of video since it matters most; then those
@@ -105,42 +109,42 @@ def to_fetch(manifest: Manifest, received: Received, before: datetime) -> list[R
     return [one for (rank, at), one in turns if rank < 3 or at <= before.timestamp()]
 
 
-def _of(received: Received, record: Record) -> Mapping[str, datetime]:
+def _of(received: RecordingEvidence, record: Record) -> Mapping[str, datetime]:
     came = received.files.get(record["file"], {})
-    if not holds(received, record):
+    if not has_replica(received, record):
         return came
-    digest, at = received.held[short_name(record)]
+    digest, at = received.held[segment_basename(record)]
     others = {other: then for other, then in came.items() if other}  # lost there, it is still here
     return others | {digest: max(at, came.get(digest, at))}
 
 
-def holds(received: Received, record: Record) -> bool:
+def has_replica(received: RecordingEvidence, record: Record) -> bool:
     """Return whether we have a replica of the segment with the recorded hash."""
-    kept = received.held.get(short_name(record))
+    kept = received.held.get(segment_basename(record))
     return kept is not None and kept[0] == record["sha256"]
 
 
-def _all_held(received: Received, copy: Copy) -> bool:
+def _all_held(received: RecordingEvidence, copy: ManifestCopy) -> bool:
     manifest = read_manifest(copy.lines)
     return isinstance(manifest, Manifest) and all(
-        holds(received, record) for record in manifest.segments
+        has_replica(received, record) for record in manifest.segments
     )
 
 
-def short_name(record: Record) -> str:
+def segment_basename(record: Record) -> str:
     """As a file is called between installations."""
     return str(record["file"]).rpartition("/")[2]
 
 
-def findings(
-    log: Sequence[Line], received: Received, times: Mapping[int, datetime]
+def check_recording_evidence(
+    log: Sequence[VerifiedEntry], received: RecordingEvidence, times: Mapping[int, datetime]
 ) -> Iterator[Finding]:
     """Every check of the recording as a sentence; none for a session that was not recorded.
 
     `times` tell when each line was here.
     """
     points = logged_heads(log)
-    copy = believed(log, received)
+    copy = trusted_manifest(log, received)
     if not points and not received.last_head:  # nothing that the recorder itself has told
         if copy is not None or _recorded(log):
             yield Finding("unchecked", _say("unbound"))
@@ -162,7 +166,7 @@ def findings(
     if isinstance(manifest, int):
         yield _broken("altered", line=manifest)
         return
-    people = Names(log)
+    people = TrackNames(log)
     yield from _heads(points, manifest, received, copy, people, log)
     yield from _coverage(log, manifest, received, times)
     yield from _changes(received, copy, manifest, people)
@@ -176,12 +180,12 @@ def findings(
 
 
 def _heads(
-    points: Sequence[tuple[Line, str]],
+    points: Sequence[tuple[VerifiedEntry, str]],
     manifest: Manifest,
-    received: Received,
-    copy: Copy,
-    people: "Names",
-    log: Sequence[Line],
+    received: RecordingEvidence,
+    copy: ManifestCopy,
+    people: "TrackNames",
+    log: Sequence[VerifiedEntry],
 ) -> Iterator[Finding]:
     lost = next((line for line, head in points if head not in manifest.heads), None)
     if lost is not None:
@@ -207,28 +211,31 @@ def _heads(
 
 
 def _coverage(
-    log: Sequence[Line], manifest: Manifest, received: Received, times: Mapping[int, datetime]
+    log: Sequence[VerifiedEntry],
+    manifest: Manifest,
+    received: RecordingEvidence,
+    times: Mapping[int, datetime],
 ) -> Iterator[Finding]:
     """Whether the recording goes through the session."""
-    session = held(log)
+    session = session_timeline(log)
     gaps = [one for one in manifest.records if one["type"] == "gap" and not one["track"]]
     if gaps:
         seconds = round(sum(one["to_ms"] - one["from_ms"] for one in gaps) / 1000)
         yield Finding("note", say("verdict.gaps", count=len(gaps), seconds=seconds))
-    found = list(coverage.interruptions(session, manifest.records)) if session else []
+    found = list(coverage.interruption_findings(session, manifest.records)) if session else []
     yield from found
     if session:
         ends = [times[line.seq] for line in log if line.type == "recording-finished"]
         ends += [received.last_told_at] if received.last_told_at else []
-        yield from coverage.late_end(session, min(ends, default=None))
-        yield from coverage.silent_turns(session, manifest.records)
-        yield from contradictions(log, session, manifest.records)
+        yield from coverage.late_manifest_findings(session, min(ends, default=None))
+        yield from coverage.silent_turn_findings(session, manifest.records)
+        yield from find_contradictions(log, session, manifest.records)
     if not gaps and not found:
         yield Finding("ok", say("verdict.no_gaps"))
 
 
 def _changes(
-    received: Received, kept: Copy, manifest: Manifest, people: "Names"
+    received: RecordingEvidence, kept: ManifestCopy, manifest: Manifest, people: "TrackNames"
 ) -> Iterator[Finding]:
     """What the cell gave otherwise at another time, by whom it is about."""
     for copy in received.copies:
@@ -237,11 +244,13 @@ def _changes(
         yield _broken("given_otherwise", at=stamp_vi(copy.at), kept=stamp_vi(kept.at))
         other = read_manifest(copy.lines)
         if isinstance(other, Manifest):
-            found = list(differences(manifest, other, people))
-            yield from found[:MOST_NAMED]
+            found = list(manifest_differences(manifest, other, people))
+            yield from found[:MAX_LISTED]
 
 
-def differences(kept: Manifest, other: Manifest, people: "Names") -> Iterator[Finding]:
+def manifest_differences(
+    kept: Manifest, other: Manifest, people: "TrackNames"
+) -> Iterator[Finding]:
     """What of the kept manifest the other one tells otherwise, each track once."""
     then, now = _by_track(kept.segments), _by_track(other.segments)
     for track, records in then.items():
@@ -259,7 +268,9 @@ def differences(kept: Manifest, other: Manifest, people: "Names") -> Iterator[Fi
         yield _broken("put_in", track=people.track(first), time=_clock(_start(first)))
 
 
-def _files(manifest: Manifest, received: Received, people: "Names") -> Iterator[Finding]:
+def _files(
+    manifest: Manifest, received: RecordingEvidence, people: "TrackNames"
+) -> Iterator[Finding]:
     faults = {
         kind: defaultdict[str, list[Record]](list)
         for kind in ("file_altered", "file_gone", "file_missing")
@@ -278,12 +289,12 @@ def _files(manifest: Manifest, received: Received, people: "Names") -> Iterator[
             kind = "file_gone" if record["sha256"] in came else "file_missing"
             faults[kind][people.track(record)].append(record)
     for kind, found in faults.items():
-        for track, records in list(found.items())[:MOST_NAMED]:
+        for track, records in list(found.items())[:MAX_LISTED]:
             time = _clock(_start(records[0]))
             yield _broken(kind, track=track, time=time, count=len(records))
     total = len(manifest.segments)
     left = sum(not _of(received, record) for record in manifest.segments)
-    here = sum(holds(received, record) for record in manifest.segments)
+    here = sum(has_replica(received, record) for record in manifest.segments)
     if received.destroyed and here < total:
         if here:
             yield Finding("ok", _say("files_some", count=here, total=total))
@@ -295,15 +306,15 @@ def _files(manifest: Manifest, received: Received, people: "Names") -> Iterator[
     elif good and len(good) == total:
         times = {"first": stamp_vi(min(good)), "last": stamp_vi(max(good))}
         yield Finding("ok", _say("files", count=total, **times))
-    if any(one["file"].endswith(".age") and not clear_name(one) for one in manifest.segments):
+    if any(one["file"].endswith(".age") and not decrypted_name(one) for one in manifest.segments):
         yield Finding("note", _say("sealed"))
     yield from received.unsealing
 
 
-class Names:
+class TrackNames:
     """Who a track is of, as the log's first line names them."""
 
-    def __init__(self, log: Sequence[Line]) -> None:
+    def __init__(self, log: Sequence[VerifiedEntry]) -> None:
         roster = (log[0].data or {}).get("roster", ())
         self.by_id = {str(row["id"]): str(row["name"]) for row in roster}
 
@@ -314,7 +325,7 @@ class Names:
     def track(self, record: Record) -> str:
         return _say("voice" if record["kind"] == "audio" else "picture", name=self.of(record))
 
-    def without_voice(self, log: Iterable[Line], manifest: Manifest) -> list[str]:
+    def without_voice(self, log: Iterable[VerifiedEntry], manifest: Manifest) -> list[str]:
         """Those who were given the floor and are not heard in the recording at all."""
         heard = {person_of(one) for one in manifest.segments if one["kind"] == "audio"}
         given = [line.data["person"] for line in log if line.type == "floor-given" and line.data]
@@ -330,18 +341,18 @@ def _by_track(segments: Iterable[Record]) -> dict[str, list[Record]]:
     return found
 
 
-def _continues(later: Copy, earlier: Copy) -> bool:
+def _continues(later: ManifestCopy, earlier: ManifestCopy) -> bool:
     return later.lines[: len(earlier.lines)] == earlier.lines
 
 
-def _media_after(kept: Copy, longer: Copy) -> bool:
+def _media_after(kept: ManifestCopy, longer: ManifestCopy) -> bool:
     """A recorder that starts again once all is told adds that it did, and no picture or sound."""
     manifest = read_manifest(longer.lines)
     records = manifest.records[len(kept.lines) :] if isinstance(manifest, Manifest) else ()
-    return not records or goes_on(records)
+    return not records or recording_continues(records)
 
 
-def _recorded(log: Iterable[Line]) -> bool:
+def _recorded(log: Iterable[VerifiedEntry]) -> bool:
     """Whether the log says that a recorder was at work."""
     told = {"opened": "recorder", "recorder-changed": "state"}
     return any(

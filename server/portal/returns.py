@@ -2,24 +2,24 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from server.session.law.report import unanswered
+from server.session.law.report import unanswered_parts
 from server.session.log.times import from_text
 from server.submission.statements import review
 from server.texts import say
-from server.verify.chain import Line
-from server.verify.enclosed import said as said_in
+from server.verify.chain import VerifiedEntry
+from server.verify.enclosed import payloads_of as said_in
 from server.verify.findings import Finding
 from voting.signing import PublicKey
 
 
-def findings(
-    log: Sequence[Line], notes: Mapping[str, str], ours: Sequence[PublicKey]
+def check_returned_reports(
+    log: Sequence[VerifiedEntry], notes: Mapping[str, str], ours: Sequence[PublicKey]
 ) -> Iterator[Finding]:
     """`notes` are ours of each report by its SHA-256; `ours` are our keys. An officer may have
     written anew: what we signed once stands as well."""
     by_id = {key.key_id: key for key in ours}
     for correction in said_in(log, "report-corrected")[-1:]:
-        for name in unanswered(notes.get(correction["corrects"], ""), correction["text"]):
+        for name in unanswered_parts(notes.get(correction["corrects"], ""), correction["text"]):
             yield Finding("note", say("portal.returns.unanswered", section=name))
     for line in log:
         if line.type != "report-reviewed" or line.data is None:

@@ -7,44 +7,46 @@ import structlog
 from server.core import CoreServices
 from server.http.errors import Conflict, NotFound, Unavailable
 from server.portal import copies
-from server.portal.copies import MOST_FILE
-from server.portal.evidence import keep, path_of
-from server.portal.recorded import Record, short_name
+from server.portal.copies import MAX_FILE_BYTES
+from server.portal.evidence import evidence_path, store_file_hashes
+from server.portal.recorded import Record, segment_basename
 from server.recordings.timeline import segment_name
 from server.store import vault
 from server.store.database import RowMapping
 from server.store.handed_files import File
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 
 log = structlog.get_logger()
 
 
-async def checked(services: CoreServices, row: RowMapping, record: Record) -> bytes:
+async def load_verified_segment(services: CoreServices, row: RowMapping, record: Record) -> bytes:
     """The segment as the recorder made it: ours, or the cell's, which is then kept.
 
     Raises Unavailable, NotFound or Conflict.
     """
-    file = File(short_name(record), record["sha256"], record["bytes"])
-    data = await copies.kept(services, row, file.name, file.sha256)
+    file = File(segment_basename(record), record["sha256"], record["bytes"])
+    data = await copies.read_replica(services, row, file.name, file.sha256)
     if data is None:
         data = await _fetched(services, row, record)
         try:
-            await copies.keep(services, row, file, data)
+            await copies.store_replica(services, row, file, data)
         except Unavailable as refusal:  # it can be played all the same
             log.warning("copy_not_kept", session=row["session_id"], reason=refusal.code)
     return data
 
 
 async def _fetched(services: CoreServices, row: RowMapping, record: Record) -> bytes:
-    data = await _asked(services, row, record, path_of(row["session_id"], short_name(record)))
+    data = await _asked(
+        services, row, record, evidence_path(row["session_id"], segment_basename(record))
+    )
     digest = copies.digest_of(data)
-    await keep(services, row, [(record["file"], digest)])
+    await store_file_hashes(services, row, [(record["file"], digest)])
     if digest != record["sha256"]:
         raise Conflict("recording_file_altered")
     return data
 
 
-async def opened_by_cell(services: CoreServices, row: RowMapping, record: Record) -> bytes:
+async def fetch_decrypted_segment(services: CoreServices, row: RowMapping, record: Record) -> bytes:
     """Fetch an encrypted segment's plaintext from the cell, while we lack its key.
 
     Raises Unavailable, NotFound or Conflict.
@@ -60,14 +62,14 @@ async def opened_by_cell(services: CoreServices, row: RowMapping, record: Record
 async def _asked(services: CoreServices, row: RowMapping, record: Record, path: str) -> bytes:
     if await services.database.read(vault.certificates, row["session_id"]):
         raise Conflict("recording_destroyed")
-    if record["bytes"] > MOST_FILE:
+    if record["bytes"] > MAX_FILE_BYTES:
         raise Conflict("recording_file_altered")
     async with PeerClient(services.keys, services.clock) as client:
         try:
-            return await client.fetch(To(row["peer_id"], row["url"]), path)
-        except PeerAway:
+            return await client.fetch(PeerAddress(row["peer_id"], row["url"]), path)
+        except PeerUnavailable:
             raise Unavailable("recording_file_elsewhere") from None
         except PeerRefused as refusal:
             if refusal.status == 404:
-                await keep(services, row, [(record["file"], "")])
+                await store_file_hashes(services, row, [(record["file"], "")])
             raise NotFound("recording_damaged") from None

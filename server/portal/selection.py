@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from server.portal.recorded import Record
-from server.verify.chain import Line
+from server.verify.chain import VerifiedEntry
 from server.verify.recordings import person_of
 from server.verify.session import ENDS
 
@@ -18,7 +18,7 @@ ROOM = "room"  # whose picture the meeting room's own device sends
 _GONE = ("floor-ended", "left", "removed", "check-in-struck")
 
 
-class Shown(NamedTuple):
+class SpeakerInterval(NamedTuple):
     """An interval in which a person's camera, or the room's, is wanted; in epoch ms."""
 
     person: str
@@ -26,17 +26,17 @@ class Shown(NamedTuple):
     end: int
 
 
-def shown(log: Sequence[Line]) -> list[Shown]:
+def speaker_intervals(log: Sequence[VerifiedEntry]) -> list[SpeakerInterval]:
     """Return who presided or had the floor when. The last intervals have no end."""
-    found, since = list[Shown](), dict[str, int]()
+    found, since = list[SpeakerInterval](), dict[str, int]()
     for at, people in _on_stage(log):
         for person in since.keys() - people:
-            found.append(Shown(person, since.pop(person), at))
+            found.append(SpeakerInterval(person, since.pop(person), at))
         since |= dict.fromkeys(people - since.keys(), at)
-    return found + [Shown(person, begin, 2**53) for person, begin in since.items()]
+    return found + [SpeakerInterval(person, begin, 2**53) for person, begin in since.items()]
 
 
-def _on_stage(log: Sequence[Line]) -> Iterator[tuple[int, set[str]]]:
+def _on_stage(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str]]]:
     chair, floor, in_room = "", "", set[str]()
     for line in log:
         data = line.data or {}
@@ -55,7 +55,9 @@ def _on_stage(log: Sequence[Line]) -> Iterator[tuple[int, set[str]]]:
         yield round(line.time.timestamp() * 1000), people | ({ROOM} if people & in_room else set())
 
 
-def chosen(segments: Sequence[Record], seen: Sequence[Shown], everything: bool) -> list[Record]:
+def select_segments(
+    segments: Sequence[Record], seen: Sequence[SpeakerInterval], everything: bool
+) -> list[Record]:
     """Return the wanted segments in order of priority: audio, screens, then cameras."""
 
     def turn(record: Record) -> tuple[int, int]:
@@ -66,7 +68,7 @@ def chosen(segments: Sequence[Record], seen: Sequence[Shown], everything: bool) 
     return sorted(wanted, key=turn)
 
 
-def _in_view(segment: Record, seen: Sequence[Shown]) -> bool:
+def _in_view(segment: Record, seen: Sequence[SpeakerInterval]) -> bool:
     begin = segment["start_utc_ms"]
     end, person = begin + segment["duration_ms"], person_of(segment)
     return any(one.person == person and one.begin < end and begin < one.end for one in seen)

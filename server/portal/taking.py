@@ -7,14 +7,14 @@ import zlib
 from datetime import datetime, timedelta
 
 from recording.manifest import NAME as MANIFEST
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.http.errors import BadInput, Conflict
 from server.portal import copies
-from server.portal.copies import MOST_FILE
-from server.portal.evidence import keep as note_file
-from server.portal.evidence import keep_manifest, last_head, renew
-from server.portal.opened import Opened, opened
-from server.portal.recorded import short_name
+from server.portal.copies import MAX_FILE_BYTES
+from server.portal.evidence import last_head, refresh_manifest, store_manifest
+from server.portal.evidence import store_file_hashes as note_file
+from server.portal.opened import RecordingIndex, load_recording_index
+from server.portal.recorded import segment_basename
 from server.portal.selection import RULE
 from server.services import Services
 from server.session.log.times import VIETNAM
@@ -26,46 +26,50 @@ from server.store.rulings import rules_on
 from server.submission.client import PeerClient
 from server.submission.models import RecordingCopy, RecordingsWanted, WantedFiles
 
-AT_ONCE = 50  # names in one answer
-AGAIN = timedelta(days=1)  # what was not as recorded is asked for again, for a disk may be back
+BATCH_SIZE = 50  # names in one answer
+RETRY_DELAY = timedelta(
+    days=1
+)  # what was not as recorded is asked for again, for a disk may be back
 
 
-async def wanted_sessions(services: Services, peer_id: str, now: datetime) -> RecordingsWanted:
-    found = await services.database.read(store.sessions, peer_id, now - AGAIN)
+async def requested_recordings(services: Services, peer_id: str, now: datetime) -> RecordingsWanted:
+    found = await services.database.read(store.sessions, peer_id, now - RETRY_DELAY)
     return RecordingsWanted(sessions=list(found))
 
 
-async def offered(services: Services, peer_id: str, session_id: str, now: datetime) -> WantedFiles:
+async def next_files_to_transfer(
+    services: Services, peer_id: str, session_id: str, now: datetime
+) -> WantedFiles:
     """What we want next of a recording that the cell has finished. Raises Conflict."""
-    row, key = await reported(services, peer_id, session_id), (peer_id, session_id)
+    row, key = await require_reported(services, peer_id, session_id), (peer_id, session_id)
     if await services.database.read(vault.certificates, session_id):
         return WantedFiles(files=[], files_left=0, bytes_left=0)
     end, _ = await last_head(services, row)
-    manifest = await services.database.read(store.row, *key, MANIFEST)
+    manifest = await services.database.read(store.get_file, *key, MANIFEST)
     if manifest is None or manifest["sha256"] != end:
-        ours = await opened(services, row)
+        ours = await load_recording_index(services, row)
         if ours and ours.whole:
             await _want(services, row, ours, now)
         else:
-            await services.database.write(store.want, *key, [_manifest(end)])
-    return await services.database.read(_next, *key, now - AGAIN)
+            await services.database.write(store.mark_wanted, *key, [_manifest(end)])
+    return await services.database.read(_next, *key, now - RETRY_DELAY)
 
 
 def _next(conn: Connection, peer_id: str, session_id: str, before: datetime) -> WantedFiles:
-    names = store.next_names(conn, peer_id, session_id, before, AT_ONCE)
-    left = store.left(conn, peer_id, session_id, before)
+    names = store.next_names(conn, peer_id, session_id, before, BATCH_SIZE)
+    left = store.count_remaining(conn, peer_id, session_id, before)
     return WantedFiles(files=list(names), files_left=left.files, bytes_left=left.bytes)
 
 
-async def take(
+async def accept_recording_file(
     services: Services, peer_id: str, session_id: str, name: str, data: bytes, now: datetime
 ) -> None:
     """Accept a requested file; empty `data` means the cell no longer has it. Idempotent.
 
     Raises Conflict if the file differs from the recorded one; the verdict then reports it.
     """
-    row, key = await reported(services, peer_id, session_id), (peer_id, session_id, name)
-    known = await services.database.read(store.row, *key)
+    row, key = await require_reported(services, peer_id, session_id), (peer_id, session_id, name)
+    known = await services.database.read(store.get_file, *key)
     if known is None:
         raise Conflict("recording_file_unasked")
     if known["kept_at"] is not None:
@@ -73,15 +77,15 @@ async def take(
     if name == MANIFEST:
         await _take_manifest(services, row, data, now)
         return
-    digest = await aside(copies.digest_of, data) if data else ""
+    digest = await in_thread_pool(copies.digest_of, data) if data else ""
     if (digest, len(data)) == (known["sha256"], known["bytes"]):
         file = File(name, digest, len(data), known["turn"])
-        await copies.keep(services, row, file, data)
+        await copies.store_replica(services, row, file, data)
         return
-    await services.database.write(store.refuse, *key, now)
-    ours = await opened(services, row)
+    await services.database.write(store.mark_rejected, *key, now)
+    ours = await load_recording_index(services, row)
     records = ours.records.values() if ours else ()
-    full = next((str(one["file"]) for one in records if short_name(one) == name), name)
+    full = next((str(one["file"]) for one in records if segment_basename(one) == name), name)
     await note_file(services, row, [(full, digest)])
     if data:
         raise Conflict("recording_file_altered")
@@ -90,12 +94,14 @@ async def take(
 async def _take_manifest(services: Services, row: RowMapping, data: bytes, now: datetime) -> None:
     """It comes packed. Whatever it is worth, what we want follows from the copy that we believe."""
     ours = None
-    if data and await keep_manifest(services, row, await aside(_unpacked, data)):
-        ours = await opened(services, row)
+    if data and await store_manifest(services, row, await in_thread_pool(_unpacked, data)):
+        ours = await load_recording_index(services, row)
     if ours is not None:
         await _want(services, row, ours, now)
         return
-    await services.database.write(store.refuse, row["peer_id"], row["session_id"], MANIFEST, now)
+    await services.database.write(
+        store.mark_rejected, row["peer_id"], row["session_id"], MANIFEST, now
+    )
     if data:
         raise BadInput("recording_manifest_unusable")
 
@@ -103,13 +109,13 @@ async def _take_manifest(services: Services, row: RowMapping, data: bytes, now: 
 def _unpacked(data: bytes) -> bytes:
     try:
         unpacking = zlib.decompressobj(wbits=31)
-        found = unpacking.decompress(data, MOST_FILE)
+        found = unpacking.decompress(data, MAX_FILE_BYTES)
     except zlib.error:
         return b""
     return found if unpacking.eof else b""
 
 
-async def _want(services: Services, row: RowMapping, ours: Opened, now: datetime) -> None:
+async def _want(services: Services, row: RowMapping, ours: RecordingIndex, now: datetime) -> None:
     """What the rules of today choose. A manifest without the end that was told is asked for again
     in time."""
     key = row["peer_id"], row["session_id"]
@@ -117,21 +123,21 @@ async def _want(services: Services, row: RowMapping, ours: Opened, now: datetime
 
     def write(conn: Connection) -> None:
         everything = rules_on(conn, now.astimezone(VIETNAM).date()).flag(RULE)
-        store.want(conn, *key, [_manifest(end), *files_of(ours, everything)])
+        store.mark_wanted(conn, *key, [_manifest(end), *files_to_transfer(ours, everything)])
         if ours.whole:
-            store.keep(conn, *key, _manifest(end), now)
+            store.mark_stored(conn, *key, _manifest(end), now)
         else:
-            store.refuse(conn, *key, MANIFEST, now)
+            store.mark_rejected(conn, *key, MANIFEST, now)
 
     await services.database.write(write)
 
 
-def files_of(ours: Opened, everything: bool) -> list[File]:
-    named = {short_name(one): one for one in ours.to_hand_over(everything)}
+def files_to_transfer(ours: RecordingIndex, everything: bool) -> list[File]:
+    named = {segment_basename(one): one for one in ours.segments_to_transfer(everything)}
     return [
         File(name, one["sha256"], one["bytes"], turn)
         for turn, (name, one) in enumerate(named.items())
-        if 0 < one["bytes"] <= MOST_FILE
+        if 0 < one["bytes"] <= MAX_FILE_BYTES
     ]
 
 
@@ -139,7 +145,7 @@ def _manifest(end: str) -> File:
     return File(MANIFEST, end, 0, -1)
 
 
-async def reported(services: Services, peer_id: str, session_id: str) -> RowMapping:
+async def require_reported(services: Services, peer_id: str, session_id: str) -> RowMapping:
     """The report of that session, by which we know whom its recording shows. Raises Conflict."""
     row = await services.database.read(submission.received, session_id)
     if row is None or row["peer_id"] != peer_id:
@@ -147,27 +153,27 @@ async def reported(services: Services, peer_id: str, session_id: str) -> RowMapp
     return row
 
 
-async def ask_for_all(services: Services, row: RowMapping) -> None:
+async def request_all_files(services: Services, row: RowMapping) -> None:
     """An officer wants what the rules leave at the cell; it comes when the cell asks next."""
     if await services.database.read(vault.certificates, row["session_id"]):
         raise Conflict("recording_destroyed")
-    key, ours = (row["peer_id"], row["session_id"]), await opened(services, row)
+    key, ours = (row["peer_id"], row["session_id"]), await load_recording_index(services, row)
     if ours is None:  # of a recording that was finished before cells handed them over
         async with PeerClient(services.keys, services.clock) as client:
-            await renew(services, client, row)
-        ours = await opened(services, row)
-    files = files_of(ours, everything=True) if ours else [_manifest("")]
-    await services.database.write(store.want, *key, files)
+            await refresh_manifest(services, client, row)
+        ours = await load_recording_index(services, row)
+    files = files_to_transfer(ours, everything=True) if ours else [_manifest("")]
+    await services.database.write(store.mark_wanted, *key, files)
 
 
-async def copy_of(services: Services, row: RowMapping, now: datetime) -> RecordingCopy:
+async def replica_status(services: Services, row: RowMapping, now: datetime) -> RecordingCopy:
     """How much of it is here, as the officer reads it."""
-    key, ours = (row["peer_id"], row["session_id"]), await opened(services, row)
-    files = files_of(ours, everything=True) if ours else []
-    rows = await services.database.read(store.rows, *key)
+    key, ours = (row["peer_id"], row["session_id"]), await load_recording_index(services, row)
+    files = files_to_transfer(ours, everything=True) if ours else []
+    rows = await services.database.read(store.list_files, *key)
     here = {one["name"]: one["kept_at"] for one in rows if one["kept_at"]}
     kept = [file for file in files if file.name in here]
-    left = await services.database.read(store.left, *key, now - AGAIN)
+    left = await services.database.read(store.count_remaining, *key, now - RETRY_DELAY)
     return RecordingCopy(
         files=len(files),
         files_here=len(kept),

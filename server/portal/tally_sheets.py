@@ -2,13 +2,13 @@
 
 import base64
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.http.call import Call
 from server.http.errors import Conflict
 from server.http.model import Model
 from server.portal import dossiers
 from server.recordings import accesses
-from server.submission.inbox import received_package
+from server.submission.inbox import load_received_package
 from server.verify.recount import recount_lines
 from server.verify.source import LOG, Unreadable
 
@@ -25,15 +25,15 @@ class TallySheets(Model):
 
 
 async def list_sheets(call: Call) -> TallySheets:
-    row = await dossiers.received(call)
-    log = (await received_package(call.services, row["blob"])).files.get(LOG, b"")
+    row = await dossiers.access_dossier(call)
+    log = (await load_received_package(call.services, row["blob"])).files.get(LOG, b"")
     if b"sheet-photographed" not in log:
         return TallySheets(sheets=[])
     try:
-        results = await aside(recount_lines, log.split(b"\n")[:-1])
+        results = await in_thread_pool(recount_lines, log.split(b"\n")[:-1])
     except Unreadable as error:
         raise Conflict("tally_sheets_unreadable", why=str(error)) from None
-    await accesses.record_sitting(call, "read", about="tally-sheets")
+    await accesses.log_access_once(call, "read", about="tally-sheets")
     return TallySheets(
         sheets=[
             TallySheet(

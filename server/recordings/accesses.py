@@ -22,13 +22,15 @@ from server.store import accesses as store
 from server.store.database import Connection
 from voting.signing import canonical_bytes
 
-Act = Literal[
+AccessAction = Literal[
     "looked", "read", "exported", "opened", "played", "filmed", "film", "accepted", "returned"
 ]
 FIRST_PREV = "0" * 64
-ONE_SITTING = 30 * 60  # seconds without a look, after which the same one is written down again
-OF_READER = "by-"  # and an account: its own chain. No reported session has such an id.
-TRIES = 5  # others may write at the same time
+DEDUPLICATION_SECONDS = (
+    30 * 60
+)  # seconds without a look, after which the same one is written down again
+READER_CHAIN_PREFIX = "by-"  # and an account: its own chain. No reported session has such an id.
+MAX_ATTEMPTS = 5  # others may write at the same time
 _sittings: OrderedDict[tuple[str | None, ...], float] = OrderedDict()
 _turns: WeakValueDictionary[tuple[str | None, ...], asyncio.Lock] = WeakValueDictionary()
 
@@ -37,9 +39,9 @@ def _nothing(_: Connection) -> bool:
     return True
 
 
-async def record(
+async def log_access(
     call: Call,
-    act: Act,
+    act: AccessAction,
     together: Callable[[Connection], bool] = _nothing,
     **more: str,
 ) -> bool:
@@ -58,7 +60,7 @@ async def record(
     return await _written(call, write)
 
 
-async def record_across(
+async def log_cross_session_access(
     call: Call, act: Literal["searched", "tabled"], about: str, shown: Iterable[str] = ()
 ) -> None:
     """Log a search or a spreadsheet export that spans sessions.
@@ -68,7 +70,7 @@ async def record_across(
     """
 
     def write(conn: Connection) -> bool:
-        for chain in (f"{OF_READER}{call.principal.account_id}", *sorted(shown)):
+        for chain in (f"{READER_CHAIN_PREFIX}{call.principal.account_id}", *sorted(shown)):
             _append(conn, call, chain, act, {"about": about})
         return True
 
@@ -76,7 +78,7 @@ async def record_across(
 
 
 def _append(conn: Connection, call: Call, chain: str, act: str, more: Mapping[str, str]) -> None:
-    last, account_id = store.last(conn, chain), call.principal.account_id or ""
+    last, account_id = store.last_entry(conn, chain), call.principal.account_id or ""
     seq, prev = (last["seq"] + 1, last["hash"]) if last else (1, FIRST_PREV)
     told = {
         "time": to_text(call.now),
@@ -90,22 +92,22 @@ def _append(conn: Connection, call: Call, chain: str, act: str, more: Mapping[st
 
 
 async def _written(call: Call, write: Callable[[Connection], bool]) -> bool:
-    for _ in range(TRIES):
+    for _ in range(MAX_ATTEMPTS):
         try:
             return await call.services.database.write(write)
-        except store.Taken:
+        except store.AccessEntryConflict:
             continue
     raise Unavailable("access_not_recorded")
 
 
-async def record_sitting(call: Call, act: Act, **more: str) -> None:
+async def log_access_once(call: Call, act: AccessAction, **more: str) -> None:
     """Log an access once per stretch of activity, since players request hundreds of files."""
     here = call.services.config.instance
     key = (here, call.path["session_id"], call.principal.sign_in_id, act, *more.values())
     now = time.monotonic()
     async with _turns.setdefault(key, asyncio.Lock()):  # the first few come at once
-        if now - _sittings.get(key, -ONE_SITTING) >= ONE_SITTING:
-            await record(call, act, _nothing, **more)
+        if now - _sittings.get(key, -DEDUPLICATION_SECONDS) >= DEDUPLICATION_SECONDS:
+            await log_access(call, act, _nothing, **more)
         _sittings[key] = now
     _sittings.move_to_end(key)
     while len(_sittings) > 5000:
@@ -117,7 +119,7 @@ def _hash(line: Mapping[str, Any]) -> str:
     return hashlib.sha256(canonical_bytes(covered)).hexdigest()
 
 
-def shown(rows: Sequence[Mapping[str, Any]]) -> ReadingRecord:
+def build_access_log(rows: Sequence[Mapping[str, Any]]) -> ReadingRecord:
     """Return the entries for display, and whether their hash chain is intact."""
     prev, intact, lines = FIRST_PREV, True, []
     for seq, row in enumerate(rows, 1):

@@ -12,9 +12,9 @@ from server.http.model import Done
 from server.recordings import accesses, sharing
 from server.recordings import models as m
 from server.recordings.files import build_recording, open_recording_file
-from server.recordings.statements import Posted, enrolled_key, require_news, require_signature
+from server.recordings.statements import SignedBody, enrolled_key, require_fresh, require_signature
 from server.recordings.timeline import THUMBNAIL
-from server.recordings.verdict import session_verdict
+from server.recordings.verdict import verify_stored_session
 from server.session.log import events as e
 from server.session.running.media import recorder_token
 from server.store import recordings as store
@@ -37,13 +37,15 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     if recorder and not sharing.NAME.fullmatch(recorder):
         raise BadInput("recorder_name")
     # Before the database is asked, which a full disk stops too.
-    services.senses.hear(recorder, asked.get("problem", "")[:200], call.now)
-    services.senses.hear_of_overload(asked.get("overloaded", ""), call.now)
+    services.senses.record_recorder_status(recorder, asked.get("problem", "")[:200], call.now)
+    services.senses.record_overload(asked.get("overloaded", ""), call.now)
     running = frozenset(await services.database.read(sessions.to_record))
-    mine = await sharing.share(services.database, running, recorder) if recorder else running
+    mine = (
+        await sharing.assign_sessions(services.database, running, recorder) if recorder else running
+    )
     may_caption = mine and services.config.words.captions
     captioned = await services.database.read(transcripts.captioned, call.now) if may_caption else ()
-    services.recipients.keep(running)
+    services.recipients.evict_except(running)
     for state in await services.session.log.states(sorted(mine)):
         session_id = state.session
         jobs.append(
@@ -56,13 +58,13 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
                 started_at=state.waiting_at or state.time,
                 checkpoint_nonce=state.recorder.nonce,
                 captions=session_id in captioned,
-                recipient=await services.recipients.of(services, session_id, recorder),
+                recipient=await services.recipients.recipient_of(services, session_id, recorder),
             )
         )
     return m.RecorderJobs(jobs=jobs, elsewhere=sorted(running - mine))
 
 
-async def take_checkpoint(call: Call) -> Done:
+async def receive_checkpoint(call: Call) -> Done:
     """Keeps the signed statement as posted and lets the session law draw its conclusions.
 
     A statement no newer than the last one is not taken: replayed, it would vouch for a recorder
@@ -73,21 +75,21 @@ async def take_checkpoint(call: Call) -> Done:
     last = await services.database.read(sessions.last_checkpoint, said.session_id)
     if last is not None and last["body"].encode() == posted.body:
         return Done()
-    require_news(said.time_ms, None if last is None else last["body"], now)
+    require_fresh(said.time_ms, None if last is None else last["body"], now)
     await services.session.record_checkpoint(
         said.session_id, said, posted.key_id, now, posted.body, posted.signature
     )
     await services.database.write(store.begin, said.session_id, now)
-    await words.begin(services, said.session_id, now)
+    await words.start_transcription(services, said.session_id, now)
     return Done()
 
 
-async def finish(call: Call) -> Done:
+async def finish_recording(call: Call) -> Done:
     """Record that the recorder has closed its files. Idempotent."""
     posted = await _signed(call)
     told: m.RecordingFinished = call.body
     values = told.model_dump(exclude={"session_id"})
-    await call.services.session.note_system(
+    await call.services.session.append_system_event(
         told.session_id, e.RecordingFinished.TYPE, values, call.now
     )
     signed = {"body": posted.body.decode(), "key_id": posted.key_id, "signature": posted.signature}
@@ -99,25 +101,25 @@ async def finish(call: Call) -> Done:
 
 async def show_recording(call: Call) -> m.Recording:
     found = await build_recording(call.services, call.path["session_id"])
-    await accesses.record(call, "opened")
+    await accesses.log_access(call, "opened")
     return found
 
 
 async def read_file(call: Call) -> Response:
     found = await open_recording_file(call.services, call.path["session_id"], call.path["file"])
     if call.path["file"] != THUMBNAIL:
-        await accesses.record_sitting(call, "played")
+        await accesses.log_access_once(call, "played")
     return found
 
 
 async def show_verdict(call: Call) -> m.Verdict:
-    return await session_verdict(call.services, call.path["session_id"], call.now)
+    return await verify_stored_session(call.services, call.path["session_id"], call.now)
 
 
-async def _signed(call: Call) -> Posted:
+async def _signed(call: Call) -> SignedBody:
     """The body as posted, once its signature is found right and its session is known."""
     assert isinstance(call.request, Request)
-    posted = Posted(
+    posted = SignedBody(
         await call.request.body(),
         call.request.headers.get("x-key-id", ""),
         call.request.headers.get("x-signature", ""),

@@ -20,7 +20,7 @@ from server.http.errors import NotFound
 _SESSION = re.compile(r"[a-z0-9]{1,40}")
 
 
-def directory_of(services: CoreServices, session_id: str) -> Path:
+def recording_directory(services: CoreServices, session_id: str) -> Path:
     """Where the recorder keeps that session. Raises NotFound for what is no session's id."""
     if not _SESSION.fullmatch(session_id):
         raise NotFound()
@@ -28,7 +28,7 @@ def directory_of(services: CoreServices, session_id: str) -> Path:
 
 
 @dataclass(frozen=True, slots=True)
-class Listed:
+class ManifestIndex:
     """A manifest's segments by track and number, and by the last part of their names."""
 
     timeline: Timeline
@@ -36,7 +36,7 @@ class Listed:
     files: Mapping[str, Record]
 
 
-def listed_in(directory: Path) -> Listed:
+def load_manifest_index(directory: Path) -> ManifestIndex:
     """Raises NotFound while nothing can be played."""
     try:
         found = (directory / MANIFEST).stat()
@@ -48,13 +48,13 @@ def listed_in(directory: Path) -> Listed:
     return listed
 
 
-def file_in(directory: Path, name: str) -> Path:
+def resolve_recording_file(directory: Path, name: str) -> Path:
     """The manifest, or where the recorder wrote the segment of that name. Raises NotFound."""
     if name == MANIFEST:
         if not (directory / MANIFEST).is_file():
             raise NotFound("no_recording")
         return directory / MANIFEST
-    record = listed_in(directory).files.get(name)
+    record = load_manifest_index(directory).files.get(name)
     if record is None:
         raise NotFound()
     path = directory / str(record["file"])
@@ -64,11 +64,11 @@ def file_in(directory: Path, name: str) -> Path:
 
 
 @lru_cache(maxsize=8)
-def _read_once(directory: Path, _changed: int, _size: int) -> Listed:
+def _read_once(directory: Path, _changed: int, _size: int) -> ManifestIndex:
     """Hundreds of files of one recording are asked for; its manifest is read once."""
     records, _ = manifest.read(directory)
     segments = [record for record in records if record["type"] == "segment"]
-    return Listed(
+    return ManifestIndex(
         playback.timeline_of(records),
         {(one["track"], one["index"]): one for one in segments},
         {one["file"].rpartition("/")[2]: one for one in segments},

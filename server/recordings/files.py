@@ -8,14 +8,14 @@ from recording.errors import RecordingError
 from recording.manifest import NAME as MANIFEST
 from recording.playback import CONTENT_TYPE
 from recording.thumbnail import moment, thumbnail
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.http.errors import Conflict, NotFound
-from server.recordings.in_memory import InMemory
+from server.recordings.in_memory import RangeResponse
 from server.recordings.models import Recording
 from server.recordings.timeline import THUMBNAIL, recording_of, segment_name
 from server.services import Services
-from server.vault.reading import Reader, is_sealed, open_recording
-from server.vault.shelf import as_recorded
+from server.vault.reading import RecordingReader, is_encrypted, open_recording
+from server.vault.shelf import read_raw
 
 # Private: an intermediate or the disk of a borrowed machine must not keep a session's pictures.
 _HEADERS = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nosniff"}
@@ -44,43 +44,43 @@ async def open_recording_file(services: Services, session_id: str, file: str) ->
         return await thumbnail_of(reader, reader.records)
     for (track, index), record in reader.records.items():
         if segment_name(track, index) == file:
-            return played(await reader.clear(track, index), record["kind"])
+            return media_response(await reader.read_plaintext(track, index), record["kind"])
     raise NotFound()
 
 
-def played(data: bytes, kind: str) -> Response:
-    return InMemory(data, headers=_HEADERS, media_type=CONTENT_TYPE[kind])
+def media_response(data: bytes, kind: str) -> Response:
+    return RangeResponse(data, headers=_HEADERS, media_type=CONTENT_TYPE[kind])
 
 
 async def open_evidence(services: Services, session_id: str, file: str) -> Response:
     """The manifest, or a segment under its name there, as the recorder left it: hashes hold of
     these bytes, also where a segment is sealed. Raises NotFound for any other name."""
-    data = await as_recorded(services, session_id, file)
+    data = await read_raw(services, session_id, file)
     kind = "text/plain" if file == MANIFEST else "application/octet-stream"
-    return InMemory(data, headers=_HEADERS, media_type=kind)
+    return RangeResponse(data, headers=_HEADERS, media_type=kind)
 
 
-async def thumbnail_of(reader: Reader, among: Container[tuple[str, int]]) -> Response:
+async def thumbnail_of(reader: RecordingReader, among: Container[tuple[str, int]]) -> Response:
     """Render a thumbnail of an ended recording on each request; it is never stored."""
     found = moment(reader.timeline, among) if reader.timeline.ended else None
     if found is None:
         raise NotFound()
     track, index, second = found
     try:
-        picture = await aside(thumbnail, await reader.clear(track, index), second)
+        picture = await in_thread_pool(thumbnail, await reader.read_plaintext(track, index), second)
     except (RecordingError, Conflict):
         raise NotFound() from None
     return Response(picture, headers=_HEADERS, media_type="image/jpeg")
 
 
-async def _require_key(services: Services, reader: Reader) -> None:
+async def _require_key(services: Services, reader: RecordingReader) -> None:
     """Before a player lists sealed segments: does a key here open the first of them? What else is
     wrong with that one shows when it is played."""
-    first = next((place for place, one in reader.records.items() if is_sealed(one)), None)
+    first = next((place for place, one in reader.records.items() if is_encrypted(one)), None)
     if first is None:
         return
     try:
-        await reader.clear(*first)
+        await reader.read_plaintext(*first)
     except (Conflict, NotFound) as refusal:
         if refusal.code != "recording_wrong_key":
             return

@@ -4,16 +4,16 @@ from starlette.datastructures import Headers
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
-from server.http.ranges import wanted
+from server.http.ranges import parse_range
 
 
-class InMemory(Response):
+class RangeResponse(Response):
     """Media in memory, in whole or in the one range that the request asks for (RFC 9110 §14)."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         data, size = bytes(self.body), len(self.body)
         self.headers["Accept-Ranges"] = "bytes"
-        asked = wanted(Headers(scope=scope).get("range", ""))
+        asked = parse_range(Headers(scope=scope).get("range", ""))
         if asked is not None:
             first, last = asked
             if first is None:

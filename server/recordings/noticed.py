@@ -8,34 +8,39 @@ from contextlib import suppress
 from datetime import timedelta
 
 from server.http.call import Call
-from server.recordings.accesses import OF_READER, shown
+from server.recordings.accesses import READER_CHAIN_PREFIX, build_access_log
 from server.recordings.models import ReadingRecord, UnusualReading, UnusualReadings
-from server.recordings.unusual import Limits, Look, Unusual, unusual
+from server.recordings.unusual import (
+    AccessEntry,
+    AccessThresholds,
+    UnusualAccess,
+    find_unusual_access,
+)
 from server.store import accesses
 from server.store import submission as store
 from server.store.database import Connection
 from server.store.rulings import rules_on
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 
-BACK = timedelta(days=30)
+REVIEW_PERIOD = timedelta(days=30)
 
 
-async def list_unusual(call: Call) -> UnusualReadings:
+async def list_unusual_access(call: Call) -> UnusualReadings:
     """On this server, and for a cell also what its committee's officers read of it."""
     found, limits = await call.services.database.read(_found, call)
     committee = await call.services.database.read(store.committee)
     theirs = None
     if committee is not None:
-        to = To(committee["id"], committee["url"])
+        to = PeerAddress(committee["id"], committee["url"])
         async with PeerClient(call.services.keys, call.services.clock) as client:
-            with suppress(PeerAway, PeerRefused):  # the page says that it is not known
+            with suppress(PeerUnavailable, PeerRefused):  # the page says that it is not known
                 theirs = await client.get(to, "/api/peer/readings", UnusualReadings)
     return _shown(found, limits).model_copy(
         update={"has_committee": committee is not None, "committee": theirs}
     )
 
 
-async def peer_unusual(call: Call) -> UnusualReadings:
+async def peer_unusual_access(call: Call) -> UnusualReadings:
     """For another installation: what touches a session that it reported."""
     found, limits = await call.services.database.read(_found, call)
     theirs = await call.services.database.read(accesses.reported_by, call.principal.peer_id or "")
@@ -46,9 +51,13 @@ async def list_searches(call: Call) -> ReadingRecord:
     """The last month's searches and sheets on this server, also those that found nothing."""
 
     def read(conn: Connection) -> ReadingRecord:
-        since = call.now - BACK
-        chains = {row["session_id"] for row in accesses.since(conn, since)}
-        records = [shown(accesses.lines(conn, one)) for one in chains if one.startswith(OF_READER)]
+        since = call.now - REVIEW_PERIOD
+        chains = {row["session_id"] for row in accesses.entries_since(conn, since)}
+        records = [
+            build_access_log(accesses.list_entries(conn, one))
+            for one in chains
+            if one.startswith(READER_CHAIN_PREFIX)
+        ]
         lines = [line for record in records for line in record.lines if line.at >= since]
         return ReadingRecord(
             lines=sorted(lines, key=lambda line: line.at),
@@ -58,24 +67,24 @@ async def list_searches(call: Call) -> ReadingRecord:
     return await call.services.database.read(read)
 
 
-def _found(conn: Connection, call: Call) -> tuple[list[Unusual], Limits]:
+def _found(conn: Connection, call: Call) -> tuple[list[UnusualAccess], AccessThresholds]:
     rules = rules_on(conn, call.actor.today)
-    limits = Limits(
+    limits = AccessThresholds(
         rules.number("reading.many_dossiers"),
         rules.number("reading.many_minutes"),
         rules.number("reading.night_from"),
         rules.number("reading.night_to"),
     )
     looks = []
-    for row in accesses.since(conn, call.now - BACK):
+    for row in accesses.entries_since(conn, call.now - REVIEW_PERIOD):
         told = json.loads(row["body"])
-        if not row["session_id"].startswith(OF_READER):
+        if not row["session_id"].startswith(READER_CHAIN_PREFIX):
             who, glance = (told["account"], told["name"]), told["act"] == "searched"
-            looks.append(Look(row["at"], *who, row["session_id"], glance))
-    return unusual(looks, limits), limits
+            looks.append(AccessEntry(row["at"], *who, row["session_id"], glance))
+    return find_unusual_access(looks, limits), limits
 
 
-def _shown(found: list[Unusual], limits: Limits) -> UnusualReadings:
+def _shown(found: list[UnusualAccess], limits: AccessThresholds) -> UnusualReadings:
     return UnusualReadings(
         found=[
             UnusualReading(

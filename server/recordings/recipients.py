@@ -6,7 +6,7 @@ from server.core import CoreServices
 from server.vault.keys import recipient_for
 
 
-class Recipients:
+class RecipientCache:
     """Unwraps a session's key once per recorder.
 
     A recorder polls every second but uses only the first answer.
@@ -15,7 +15,7 @@ class Recipients:
     def __init__(self) -> None:
         self._told: dict[str, tuple[str, str]] = {}  # by session: which recorder, what
 
-    async def of(self, services: CoreServices, session_id: str, recorder: str) -> str:
+    async def recipient_of(self, services: CoreServices, session_id: str, recorder: str) -> str:
         """A recorder without a name may be a new one each time."""
         to, recipient = self._told.get(session_id, ("", ""))
         if not recorder or to != recorder:
@@ -23,5 +23,5 @@ class Recipients:
             self._told[session_id] = recorder, recipient
         return recipient
 
-    def keep(self, running: Collection[str]) -> None:
+    def evict_except(self, running: Collection[str]) -> None:
         self._told = {session: told for session, told in self._told.items() if session in running}

@@ -11,18 +11,20 @@ from collections.abc import Collection, Mapping
 from server.store import leases
 from server.store.database import Connection, Database
 
-LASTS = 10  # seconds; a dead recorder's sessions wait so long
-RENEWED = 5  # seconds before the end
+LEASE_SECONDS = 10  # seconds; a dead recorder's sessions wait so long
+RENEW_MARGIN = 5  # seconds before the end
 NAME = re.compile(r"[\w./-]{0,80}/[0-9a-f]{8,32}")  # a supervisor's seat, and who sits there now
 
 
-async def share(database: Database, running: Collection[str], recorder: str) -> frozenset[str]:
+async def assign_sessions(
+    database: Database, running: Collection[str], recorder: str
+) -> frozenset[str]:
     """The sessions of these that the asking recorder is to record. Writes only where it must."""
     settled = await database.read(_settled, running, recorder)
     return await database.write(_take, running, recorder) if settled is None else settled
 
 
-def portion(
+def fair_share(
     running: Collection[str], held: Mapping[str, str], living: Collection[str], recorder: str
 ) -> list[str]:
     """Return the sessions that a recorder should record.
@@ -38,8 +40,8 @@ def portion(
 
 def _settled(conn: Connection, running: Collection[str], recorder: str) -> frozenset[str] | None:
     """Its sessions, if nothing is to be taken or renewed."""
-    lasting = leases.held(conn, "record/", RENEWED)
-    known = recorder in leases.held(conn, "recorder/", RENEWED).values()
+    lasting = leases.holders(conn, "record/", RENEW_MARGIN)
+    known = recorder in leases.holders(conn, "recorder/", RENEW_MARGIN).values()
     if known and all(f"record/{session}" in lasting for session in running):
         return frozenset(s for s in running if lasting[f"record/{s}"] == recorder)
     return None
@@ -47,14 +49,16 @@ def _settled(conn: Connection, running: Collection[str], recorder: str) -> froze
 
 def _take(conn: Connection, running: Collection[str], recorder: str) -> frozenset[str]:
     seat, _, instance = recorder.rpartition("/")
-    leases.take(conn, f"recorder/{instance}", recorder, LASTS)
+    leases.acquire(conn, f"recorder/{instance}", recorder, LEASE_SECONDS)
     held = {
         name.removeprefix("record/"): holder
-        for name, holder in leases.held(conn, "record/").items()
+        for name, holder in leases.holders(conn, "record/").items()
     }
-    living = leases.held(conn, "recorder/").values()
-    wanted = portion(sorted(running), held, list(living), recorder)
-    return frozenset(s for s in wanted if leases.take(conn, f"record/{s}", recorder, LASTS, seat))
+    living = leases.holders(conn, "recorder/").values()
+    wanted = fair_share(sorted(running), held, list(living), recorder)
+    return frozenset(
+        s for s in wanted if leases.acquire(conn, f"record/{s}", recorder, LEASE_SECONDS, seat)
+    )
 
 
 def _same_seat(holder: str, recorder: str) -> bool:

@@ -9,7 +9,7 @@ from server.http.errors import Conflict, Forbidden
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
-MOST_DRIFT = 60.0  # seconds between the recorder's clock and ours, transport included
+MAX_CLOCK_DRIFT = 60.0  # seconds between the recorder's clock and ours, transport included
 
 
 def enrolled_key(spki_file: Path) -> PublicKey | None:
@@ -24,7 +24,7 @@ def enrolled_key(spki_file: Path) -> PublicKey | None:
 
 
 @dataclass(frozen=True, slots=True)
-class Posted:
+class SignedBody:
     """A body exactly as the recorder signed it."""
 
     body: bytes
@@ -32,7 +32,7 @@ class Posted:
     signature: str  # r||s, base64url
 
 
-def require_signature(key: PublicKey | None, posted: Posted) -> None:
+def require_signature(key: PublicKey | None, posted: SignedBody) -> None:
     """Raises Forbidden unless the enrolled key signed these bytes."""
     if key is None or key.key_id != posted.key_id:
         raise Forbidden("recorder_key_unknown")
@@ -40,10 +40,10 @@ def require_signature(key: PublicKey | None, posted: Posted) -> None:
         raise Forbidden("recorder_signature")
 
 
-def require_news(time_ms: int, last: str | None, now: datetime) -> None:
+def require_fresh(time_ms: int, last: str | None, now: datetime) -> None:
     """Raises Conflict for a statement not later than the `last` one, or made by a wrong clock."""
     if last is not None and time_ms <= json.loads(last)["time_ms"]:
         raise Conflict("statement_old")
     drift = abs(now.timestamp() - time_ms / 1000)
-    if drift > MOST_DRIFT:
+    if drift > MAX_CLOCK_DRIFT:
         raise Conflict("recorder_clock", seconds=round(drift))

@@ -17,12 +17,12 @@ from server.session.running.gathering import person_of
 from server.texts import say
 
 THUMBNAIL = "thumbnail.jpg"
-BREATH_MS = 3000
+MAX_SPEECH_GAP_MS = 3000
 
 
 def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
     """`base` is the address under which the files are given out; they are named in the manifest."""
-    clock = Clock(timeline.start_ms, timeline.end_ms)
+    clock = RecordingClock(timeline.start_ms, timeline.end_ms)
     return Recording(
         session_id=state.session,
         title=state.convened.title,
@@ -32,7 +32,7 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
         thumbnail=f"{base}/{THUMBNAIL}" if timeline.ended and _pictures(timeline) else None,
         tracks=[_track(track, state, clock, base) for track in timeline.tracks if track.segments],
         marks=sorted(
-            (*marks(state, clock), *spoken(timeline, state, clock)),
+            (*marks(state, clock), *speech_marks(timeline, state, clock)),
             key=lambda mark: (mark.at_ms, mark.kind),
         ),
         gaps=[
@@ -47,7 +47,7 @@ def recording_of(state: State, timeline: Timeline, base: str) -> Recording:
     )
 
 
-class Clock:
+class RecordingClock:
     """Milliseconds after the recording's start, never outside of it."""
 
     def __init__(self, start_ms: int, end_ms: int) -> None:
@@ -64,7 +64,7 @@ class Clock:
         return min(max(ms, 0), self.length)
 
 
-def marks(state: State, clock: Clock) -> Iterable[TimelineMark]:
+def marks(state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
     for item in state.items.values():
         for span in item.spans:
             yield _item_mark(item, span, clock)
@@ -113,7 +113,7 @@ def marks(state: State, clock: Clock) -> Iterable[TimelineMark]:
         yield from _presence_marks(person, member, state.ended_at, clock)
 
 
-def spoken(timeline: Timeline, state: State, clock: Clock) -> Iterable[TimelineMark]:
+def speech_marks(timeline: Timeline, state: State, clock: RecordingClock) -> Iterable[TimelineMark]:
     """Yield a marker for each stretch of speech, with or without the floor.
 
     The recorder logs speech in parts; those separated by only a short pause are merged.
@@ -122,7 +122,7 @@ def spoken(timeline: Timeline, state: State, clock: Clock) -> Iterable[TimelineM
     for speech in timeline.speech:
         person = person_of(speech.participant)
         parts = spans.setdefault(person, [])
-        if parts and speech.from_ms - parts[-1][1] <= BREATH_MS:
+        if parts and speech.from_ms - parts[-1][1] <= MAX_SPEECH_GAP_MS:
             parts[-1][1] = max(parts[-1][1], speech.to_ms)
         else:
             parts.append([speech.from_ms, speech.to_ms])
@@ -144,7 +144,7 @@ def gap_reason(reason: str) -> str:
     return reason_text(reason) if reason else say("recordings.gap.unknown")
 
 
-def _item_mark(item: Item, span: Interval, clock: Clock) -> TimelineMark:
+def _item_mark(item: Item, span: Interval, clock: RecordingClock) -> TimelineMark:
     return TimelineMark(
         at_ms=clock.at(span.start),
         end_ms=clock.until(span.end),
@@ -155,7 +155,9 @@ def _item_mark(item: Item, span: Interval, clock: Clock) -> TimelineMark:
     )
 
 
-def _paper_marks(state: State, item: Item, span: Interval, clock: Clock) -> Iterable[TimelineMark]:
+def _paper_marks(
+    state: State, item: Item, span: Interval, clock: RecordingClock
+) -> Iterable[TimelineMark]:
     """The papers that the session had before it with this item."""
     for paper in state.documents:
         if paper.item_id == item.line.id:
@@ -169,7 +171,7 @@ def _paper_marks(state: State, item: Item, span: Interval, clock: Clock) -> Iter
             )
 
 
-def _vote_mark(motion: Motion, opened_at: datetime, clock: Clock) -> TimelineMark:
+def _vote_mark(motion: Motion, opened_at: datetime, clock: RecordingClock) -> TimelineMark:
     detail, outcome = "", ""
     if motion.stage is MotionStage.VOID:
         detail, outcome = say("recordings.vote_void", reason=motion.void_reason), "void"
@@ -188,7 +190,7 @@ def _vote_mark(motion: Motion, opened_at: datetime, clock: Clock) -> TimelineMar
 
 
 def _presence_marks(
-    person: str, member: Member, ended_at: datetime | None, clock: Clock
+    person: str, member: Member, ended_at: datetime | None, clock: RecordingClock
 ) -> Iterable[TimelineMark]:
     """Each time a member who had been present was gone before the end, and until when."""
     ends = [interval.end for interval in member.intervals]
@@ -206,7 +208,7 @@ def _presence_marks(
         )
 
 
-def _track(track: PlaybackTrack, state: State, clock: Clock, base: str) -> TrackListed:
+def _track(track: PlaybackTrack, state: State, clock: RecordingClock, base: str) -> TrackListed:
     start_ms = round(clock.start.timestamp() * 1000)
     person = state.member(person_of(track.participant))
     return TrackListed(

@@ -10,7 +10,7 @@ from server.session.log.times import VIETNAM
 
 
 @dataclass(frozen=True, slots=True)
-class Look:
+class AccessEntry:
     """One entry of an access log."""
 
     at: datetime
@@ -21,7 +21,7 @@ class Look:
 
 
 @dataclass(frozen=True, slots=True)
-class Limits:
+class AccessThresholds:
     """`many` dossiers within `minutes`; a night lasts from one hour to another in Vietnam."""
 
     many: int
@@ -31,7 +31,7 @@ class Limits:
 
 
 @dataclass(frozen=True, slots=True)
-class Unusual:
+class UnusualAccess:
     """`dossiers`: of a night all, else the most within the minutes of the limit."""
 
     kind: Literal["many", "night"]
@@ -42,9 +42,11 @@ class Unusual:
     sessions: frozenset[str]
 
 
-def unusual(looks: Iterable[Look], limits: Limits) -> list[Unusual]:
+def find_unusual_access(
+    looks: Iterable[AccessEntry], limits: AccessThresholds
+) -> list[UnusualAccess]:
     """The newest first."""
-    people = defaultdict[str, list[Look]](list)
+    people = defaultdict[str, list[AccessEntry]](list)
     for look in sorted(looks, key=lambda one: one.at):
         people[look.account_id].append(look)
     found = [
@@ -55,10 +57,10 @@ def unusual(looks: Iterable[Look], limits: Limits) -> list[Unusual]:
     return sorted(found, key=lambda one: (one.last, one.name), reverse=True)
 
 
-def _many(looked: Sequence[Look], limits: Limits) -> list[Unusual]:
+def _many(looked: Sequence[AccessEntry], limits: AccessThresholds) -> list[UnusualAccess]:
     """Stretches that overlap are told as one."""
     looked = [look for look in looked if not look.glance]
-    found, begin, within = list[Unusual](), 0, timedelta(minutes=limits.minutes)
+    found, begin, within = list[UnusualAccess](), 0, timedelta(minutes=limits.minutes)
     for end, look in enumerate(looked, 1):
         while look.at - looked[begin].at >= within:
             begin += 1
@@ -70,12 +72,12 @@ def _many(looked: Sequence[Look], limits: Limits) -> list[Unusual]:
             before = found.pop()
             first, most = before.first, max(most, before.dossiers)
             sessions |= before.sessions
-        found.append(Unusual("many", look.name, first, look.at, most, sessions))
+        found.append(UnusualAccess("many", look.name, first, look.at, most, sessions))
     return found
 
 
-def _at_night(looked: Sequence[Look], limits: Limits) -> Iterator[Unusual]:
-    nights = defaultdict[date, list[Look]](list)
+def _at_night(looked: Sequence[AccessEntry], limits: AccessThresholds) -> Iterator[UnusualAccess]:
+    nights = defaultdict[date, list[AccessEntry]](list)
     for look in looked:
         local = look.at.astimezone(VIETNAM)
         if _is_night(local.hour, limits):
@@ -83,10 +85,10 @@ def _at_night(looked: Sequence[Look], limits: Limits) -> Iterator[Unusual]:
     for night in nights.values():
         sessions = frozenset(one.session_id for one in night)
         first, last = night[0], night[-1]
-        yield Unusual("night", last.name, first.at, last.at, len(sessions), sessions)
+        yield UnusualAccess("night", last.name, first.at, last.at, len(sessions), sessions)
 
 
-def _is_night(hour: int, limits: Limits) -> bool:
+def _is_night(hour: int, limits: AccessThresholds) -> bool:
     if limits.night_from <= limits.night_to:
         return limits.night_from <= hour < limits.night_to
     return hour >= limits.night_from or hour < limits.night_to

@@ -9,9 +9,9 @@ from typing import Any
 
 from recording import playback
 from recording.errors import RecordingError
-from server.aside import at_leisure
+from server.aside import in_long_task_pool
 from server.http.errors import NotFound, Unavailable
-from server.recordings.disk import directory_of, listed_in
+from server.recordings.disk import load_manifest_index, recording_directory
 from server.recordings.models import Verdict
 from server.recordings.statements import enrolled_key
 from server.services import Services
@@ -20,22 +20,22 @@ from server.store import events, peer_keys, sessions, vault
 from server.store.people import Line as Row
 from server.texts import say
 from server.vault import shelf
-from server.verify.chain import Line, read_log
+from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
 from server.verify.recordings import (
     DESTRUCTION,
     FOLDER,
     MANIFEST,
     STATEMENTS,
-    Home,
+    LocalKnowledge,
     check_recording,
 )
 from server.verify.session import check_witness, read_session
-from server.verify.source import LOG, Folder
+from server.verify.source import LOG, FolderSource
 from voting.signing import PublicKey, canonical_bytes
 
 
-async def session_verdict(services: Services, session_id: str, now: datetime) -> Verdict:
+async def verify_stored_session(services: Services, session_id: str, now: datetime) -> Verdict:
     """The independent verifier over the log, statements and files where they lie.
 
     Raises NotFound for a session without a log.
@@ -48,13 +48,13 @@ async def session_verdict(services: Services, session_id: str, now: datetime) ->
     statements = await database.read(sessions.checkpoints, session_id)
     committees = await database.read(peer_keys.committees)
     key = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
-    kept = Kept(entries, statements, directory_of(services, session_id))
+    kept = StoredEvidence(entries, statements, recording_directory(services, session_id))
     if certificates := await database.read(vault.certificates, session_id):
         kept.add(DESTRUCTION, canonical_bytes(certificates))
     elif services.config.recording_url:
-        await _look_in_store(services, session_id, kept)
+        await _hash_stored_files(services, session_id, kept)
     witnesses = [PublicKey.from_text(row["spki"]) for row in committees]
-    findings = await at_leisure(judge, kept, head, key, witnesses)
+    findings = await in_long_task_pool(verify_evidence, kept, head, key, witnesses)
     return Verdict(
         intact=findings.intact,
         erased=any(finding.level == "erased" for finding in findings.found)
@@ -69,25 +69,25 @@ async def session_verdict(services: Services, session_id: str, now: datetime) ->
     )
 
 
-async def _look_in_store(services: Services, session_id: str, kept: "Kept") -> None:
+async def _hash_stored_files(services: Services, session_id: str, kept: "StoredEvidence") -> None:
     """Each file where it lies at that moment: they move while we look."""
     try:
-        listed = await asyncio.to_thread(listed_in, kept.recording)
+        listed = await asyncio.to_thread(load_manifest_index, kept.recording)
     except NotFound:
         return
     records = list(listed.files.values())
     try:
-        kept.digests = await shelf.digests(services, session_id, records)
+        kept.digests = await shelf.hash_stored_segments(services, session_id, records)
     except Unavailable:
         here = set(await asyncio.to_thread(kept.names))
         kept.unasked = {one["file"] for one in records if FOLDER + one["file"] not in here}
 
 
-class Kept:
+class StoredEvidence:
     """The evidence in database and recording folder, under the names of an export."""
 
     def __init__(self, entries: Iterable[Entry], statements: Iterable[Row], folder: Path) -> None:
-        self._folder = Folder(folder)
+        self._folder = FolderSource(folder)
         self.digests: Mapping[str, str] = {}  # of segments that were read already
         self.unasked: set[str] = set()
         self._lines = {
@@ -121,8 +121,8 @@ class Kept:
         return self._folder.path
 
 
-def judge(
-    kept: Kept,
+def verify_evidence(
+    kept: StoredEvidence,
     head: tuple[int, str] | None,
     recorder: PublicKey | None,
     witnesses: list[PublicKey],
@@ -139,12 +139,16 @@ def judge(
         if MANIFEST not in kept.names():
             findings.broken(say("verdict.recording_missing"))
             return findings
-        _judge_recording(kept, log, recorder, Home(witnesses, kept.unasked), findings)
+        _verify_recording(kept, log, recorder, LocalKnowledge(witnesses, kept.unasked), findings)
     return findings
 
 
-def _judge_recording(
-    kept: Kept, log: list[Line], recorder: PublicKey | None, home: Home, findings: Findings
+def _verify_recording(
+    kept: StoredEvidence,
+    log: list[VerifiedEntry],
+    recorder: PublicKey | None,
+    home: LocalKnowledge,
+    findings: Findings,
 ) -> None:
     check_recording(kept, log, recorder, findings, home=home)
     if home.unasked:

@@ -19,10 +19,10 @@ from server.minutes.document import (
     superior_of,
     time_vi,
 )
-from server.minutes.facts import Facts
-from server.minutes.minutes import comrade, footer, grouped, sentence
+from server.minutes.facts import SessionFacts
+from server.minutes.minutes import comrade, footer, group_hex_digits, sentence
 from server.session.log.state import State
-from server.texts import in_former_words, say
+from server.texts import say, uses_former_wording
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,7 +39,7 @@ class CorrectionFacts:
     head: str
 
 
-def corrections(state: State) -> tuple[CorrectionFacts, ...]:
+def correction_facts(state: State) -> tuple[CorrectionFacts, ...]:
     return tuple(
         CorrectionFacts(
             c.version, c.corrects, c.reason, c.text, state.name(c.person), c.at, c.seq, c.head
@@ -52,7 +52,7 @@ def text(key: str, **params: object) -> str:
     return say(f"reports.addendum.{key}", **params)
 
 
-def addendum(facts: Facts, made: Sequence[CorrectionFacts]) -> Document:
+def addendum_document(facts: SessionFacts, made: Sequence[CorrectionFacts]) -> Document:
     """All corrections so far, the oldest first. `made` must not be empty."""
     last = made[-1]
     return Document(
@@ -72,17 +72,17 @@ def addendum(facts: Facts, made: Sequence[CorrectionFacts]) -> Document:
     )
 
 
-def _blocks(facts: Facts, made: Sequence[CorrectionFacts]) -> Iterable[Block]:
-    yield paragraph(text("unchanged", seq=facts.head_seq, head=grouped(facts.head[:16])))
+def _blocks(facts: SessionFacts, made: Sequence[CorrectionFacts]) -> Iterable[Block]:
+    yield paragraph(text("unchanged", seq=facts.head_seq, head=group_hex_digits(facts.head[:16])))
     for one in made:
         yield Heading(text("heading", number=one.version - 1, version=one.version))
-        reason, *more = [one.reason] if in_former_words() else _lines(one.reason) or [""]
+        reason, *more = [one.reason] if uses_former_wording() else _lines(one.reason) or [""]
         yield paragraph(
             text("returned", committee=facts.committee, reason=sentence(reason)), text("why")
         )
         yield from (paragraph(sentence(line)) for line in more)
         for turn, line in enumerate(_lines(one.text)):
-            yield paragraph(sentence(line), "" if turn or in_former_words() else text("answer"))
+            yield paragraph(sentence(line), "" if turn or uses_former_wording() else text("answer"))
         yield paragraph(
             text(
                 "by",
@@ -90,7 +90,7 @@ def _blocks(facts: Facts, made: Sequence[CorrectionFacts]) -> Iterable[Block]:
                 time=time_vi(one.at),
                 date=date_vi(one.at),
                 line=one.seq,
-                sha256=grouped(one.corrects[:16]),
+                sha256=group_hex_digits(one.corrects[:16]),
             )
         )
 

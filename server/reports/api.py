@@ -11,7 +11,7 @@ from server.http.errors import NotFound
 from server.recordings import accesses
 from server.reports.bundle import FORMS, KINDS
 from server.reports.downloads import record_download
-from server.reports.export import export
+from server.reports.export import write_export
 from server.store import reports as store
 
 TYPES = {
@@ -36,7 +36,7 @@ async def read_report(call: Call) -> Response:
         data = await services.blobs.get(row["blob"])
     except BlobMissing:
         raise NotFound("report_not_ready") from None
-    await accesses.record_sitting(call, "read", about=f"{kind}.{form}")
+    await accesses.log_access_once(call, "read", about=f"{kind}.{form}")
     return file_response(f"{kind}.{form}", data)
 
 
@@ -48,7 +48,7 @@ async def export_session(call: Call) -> Response:
     session_id = call.path["session_id"]
     with_recording = await record_download(call)
     return zip_response(
-        await export(call.services, session_id, call.now, with_recording), session_id
+        await write_export(call.services, session_id, call.now, with_recording), session_id
     )
 
 

@@ -22,13 +22,13 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from server.minutes.facts import Facts, Told, told_by
-from server.minutes.minutes import minutes
-from server.minutes.numbers import shown
-from server.reports.addendum import CorrectionFacts, addendum, corrections
-from server.reports.html import html
-from server.reports.pdf import page_count, pdf
-from server.reports.report import report
+from server.minutes.facts import FoldedLog, SessionFacts, fold_ended_log
+from server.minutes.minutes import minutes_document
+from server.minutes.numbers import format_document_number
+from server.reports.addendum import CorrectionFacts, addendum_document, correction_facts
+from server.reports.html import render_html
+from server.reports.pdf import page_count, render_pdf
+from server.reports.report import report_document
 from server.session.log.chain import Entry
 from server.session.log.times import to_text
 from voting.signing import PrivateKey, PublicKey, canonical_bytes, statement_hash, to_base64url
@@ -44,14 +44,16 @@ MANIFEST, SIGNATURE, LOG, READ = (
 KINDS, FORMS = ("minutes", "report", "addendum"), ("json", "html", "pdf")
 NAMES = frozenset({LOG, READ, *(f"{kind}.{form}" for kind in KINDS for form in FORMS)})
 # Bytes unpacked, of each file and of all; the log of a long session has about 10 MB.
-MOST_OF = {MANIFEST: 1 << 20, SIGNATURE: 1 << 20, LOG: 48 << 20}
-MOST_OF_OTHERS, MOST_BYTES = 8 << 20, 64 << 20
-MOST_LISTED = 16 << 10  # bytes of the ZIP's list of files, of which there are at most 13
+MAX_BYTES_BY_FILE = {MANIFEST: 1 << 20, SIGNATURE: 1 << 20, LOG: 48 << 20}
+MAX_OTHER_FILE_BYTES, MAX_PACKAGE_BYTES = 8 << 20, 64 << 20
+MAX_ZIP_DIRECTORY_BYTES = (
+    16 << 10
+)  # bytes of the ZIP's list of files, of which there are at most 13
 _END = struct.Struct("<4s4H2LH")  # APPNOTE.TXT 4.3.16: the end of central directory record
 _LOCATOR = struct.Struct("<4sLQL")  # 4.3.15, which stands before it in a ZIP64 file
 EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest time a ZIP can hold, so that files have none
 
-_facts = TypeAdapter(Facts)
+_facts = TypeAdapter(SessionFacts)
 _made = TypeAdapter(tuple[CorrectionFacts, ...])
 _ZIP_ERRORS = (
     zipfile.BadZipFile,
@@ -72,7 +74,7 @@ class PackageUnusable(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Package:
+class ReportPackage:
     """A sealed report. `files` are those the manifest names, by name."""
 
     manifest: dict[str, Any]
@@ -91,64 +93,66 @@ class Package:
         return number[:40] if isinstance(number, str) else ""
 
 
-def seal(
+def build_signed_report(
     session: str,
     entries: Sequence[Entry],
     key: PrivateKey,
     written: Mapping[str, bytes] | None = None,
-    course: Told | None = None,
-) -> Package:
+    course: FoldedLog | None = None,
+) -> ReportPackage:
     """Renders and signs the report of an ended session. Raises NotEnded."""
-    manifest, files = contents(session, entries, written, course)
-    return Package(manifest, files, key.key_id, key.sign(manifest))
+    manifest, files = report_contents(session, entries, written, course)
+    return ReportPackage(manifest, files, key.key_id, key.sign(manifest))
 
 
-def contents(
+def report_contents(
     session: str,
     entries: Sequence[Entry],
     written: Mapping[str, bytes] | None = None,
-    course: Told | None = None,
+    course: FoldedLog | None = None,
 ) -> tuple[dict[str, Any], dict[str, bytes]]:
     """Manifest and files as the log gives them. Raises NotEnded.
 
     `written` are files of the version before: what was sealed once is not worded anew.
     `course` is what these very entries tell, where the caller has it.
     """
-    course = course or told_by(session, [entry.logged() for entry in entries])
-    told, whole, made = course.ended, course.whole, corrections(course.whole)
+    course = course or fold_ended_log(session, [entry.logged() for entry in entries])
+    told, whole, made = course.ended, course.whole, correction_facts(course.whole)
     head = whole.numbered or (told.head_seq, told.head)
     if made:
         head = (made[-1].seq, made[-1].head)
-    log = log_lines(entry for entry in entries if entry.seq <= head[0])
-    files = {LOG: log} | rendered(told, course.read, made) | dict(written or {})
+    log = log_as_jsonl(entry for entry in entries if entry.seq <= head[0])
+    files = {LOG: log} | render_report_files(told, course.read, made) | dict(written or {})
     manifest = _manifest(told, entries, files)
-    manifest["numbers"] = {kind: shown(kind, told.numbers) for kind, _ in told.numbers}
+    manifest["numbers"] = {
+        kind: format_document_number(kind, told.numbers) for kind, _ in told.numbers
+    }
     manifest["head"] = {"seq": head[0], "hash": head[1]}
     if made:
         manifest |= {"version": made[-1].version, "corrects": made[-1].corrects}
     return manifest, files
 
 
-def rendered(
-    told: Facts, read: Facts | None, made: Sequence[CorrectionFacts] = ()
+def render_report_files(
+    told: SessionFacts, read: SessionFacts | None, made: Sequence[CorrectionFacts] = ()
 ) -> dict[str, bytes]:
     """Each document in each form, by file name; minutes and report know of no correction."""
     data = canonical_bytes(_facts.dump_python(told, mode="json"))
     files = {}
     if made:
-        added, at = addendum(told, made), made[-1].at
+        added, at = addendum_document(told, made), made[-1].at
         files["addendum.json"] = canonical_bytes(_made.dump_python(tuple(made), mode="json"))
-        files["addendum.html"], files["addendum.pdf"] = html(added), pdf(added, at)
-    for document in (minutes(told, read), report(told)):
+        files["addendum.html"], files["addendum.pdf"] = render_html(added), render_pdf(added, at)
+    for document in (minutes_document(told, read), report_document(told)):
         files[f"{document.kind}.json"] = data
-        files[f"{document.kind}.html"] = html(document)
-        files[f"{document.kind}.pdf"] = pdf(document, told.ended_at)
+        files[f"{document.kind}.html"] = render_html(document)
+        files[f"{document.kind}.pdf"] = render_pdf(document, told.ended_at)
     if told.minutes_read:
         files[READ] = told.minutes_read.encode()
     return files
 
 
-def log_lines(entries: Iterable[Entry]) -> bytes:
+def log_as_jsonl(entries: Iterable[Entry]) -> bytes:
     """The log as JSON lines: each header with its hash, and the salt and payload beside it."""
     lines = (
         {**entry.header(), "hash": entry.hash, "salt": entry.salt, "body": entry.body}
@@ -157,7 +161,9 @@ def log_lines(entries: Iterable[Entry]) -> bytes:
     return b"".join(canonical_bytes(line) + b"\n" for line in lines)
 
 
-def _manifest(told: Facts, entries: Sequence[Entry], files: dict[str, bytes]) -> dict[str, Any]:
+def _manifest(
+    told: SessionFacts, entries: Sequence[Entry], files: dict[str, bytes]
+) -> dict[str, Any]:
     first = json.loads(entries[0].body)["data"]
     return {
         "purpose": PURPOSE,
@@ -196,7 +202,7 @@ def _manifest(told: Facts, entries: Sequence[Entry], files: dict[str, bytes]) ->
     }
 
 
-def packed(package: Package, spki: bytes, rotations: Sequence[Rotation] = ()) -> bytes:
+def pack_report(package: ReportPackage, spki: bytes, rotations: Sequence[Rotation] = ()) -> bytes:
     """The ZIP to send; nothing in it but the signature differs between two sealings.
 
     `rotations` led to the key that seals: the log may name one of those before it.
@@ -218,7 +224,7 @@ def packed(package: Package, spki: bytes, rotations: Sequence[Rotation] = ()) ->
     return buffer.getvalue()
 
 
-def unpacked(data: bytes) -> Package:
+def unpack_report(data: bytes) -> ReportPackage:
     """Parses an untrusted package. Raises PackageUnusable; verify the signature next."""
     _require_short_list(data)
     try:
@@ -228,8 +234,11 @@ def unpacked(data: bytes) -> Package:
             if len(set(names)) != len(names) or not set(names) <= NAMES | {MANIFEST, SIGNATURE}:
                 raise PackageUnusable("names")
             sizes = {info.filename: info.file_size for info in infos}
-            most = (MOST_OF.get(name, MOST_OF_OTHERS) - size for name, size in sizes.items())
-            if sum(sizes.values()) > MOST_BYTES or min(most, default=0) < 0:
+            most = (
+                MAX_BYTES_BY_FILE.get(name, MAX_OTHER_FILE_BYTES) - size
+                for name, size in sizes.items()
+            )
+            if sum(sizes.values()) > MAX_PACKAGE_BYTES or min(most, default=0) < 0:
                 raise PackageUnusable("too_large")
             # zipfile stops at the declared sizes, so that they bound what is unpacked.
             files = {info.filename: file.read(info) for info in infos}
@@ -242,7 +251,7 @@ def unpacked(data: bytes) -> Package:
         raise PackageUnusable("manifest") from None
     if not isinstance(manifest, dict):
         raise PackageUnusable("manifest")
-    return Package(manifest, files, key_id, signed)
+    return ReportPackage(manifest, files, key_id, signed)
 
 
 def _require_short_list(data: bytes) -> None:
@@ -255,11 +264,11 @@ def _require_short_list(data: bytes) -> None:
     if signature != b"PK\5\6" or comment:
         raise PackageUnusable("not_zip")
     before = len(data) - _END.size - _LOCATOR.size
-    if listed > MOST_LISTED or (before >= 0 and data.startswith(b"PK\6\7", before)):
+    if listed > MAX_ZIP_DIRECTORY_BYTES or (before >= 0 and data.startswith(b"PK\6\7", before)):
         raise PackageUnusable("too_large")
 
 
-def check(package: Package, keys: Iterable[PublicKey]) -> PublicKey:
+def verify_report_package(package: ReportPackage, keys: Iterable[PublicKey]) -> PublicKey:
     """Verifies the signature and each file's hash, and returns the key that signed.
 
     Raises PackageUnusable.

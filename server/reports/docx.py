@@ -44,7 +44,7 @@ STYLES = {
 Line = tuple[str, str]  # text, style
 
 
-def docx(document: Document, at: datetime) -> bytes:
+def render_docx(document: Document, at: datetime) -> bytes:
     file = new_file()
     about = file.core_properties
     about.title = _text(f"{document.title} {document.subject}")[:255]

@@ -9,13 +9,13 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from server.aside import at_leisure
+from server.aside import in_long_task_pool
 from server.blobs import BlobMissing
 from server.recordings.statements import enrolled_key
 from server.services import Services
 from server.session.log.chain import Entry
 from server.session.log.times import to_text
-from server.session.view.signed import head_of
+from server.session.view.signed import sign_head
 from server.store import events as event_store
 from server.store import peer_keys
 from server.store import sessions as store
@@ -28,7 +28,9 @@ FORMAT = "chibo-export/1"
 EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest time a ZIP can hold, so that files have none
 
 
-async def export(services: Services, session_id: str, now: datetime, with_recording: bool) -> Path:
+async def write_export(
+    services: Services, session_id: str, now: datetime, with_recording: bool
+) -> Path:
     """Writes the export to a temporary file, which the caller removes.
 
     Raises NotFound for a session without a log. The recording's manifest is always included, its
@@ -37,7 +39,7 @@ async def export(services: Services, session_id: str, now: datetime, with_record
     state = await services.session.state(session_id)
     entries = await services.database.read(event_store.entries_after, session_id, 0)
     entries = entries[: state.seq]
-    head = head_of(services.keys, state)
+    head = sign_head(services.keys, state)
     about = {
         "format": FORMAT,
         "session": session_id,
@@ -64,7 +66,7 @@ async def export(services: Services, session_id: str, now: datetime, with_record
         }
         return _write(files)
 
-    path = await at_leisure(write)
+    path = await in_long_task_pool(write)
     try:
         with zipfile.ZipFile(path, "a") as archive:
             await add_recording(archive, services, session_id, with_recording)

@@ -24,7 +24,7 @@ footer{margin-top:3em;font-size:.8rem;color:#444}
 """
 
 
-def html(document: Document) -> bytes:
+def render_html(document: Document) -> bytes:
     """The page in UTF-8; the same document always gives the same bytes."""
     title = escape(f"{document.title} {document.subject}")
     date = f"<p><em>{escape(document.place_date)}</em></p>" if document.place_date else ""

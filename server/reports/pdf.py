@@ -22,7 +22,7 @@ def _fonts() -> "typst.Fonts":
     return typst.Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=[FONTS])
 
 
-def pdf(document: Document, at: datetime) -> bytes:
+def render_pdf(document: Document, at: datetime) -> bytes:
     """The file, dated `at`; the same document and time always give the same bytes."""
     data = printable(_data(document) | {"footer": footer_of(document)})
     return typeset((HERE / "page.typ").read_bytes(), data, at)

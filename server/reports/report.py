@@ -16,25 +16,25 @@ from server.minutes.document import (
     superior_of,
     time_vi,
 )
-from server.minutes.facts import Facts, VoteFacts
+from server.minutes.facts import SessionFacts, VoteFacts
 from server.minutes.minutes import (
-    by_paper,
     comrade,
-    counted,
     footer,
-    grouped,
-    guests,
-    leaderless,
+    group_hex_digits,
+    guests_text,
+    leaderless_text,
     manner,
     names,
-    passed_over,
+    override_paragraphs,
+    own_attendance,
+    paper_vote_paragraph,
+    remark_text,
     sentence,
-    spoken,
-    standings,
-    void,
+    standing_sentences,
+    voided_vote_text,
 )
-from server.minutes.numbers import shown
-from server.minutes.paper import paper_outcome, paper_table, papers_counted
+from server.minutes.numbers import format_document_number
+from server.minutes.paper import paper_outcome, paper_table, slip_count_paragraph
 from server.session.log.times import from_text
 from server.texts import say
 from voting.kinds import ONE_ROOM
@@ -46,7 +46,7 @@ def text(key: str, **params: object) -> str:
     return say(f"reports.report.{key}", **params)
 
 
-def report(facts: Facts) -> Document:
+def report_document(facts: SessionFacts) -> Document:
     signs = (
         (course.on_behalf(facts.course.kind), facts.chair_title.upper())
         if facts.chair_title
@@ -56,7 +56,7 @@ def report(facts: Facts) -> Document:
         kind="report",
         superior=superior_of(facts.committee),
         issuer=facts.cell_name.upper(),
-        number=shown("report", facts.numbers),
+        number=format_document_number("report", facts.numbers),
         place_date=place_date(facts.committee, facts.ended_at),
         title=text("title"),
         subject=text("subject", title=facts.title[:1].lower() + facts.title[1:]),
@@ -77,11 +77,11 @@ def _capital(words: str) -> str:
     return words[:1].upper() + words[1:]
 
 
-def _blocks(facts: Facts) -> Iterable[Block]:
+def _blocks(facts: SessionFacts) -> Iterable[Block]:
     yield Heading(text("section_session"))
-    yield from session_told(facts)
+    yield from session_blocks(facts)
     yield Heading(text("section_votes"))
-    yield from votes_told(facts)
+    yield from vote_blocks(facts)
     yield Heading(text("section_tasks"))
     yield from _tasks(facts)
     yield from course.review_table(facts)
@@ -96,7 +96,7 @@ def _blocks(facts: Facts) -> Iterable[Block]:
         yield from course.petitions_listed(facts)
 
 
-def session_told(facts: Facts) -> Iterable[Block]:
+def session_blocks(facts: SessionFacts) -> Iterable[Block]:
     begun, ended = date_vi(facts.opened_at), date_vi(facts.ended_at)
     yield paragraph(
         text(
@@ -113,7 +113,7 @@ def session_told(facts: Facts) -> Iterable[Block]:
     )
     yield from course.kind_paragraphs(facts)
     yield paragraph(" ".join(_attendance(facts)))
-    yield from map(paragraph, standings(facts))
+    yield from map(paragraph, standing_sentences(facts))
     done = sum(item.state == "done" for item in facts.items)
     count = len(facts.items)
     yield paragraph(text("items", count=count, done=done, left=count - done))
@@ -124,11 +124,11 @@ def session_told(facts: Facts) -> Iterable[Block]:
     if facts.stage == "abandoned":
         key = "abandoned_resolved" if facts.resolved else "abandoned"
         told = text(key, reason=sentence(facts.end_reason))
-        yield paragraph(" ".join(filter(None, (told, leaderless(facts)))))
+        yield paragraph(" ".join(filter(None, (told, leaderless_text(facts)))))
 
 
-def _attendance(facts: Facts) -> Iterable[str]:
-    own = counted(facts)
+def _attendance(facts: SessionFacts) -> Iterable[str]:
+    own = own_attendance(facts)
     if facts.roll_called:
         yield text(
             "attended",
@@ -136,7 +136,7 @@ def _attendance(facts: Facts) -> Iterable[str]:
             members=own.members,
             official=own.official,
             probationary=own.probationary,
-            guests=guests(facts),
+            guests=guests_text(facts),
             excused=own.absent_with_reason,
             absent=own.absent,
         )
@@ -148,7 +148,7 @@ def _attendance(facts: Facts) -> Iterable[str]:
         yield text("turned_away", count=len(facts.turned_away))
 
 
-def votes_told(facts: Facts) -> Iterable[Block]:
+def vote_blocks(facts: SessionFacts) -> Iterable[Block]:
     rows = [_row(str(item.number), vote) for item in facts.items for vote in item.votes]
     if not rows:
         yield paragraph(text("no_votes"))
@@ -158,13 +158,13 @@ def votes_told(facts: Facts) -> Iterable[Block]:
     yield Table(WEIGHTS, head, tuple(rows))
     for vote in facts.votes:
         if vote.base is None:
-            yield paragraph(void(vote))
-        yield from passed_over(vote)
+            yield paragraph(voided_vote_text(vote))
+        yield from override_paragraphs(vote)
         if paper := vote.paper:
-            yield from (by_paper(vote), papers_counted(paper), paper_table(paper))
+            yield from (paper_vote_paragraph(vote), slip_count_paragraph(paper), paper_table(paper))
             yield from paper_outcome(paper)
     if "resolution" in dict(facts.numbers):
-        number = shown("resolution", facts.numbers)
+        number = format_document_number("resolution", facts.numbers)
         yield paragraph(say("reports.resolution_numbered", number=number.removeprefix("Số ")))
 
 
@@ -184,7 +184,7 @@ def _row(number: str, vote: VoteFacts) -> tuple[str, ...]:
     )
 
 
-def _tasks(facts: Facts) -> Iterable[Block]:
+def _tasks(facts: SessionFacts) -> Iterable[Block]:
     found = bool(facts.course.tasks or facts.course.reviewed)
     for item in facts.items:
         said = [s for s in item.said if s.kind in ("task", "conclusion")]
@@ -208,9 +208,9 @@ def _tasks(facts: Facts) -> Iterable[Block]:
         yield paragraph(text("no_tasks"))
 
 
-def _opinions(facts: Facts) -> Iterable[Block]:
+def _opinions(facts: SessionFacts) -> Iterable[Block]:
     every = [*(s for item in facts.items for s in item.said), *facts.said]
-    lines = [spoken(said) for said in every if said.kind == "reserved"]
+    lines = [remark_text(said) for said in every if said.kind == "reserved"]
     lines += [
         say("reports.minutes.objection", name=name, text=sentence(words))
         for vote in facts.votes
@@ -222,7 +222,7 @@ def _opinions(facts: Facts) -> Iterable[Block]:
         yield paragraph(line)
 
 
-def _evidence(facts: Facts) -> Iterable[Block]:
+def _evidence(facts: SessionFacts) -> Iterable[Block]:
     recording = facts.recording
     if recording.checkpoints:
         yield paragraph(
@@ -230,7 +230,7 @@ def _evidence(facts: Facts) -> Iterable[Block]:
                 "recorded",
                 segments=recording.segments,
                 checkpoints=recording.checkpoints,
-                checkpoint=grouped(recording.last_checkpoint[:16]),
+                checkpoint=group_hex_digits(recording.last_checkpoint[:16]),
             )
         )
     elif facts.mode == ONE_ROOM:
@@ -246,12 +246,12 @@ def _evidence(facts: Facts) -> Iterable[Block]:
     elif recording.checkpoints:
         yield paragraph(text("no_gaps"))
     if facts.minutes_agreed_at:
-        yield paragraph(text("minutes", hash=grouped(facts.minutes_hash[:16])))
+        yield paragraph(text("minutes", hash=group_hex_digits(facts.minutes_hash[:16])))
     yield paragraph(
         text(
             "sealed",
             seq=facts.head_seq,
-            head=grouped(facts.head[:16]),
+            head=group_hex_digits(facts.head[:16]),
             rules=facts.rule_version,
         )
     )

@@ -10,12 +10,12 @@ import numpy as np
 from recording.audio import RATE, Decoder
 from recording.journal import Unit
 from recording.journal_tail import JournalTail
-from server.scribe.embedded import EDGE, Embedded, Stream
-from server.scribe.recogniser import Samples, level, levelled, samples_of
+from server.scribe.embedded import EDGE, EmbeddedRecogniser, RecognitionStream
+from server.scribe.recogniser import Samples, normalise_gain, rms_level, samples_of
 from server.scribe.stretches import FRAME, SILENT
-from server.words.wire import MOST_TEXT, HeardLine
+from server.words.wire import MAX_UTTERANCE_CHARS, HeardLine
 
-AT_ONCE = 3  # speakers of a session
+MAX_SPEAKERS = 3  # speakers of a session
 LINES = 6  # that are kept for readers
 TOO_LATE_NS = 3_000_000_000  # older sound is left to the transcript
 SKIPPED = "…"
@@ -29,7 +29,7 @@ LONG, LONGEST = 15.0, 60.0  # seconds
 
 @dataclass(slots=True)
 class _Line:
-    stream: Stream
+    stream: RecognitionStream
     id: str
     text: str = ""
     begun: float = 0.0  # seconds into the stream
@@ -56,7 +56,7 @@ class _Microphone:
     def is_loud(self, sound: Samples) -> bool:
         loud = False
         for at in range(0, len(sound) - FRAME + 1, FRAME):
-            now = level(sound[at : at + FRAME])
+            now = rms_level(sound[at : at + FRAME])
             self._noise = max(SILENT, min(now, self._noise * NOISE_RISES))
             if now > ABOVE_NOISE * self._noise:
                 self._speech, loud = max(now / 2, self._speech * 0.995), True
@@ -66,23 +66,27 @@ class _Microphone:
         """Buffer the latest quiet audio, since a word starts before it is loud."""
         self._before = np.concatenate([self._before, sound])[-EDGE:]
 
-    def hear(self, sound: Samples, model: Callable[[], Embedded]) -> tuple[_Line, list[str]]:
+    def hear(
+        self, sound: Samples, model: Callable[[], EmbeddedRecogniser]
+    ) -> tuple[_Line, list[str]]:
         if self.line is None:
-            self.line = _Line(Stream(model()), secrets.token_hex(4), SKIPPED * self.skipped)
+            self.line = _Line(
+                RecognitionStream(model()), secrets.token_hex(4), SKIPPED * self.skipped
+            )
             self.skipped = False
             sound, self._before = np.concatenate([self._before, sound]), np.zeros(EDGE, np.float32)
-        return self.line, self.line.stream.more(levelled(sound, self._speech))
+        return self.line, self.line.stream.feed_audio(normalise_gain(sound, self._speech))
 
 
-class Captioning:
+class LiveCaptioner:
     """Captions one session. `lines` holds the latest captions, whose text only grows."""
 
-    def __init__(self, directory: Path, model: Callable[[], Embedded]) -> None:
+    def __init__(self, directory: Path, model: Callable[[], EmbeddedRecogniser]) -> None:
         self._journals, self._model = JournalTail(directory), model
         self._microphones: dict[str, _Microphone] = {}
         self.lines: dict[str, HeardLine] = {}
 
-    def go_on(self, now_ns: int) -> bool:
+    def process_new_audio(self, now_ns: int) -> bool:
         """Process new audio and return whether the captions changed.
 
         Raises ModelUnavailable or OSError.
@@ -109,7 +113,7 @@ class Captioning:
         sound = microphone.sound(units)
         loud = microphone.is_loud(sound)
         speaking = sum(one.line is not None for one in self._microphones.values())
-        if microphone.line is None and (not loud or speaking >= AT_ONCE):
+        if microphone.line is None and (not loud or speaking >= MAX_SPEAKERS):
             microphone.remember(sound)
             return
         line, syllables = microphone.hear(sound, self._model)
@@ -128,7 +132,7 @@ class Captioning:
     def _end(self, microphone: _Microphone) -> None:
         line, microphone.line = microphone.line, None
         if line is not None:
-            self._add(microphone, line, line.stream.rest())
+            self._add(microphone, line, line.stream.flush())
 
     def _add(self, microphone: _Microphone, line: _Line, syllables: Sequence[str]) -> None:
         if syllables:
@@ -136,6 +140,6 @@ class Captioning:
             if overtaken and line.stream.seconds - line.begun > OVERTAKEN:
                 # Screens show the last lines only: up there nobody would see it grow.
                 line.id, line.text, line.begun = secrets.token_hex(4), "", line.stream.seconds
-            line.text = " ".join([line.text, *syllables]).strip()[:MOST_TEXT]
+            line.text = " ".join([line.text, *syllables]).strip()[:MAX_UTTERANCE_CHARS]
             heard = HeardLine(id=line.id, participant=microphone.participant, text=line.text)
             self.lines = dict(list((self.lines | {line.id: heard}).items())[-LINES:])

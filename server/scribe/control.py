@@ -21,11 +21,11 @@ from signaling.client.localhost import tls_context
 LOST = ("recording_damaged", "recording_altered")  # no waiting brings such a segment back
 
 
-class AppAway(Exception):
+class AppRequestFailed(Exception):
     """The application did not answer, or refused; with its code if it gave one."""
 
 
-class Application:
+class TranscriberClient:
     """Calls the application's transcription routes. All methods raise AppRequestFailed."""
 
     def __init__(self, url: str, key: str) -> None:
@@ -41,20 +41,20 @@ class Application:
         answer = self._post("jobs", ScribeTroubles(starved=starved, **troubles))
         return ScribeJobs.model_validate_json(answer, extra="ignore").jobs
 
-    def sound(self, session_id: str, segment: Record) -> bytes:
+    def fetch_segment(self, session_id: str, segment: Record) -> bytes:
         """Raises BadSegment for one that is gone, or not as it was recorded."""
         asked = SegmentAsked(file=segment["file"], sha256=segment["sha256"])
         try:
             return self._post(f"{session_id}/sound", asked)
-        except AppAway as error:
+        except AppRequestFailed as error:
             if str(error) in LOST:
                 raise BadSegment(asked.file) from error
             raise
 
-    def keep(self, session_id: str, text: TrackText) -> None:
+    def submit_text(self, session_id: str, text: TrackText) -> None:
         self._post(f"{session_id}/text", text)
 
-    def show(self, session_id: str, lines: Sequence[HeardLine]) -> None:
+    def publish_captions(self, session_id: str, lines: Sequence[HeardLine]) -> None:
         self._post(f"{session_id}/captions", HeardLines(lines=list(lines)))
 
     def finish(self, session_id: str) -> None:
@@ -65,6 +65,6 @@ class Application:
             answer = self._http.post(path, json=body.model_dump(mode="json"))
             if answer.is_success:
                 return answer.content
-            raise AppAway(answer.json()["code"])
+            raise AppRequestFailed(answer.json()["code"])
         except (httpx.HTTPError, ValueError, KeyError, TypeError) as error:
-            raise AppAway(type(error).__name__) from error
+            raise AppRequestFailed(type(error).__name__) from error

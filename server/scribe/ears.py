@@ -3,37 +3,37 @@
 import threading
 from typing import TYPE_CHECKING
 
-from server.words.settings import WordsSettings
+from server.words.settings import TranscriptionSettings
 
 if TYPE_CHECKING:
-    from server.scribe.embedded import Embedded
+    from server.scribe.embedded import EmbeddedRecogniser
     from server.scribe.recogniser import Recogniser
 
 
-class Ears:
+class ModelLoader:
     """Loads and caches the recognisers. Loading raises ModelUnavailable."""
 
-    def __init__(self, settings: WordsSettings) -> None:
+    def __init__(self, settings: TranscriptionSettings) -> None:
         self._settings, self._loading = settings, threading.Lock()
-        self._embedded: Embedded | None = None
+        self._embedded: EmbeddedRecogniser | None = None
         self._chosen: Recogniser | None = None
 
-    def embedded(self) -> "Embedded":
-        from server.scribe.embedded import Embedded
+    def embedded(self) -> "EmbeddedRecogniser":
+        from server.scribe.embedded import EmbeddedRecogniser
 
         with self._loading:
-            self._embedded = self._embedded or Embedded()
+            self._embedded = self._embedded or EmbeddedRecogniser()
             return self._embedded
 
-    def chosen(self) -> "Recogniser":
-        from server.scribe.others import Remote, tried
+    def configured_recogniser(self) -> "Recogniser":
+        from server.scribe.others import RemoteRecogniser, load_sherpa_safely
 
         if self._settings.recogniser:
-            return Remote(self._settings.recogniser)
+            return RemoteRecogniser(self._settings.recogniser)
         folder = self._settings.folder  # one thread asks, and captions must not wait for it
-        self._chosen = self._chosen or (tried(folder) if folder else self.embedded())
+        self._chosen = self._chosen or (load_sherpa_safely(folder) if folder else self.embedded())
         return self._chosen
 
-    def rest(self) -> None:
+    def unload(self) -> None:
         with self._loading:
             self._embedded = self._chosen = None

@@ -11,7 +11,7 @@ _SYMBOL = struct.Struct("<IxxHQ8x")  # name, section, address
 _DYNAMIC_SYMBOLS = 11
 
 
-def exported(library: Path, name: str) -> bytes:
+def read_exported_array(library: Path, name: str) -> bytes:
     """The array `name`, as long as `name_size` says. Raises OSError, LookupError, struct.error."""
     with library.open("rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as data:
         start = _place(data, name)

@@ -12,13 +12,13 @@ from collections.abc import Sequence
 import numpy as np
 
 from recording.audio import RATE
-from server.scribe.ctc import BLANK, Scores, likeliest
-from server.scribe.elf import exported
-from server.scribe.recogniser import BEGINS, Samples, Syllable, level, levelled
-from server.words.settings import Unusable, embedded_library
+from server.scribe.ctc import BLANK, Scores, beam_search
+from server.scribe.elf import read_exported_array
+from server.scribe.recogniser import SYLLABLE_PREFIXES, Samples, Syllable, normalise_gain, rms_level
+from server.words.settings import ModelUnavailable, embedded_library
 
 SHA256 = "b34e699e5557f87741c6fca80246267268922c9d57045602da6fdf77039f0057"
-PIECES = 4968  # that the model scores; its vocabulary lists four more
+VOCABULARY_SIZE = 4968  # that the model scores; its vocabulary lists four more
 WINDOW, STEP = 43, 40  # frames of 10 ms that the model sees, and by which it goes on
 FIRST_POSITION = 40  # in frames of 40 ms, as all below; the model's table ends at 5040
 SYLLABLE_ENDS = 5  # blank frames after which no further piece of it comes
@@ -26,22 +26,22 @@ EDGE = int(0.4 * RATE)
 _QUIET = np.random.default_rng(0).normal(0, 3, EDGE).astype(np.float32)
 
 
-class Embedded:
-    """Raises Unusable where the wheel is missing, or holds another model than the measured one."""
+class EmbeddedRecogniser:
+    """Raises ModelUnavailable where the wheel is missing, or holds another model than the measured one."""
 
     name = "viet-asr"
 
     def __init__(self) -> None:
         library = embedded_library()
         if library is None:
-            raise Unusable("the package viet-asr is not installed")
+            raise ModelUnavailable("the package viet-asr is not installed")
         try:
-            model = exported(library, "vietasr_asr_model_onnx")
-            listed = exported(library, "vietasr_asr_vocab").decode().splitlines()
+            model = read_exported_array(library, "vietasr_asr_model_onnx")
+            listed = read_exported_array(library, "vietasr_asr_vocab").decode().splitlines()
         except (OSError, LookupError, struct.error) as error:
-            raise Unusable(f"{library} cannot be read") from error
+            raise ModelUnavailable(f"{library} cannot be read") from error
         if hashlib.sha256(model).hexdigest() != SHA256:
-            raise Unusable(f"{library} holds another model")
+            raise ModelUnavailable(f"{library} holds another model")
         os.environ["ORT_DISABLE_TELEMETRY"] = "1"  # else it reports to its maker once it is loaded
         import onnxruntime
 
@@ -51,15 +51,15 @@ class Embedded:
         self.model = onnxruntime.InferenceSession(model, options, ["CPUExecutionProvider"])
         self.pieces = ["" if line[0] == "<" else line.rpartition(" ")[0] for line in listed]
 
-    def hear(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
-        whole = np.concatenate([_QUIET, levelled(sound, level(sound)), _QUIET, _QUIET])
-        return likeliest(Stream(self).scores(whole), self.pieces, phrases)
+    def recognise(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
+        whole = np.concatenate([_QUIET, normalise_gain(sound, rms_level(sound)), _QUIET, _QUIET])
+        return beam_search(RecognitionStream(self).scores(whole), self.pieces, phrases)
 
 
-class Stream:
+class RecognitionStream:
     """One utterance as it is spoken, of three minutes at most."""
 
-    def __init__(self, embedded: Embedded) -> None:
+    def __init__(self, embedded: EmbeddedRecogniser) -> None:
         import kaldi_native_fbank as kaldi
 
         options = kaldi.FbankOptions()
@@ -78,7 +78,7 @@ class Stream:
     def scores(self, sound: Samples) -> Scores:
         """Of the windows that this further sound completes."""
         self._filters.accept_waveform(RATE, sound.tolist())
-        found = [np.zeros((0, PIECES), np.float32)]
+        found = [np.zeros((0, VOCABULARY_SIZE), np.float32)]
         while self._frame + WINDOW <= self._filters.num_frames_ready:
             window = [self._filters.get_frame(self._frame + n) for n in range(WINDOW)]
             given = {
@@ -93,18 +93,18 @@ class Stream:
             self._frame += STEP
         return np.concatenate(found)
 
-    def more(self, sound: Samples) -> list[str]:
+    def feed_audio(self, sound: Samples) -> list[str]:
         """Feed audio and return the newly completed syllables, which are never revised."""
         whole = []
         for piece in self.scores(sound).argmax(1).tolist():
             text = "" if piece in (BLANK, self._last) else self._embedded.pieces[piece]
             self._last, self.blanks = piece, self.blanks + 1 if piece == BLANK else 0
-            if text.startswith(BEGINS) or self.blanks == SYLLABLE_ENDS:
+            if text.startswith(SYLLABLE_PREFIXES) or self.blanks == SYLLABLE_ENDS:
                 whole.append(self._growing)
                 self._growing = ""
-            self._growing += text.lstrip("".join(BEGINS))
+            self._growing += text.lstrip("".join(SYLLABLE_PREFIXES))
         return [one.lower() for one in whole if one]
 
-    def rest(self) -> list[str]:
+    def flush(self) -> list[str]:
         """Flush the model and return the syllables still pending at the end of the audio."""
-        return self.more(np.concatenate([_QUIET, _QUIET]))
+        return self.feed_audio(np.concatenate([_QUIET, _QUIET]))

@@ -8,8 +8,8 @@ from numpy.typing import NDArray
 
 Samples = NDArray[np.float32]  # at 16 kHz, with the values of 16 bits
 SPEECH_LEVEL = 3277.0  # -20 dBFS, where models make the fewest errors
-MOST_GAIN = 30.0
-BEGINS = ("▁", " ")  # a piece that begins a syllable
+MAX_GAIN = 30.0
+SYLLABLE_PREFIXES = ("▁", " ")  # a piece that begins a syllable
 
 
 class Syllable(NamedTuple):
@@ -20,7 +20,7 @@ class Syllable(NamedTuple):
 class Recogniser(Protocol):
     name: str
 
-    def hear(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
+    def recognise(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
         """One utterance; in doubt `phrases` are favoured. Raises Unusable."""
         ...
 
@@ -29,22 +29,22 @@ def samples_of(data: bytes) -> Samples:
     return np.frombuffer(data, np.int16).astype(np.float32)
 
 
-def level(sound: Samples) -> float:
+def rms_level(sound: Samples) -> float:
     return float(np.sqrt(np.mean(np.square(sound)))) if len(sound) else 0.0
 
 
-def levelled(sound: Samples, usual: float) -> Samples:
+def normalise_gain(sound: Samples, usual: float) -> Samples:
     """Scale the audio of a speaker whose RMS level is `usual` to the target speech level."""
-    gain = min(MOST_GAIN, SPEECH_LEVEL / max(usual, 1.0))
+    gain = min(MAX_GAIN, SPEECH_LEVEL / max(usual, 1.0))
     return np.asarray(np.clip(sound * gain, -32767, 32767), np.float32)
 
 
-def joined(pieces: Iterable[tuple[str, float]]) -> list[Syllable]:
+def join_tokens(pieces: Iterable[tuple[str, float]]) -> list[Syllable]:
     """Join tokens into syllables. A syllable's confidence is that of its weakest token."""
     found: list[tuple[str, float]] = []
     for piece, sure in pieces:
-        if piece.startswith(BEGINS) or not found:
-            found.append((piece.lstrip("".join(BEGINS)), sure))
+        if piece.startswith(SYLLABLE_PREFIXES) or not found:
+            found.append((piece.lstrip("".join(SYLLABLE_PREFIXES)), sure))
         else:
             found[-1] = (found[-1][0] + piece, min(found[-1][1], sure))
     return [Syllable(text.lower(), round(100 * sure)) for text, sure in found if text]

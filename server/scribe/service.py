@@ -15,21 +15,21 @@ import structlog
 
 from server.config import Config, ConfigError
 from server.keys import FILES, Keyring
-from server.scribe.control import AppAway, Application
-from server.scribe.ears import Ears
-from server.scribe.yielding import Load
+from server.scribe.control import AppRequestFailed, TranscriberClient
+from server.scribe.ears import ModelLoader
+from server.scribe.yielding import CpuLoad
 from server.texts import say
-from server.words.settings import Unusable
+from server.words.settings import ModelUnavailable
 from server.words.wire import ScribeJob
 
 if TYPE_CHECKING:
-    from server.scribe.captioning import Captioning
-    from server.scribe.following import Following
+    from server.scribe.captioning import LiveCaptioner
+    from server.scribe.following import RecordingTranscriber
 
 IDLE, POLL, LISTEN = 4.0, 1.0, 0.05  # seconds between looks: without a session, with, for captions
 RETRY = 5.0
 STARVED = 5.0  # seconds for one turn of captions
-LASTING = 3  # failures in a row, of which people are told
+FAILURES_TO_REPORT = 3  # failures in a row, of which people are told
 log = structlog.get_logger()
 
 
@@ -39,8 +39,10 @@ def run(config: Config) -> NoReturn:
         raise ConfigError([say("words.off")])
     if not any((config.keys_dir / name).exists() for name in FILES):
         raise ConfigError([say("words.no_keys", folder=config.keys_dir)])
-    application = Application(config.app_url, Keyring.open(config.keys_dir).of_worker)
-    Scribe(config.recording_dir, application, Ears(config.words), Load().busy).serve()
+    application = TranscriberClient(config.app_url, Keyring.open(config.keys_dir).worker_token)
+    TranscriptionService(
+        config.recording_dir, application, ModelLoader(config.words), CpuLoad().busy
+    ).serve()
 
 
 class _Trouble(NamedTuple):
@@ -49,29 +51,33 @@ class _Trouble(NamedTuple):
     times: int = 0
 
 
-class Scribe:
+class TranscriptionService:
     """Runs the loops `poll_jobs`, `transcribe` and `caption`.
 
     Each call does a little work and returns the seconds until it should run again.
     """
 
     def __init__(
-        self, recordings: Path, application: Application, ears: Ears, busy: Callable[[], bool]
+        self,
+        recordings: Path,
+        application: TranscriberClient,
+        ears: ModelLoader,
+        busy: Callable[[], bool],
     ) -> None:
         self._recordings, self._application = recordings, application
         self._ears, self._busy = ears, busy
         self.jobs: list[ScribeJob] = []
-        self._following: dict[str, Following] = {}
-        self._captioning: dict[str, Captioning] = {}
+        self._following: dict[str, RecordingTranscriber] = {}
+        self._captioning: dict[str, LiveCaptioner] = {}
         self._listened = time.monotonic()
         self._troubles: dict[tuple[str, str], _Trouble] = {}  # by work and session
 
     def serve(self) -> NoReturn:
-        for work in (self.write, self.caption):
+        for work in (self.transcribe, self.caption):
             threading.Thread(target=_forever, args=(work,), daemon=True).start()
-        _forever(self.ask)
+        _forever(self.poll_jobs)
 
-    def ask(self) -> float:
+    def poll_jobs(self) -> float:
         jobs = []  # without the application's word nothing is listened to
         with self._trying("jobs", ""):
             starved = time.monotonic() - self._listened > STARVED
@@ -84,14 +90,14 @@ class Scribe:
         return {
             work: trouble.reason[:200]
             for (work, session), trouble in self._troubles.copy().items()
-            if session in sessions and trouble.times >= LASTING
+            if session in sessions and trouble.times >= FAILURES_TO_REPORT
         }
 
-    def write(self) -> float:
+    def transcribe(self) -> float:
         jobs = {job.session_id: job for job in self.jobs}
         self._following = {key: one for key, one in self._following.items() if key in jobs}
         if not jobs:
-            self._ears.rest()
+            self._ears.unload()
         if any(not job.finished for job in jobs.values()) and self._busy():
             return POLL
         more = False
@@ -102,16 +108,18 @@ class Scribe:
         return 0.0 if more else POLL
 
     def _write(self, job: ScribeJob) -> bool:
-        from server.scribe.following import Following
+        from server.scribe.following import RecordingTranscriber
 
         key = job.session_id
         if key not in self._following:
-            self._following[key] = Following(self._recordings / key, self._application, self._ears)
-        if job.spans and self._following[key].go_on(job):
+            self._following[key] = RecordingTranscriber(
+                self._recordings / key, self._application, self._ears
+            )
+        if job.spans and self._following[key].transcribe_next(job):
             return True
         if job.finished:
             self._application.finish(key)
-            self.ask()
+            self.poll_jobs()
         return False
 
     def caption(self) -> float:
@@ -126,14 +134,14 @@ class Scribe:
         return LISTEN if self.jobs else POLL
 
     def _caption(self, key: str) -> None:
-        from server.scribe.captioning import Captioning
+        from server.scribe.captioning import LiveCaptioner
 
         if key not in self._captioning:
             self._ears.embedded()  # now, and not when the first word waits for it
-            self._captioning[key] = Captioning(self._recordings / key, self._ears.embedded)
+            self._captioning[key] = LiveCaptioner(self._recordings / key, self._ears.embedded)
         captioning = self._captioning[key]
-        if captioning.go_on(time.time_ns()):
-            self._application.show(key, list(captioning.lines.values()))
+        if captioning.process_new_audio(time.time_ns()):
+            self._application.publish_captions(key, list(captioning.lines.values()))
 
     def _due(self, work: str, session: str) -> bool:
         trouble = self._troubles.get((work, session))
@@ -145,7 +153,7 @@ class Scribe:
         try:
             yield
         except Exception as error:
-            foreseen = isinstance(error, AppAway | Unusable | OSError)
+            foreseen = isinstance(error, AppRequestFailed | ModelUnavailable | OSError)
             reason = str(error) if foreseen else type(error).__name__
             before = self._troubles.get((work, session), _Trouble())
             if before.reason != reason:

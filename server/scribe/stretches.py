@@ -17,7 +17,7 @@ ABOVE_NOISE = 1.35
 BELOW_SPEECH = 0.02  # of the loudest: the breath and the rustle of who speaks
 
 
-def stretches(sound: Samples) -> list[tuple[int, int]]:
+def detect_speech(sound: Samples) -> list[tuple[int, int]]:
     """Return the non-overlapping sample ranges that may contain speech."""
     frames = sound[: len(sound) // FRAME * FRAME].reshape(-1, FRAME)
     if len(frames) < SHORTEST:

@@ -11,10 +11,10 @@ from recording.audio import RATE, decoded
 from recording.errors import BadSegment
 from recording.manifest import Record
 from server.scribe.recogniser import Recogniser, samples_of
-from server.scribe.stretches import stretches
-from server.words.wire import MOST_TEXT, Place, Recognised, ScribeJob, Span
+from server.scribe.stretches import detect_speech
+from server.words.wire import MAX_UTTERANCE_CHARS, Recognised, ScribeJob, Span, TrackPosition
 
-AT_ONCE = 6  # segments
+BATCH_SIZE = 6  # segments
 JOINS_MS = 500  # segments nearer than this are one sound
 OPEN_END_MS = 400  # what is heard this near to the end of what is recorded may go on
 SHORTEST_MS = 200
@@ -22,34 +22,34 @@ PER_MS = RATE // 1000
 
 
 @dataclass(slots=True)
-class Step:
-    until: Place
+class TranscribedBatch:
+    until: TrackPosition
     waits: bool  # for a further segment
     utterances: list[Recognised] = field(default_factory=list)
     unread: int = 0
 
 
-def step(
+def transcribe_batch(
     segments: Sequence[Record],
-    place: Place,
+    place: TrackPosition,
     job: ScribeJob,
     load: Callable[[Record], bytes],
     recogniser: Callable[[], Recogniser],
-) -> Step:
+) -> TranscribedBatch:
     """Transcribe one track from `place` on, loading audio and the model only if needed."""
     left = [one for one in segments if one["index"] >= place[0]]
-    wanted = [one for one in left if _worth_hearing(one, job.spans)]
+    wanted = [one for one in left if _may_contain_speech(one, job.spans)]
     if not wanted:
-        return Step((left[-1]["index"] + 1, 0) if left else place, waits=True)
-    run = list(_joined(wanted[: AT_ONCE + 1]))
-    run, more = run[:AT_ONCE], len(run) > AT_ONCE
+        return TranscribedBatch((left[-1]["index"] + 1, 0) if left else place, waits=True)
+    run = list(_joined(wanted[: BATCH_SIZE + 1]))
+    run, more = run[:BATCH_SIZE], len(run) > BATCH_SIZE
     newest = run[-1] is left[-1]
     goes_on = more or (newest and run[-1]["closed"] == "cut" and not job.finished)
     heard = _Sound(run, load)
     begins = place[1] if run[0]["index"] == place[0] else 0
-    cuts = stretches(heard.samples[begins * PER_MS :])
+    cuts = detect_speech(heard.samples[begins * PER_MS :])
     found = [(begins + first // PER_MS, begins + last // PER_MS) for first, last in cuts]
-    made = Step((run[-1]["index"] + 1, 0), newest)
+    made = TranscribedBatch((run[-1]["index"] + 1, 0), newest)
     if goes_on:
         edge = max(begins, heard.length - OPEN_END_MS)
         held = min([edge, *(first for first, last in found if last > edge)])
@@ -60,8 +60,8 @@ def step(
         shift = heard.time(first) - first
         for start, end in _within((first + shift, last + shift), job.spans):
             sound = heard.samples[(start - shift) * PER_MS : (end - shift) * PER_MS]
-            if end - start >= SHORTEST_MS and (said := recogniser().hear(sound, job.phrases)):
-                text = " ".join(one.text for one in said)[:MOST_TEXT]
+            if end - start >= SHORTEST_MS and (said := recogniser().recognise(sound, job.phrases)):
+                text = " ".join(one.text for one in said)[:MAX_UTTERANCE_CHARS]
                 sure = [one.sure for one in said if one.sure is not None]
                 made.utterances.append(Recognised(from_ms=start, to_ms=end, text=text, sure=sure))
     return made
@@ -81,7 +81,7 @@ class _Sound:
         self.samples = np.concatenate(parts)
         *self._starts, self.length = accumulate((len(one) // PER_MS for one in parts), initial=0)
 
-    def place(self, ms: int) -> Place:
+    def place(self, ms: int) -> TrackPosition:
         n = bisect_right(self._starts, ms) - 1
         return self._run[n]["index"], ms - self._starts[n]
 
@@ -90,7 +90,7 @@ class _Sound:
         return int(self._run[n]["start_utc_ms"]) + ms - self._starts[n]
 
 
-def _worth_hearing(segment: Record, spans: Sequence[Span]) -> bool:
+def _may_contain_speech(segment: Record, spans: Sequence[Span]) -> bool:
     """A silent microphone sends a packet every 400 ms; the shortest word adds ten and more."""
     start, length = segment["start_utc_ms"], segment["duration_ms"]
     return segment["packets"] > length // 400 + 5 and bool(_within((start, start + length), spans))

@@ -4,11 +4,11 @@ import os
 import time
 from pathlib import Path
 
-SPARE = 0.3  # of a core, left over by all others
-MEASURED = 2.0  # seconds
+MIN_IDLE_CORES = 0.3  # of a core, left over by all others
+SAMPLE_SECONDS = 2.0  # seconds
 
 
-class Load:
+class CpuLoad:
     """Whether other processes leave too little of this machine."""
 
     def __init__(self) -> None:
@@ -16,9 +16,9 @@ class Load:
 
     def busy(self) -> bool:
         now = time.monotonic()
-        if now - self._since >= MEASURED:
+        if now - self._since >= SAMPLE_SECONDS:
             spare = _spare_seconds()
-            self._busy = spare - self._spare < SPARE * (now - self._since)
+            self._busy = spare - self._spare < MIN_IDLE_CORES * (now - self._since)
             self._since, self._spare = now, spare
         return self._busy
 

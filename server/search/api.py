@@ -3,7 +3,7 @@
 from server.http.call import Call
 from server.http.errors import BadInput
 from server.recordings import accesses
-from server.search.folding import excerpt, wanted
+from server.search.folding import excerpt, parse_query
 from server.search.models import SearchBody, SearchHit, SearchHits
 from server.store import access, need_to_know, passages
 from server.store.database import Connection, RowMapping
@@ -14,12 +14,12 @@ PAGE = 20
 async def search(call: Call) -> SearchHits:
     """Searches, and writes an audit entry for each session shown before it responds."""
     body: SearchBody = call.body
-    phrases = wanted(body.text)
+    phrases = parse_query(body.text)
     if not phrases:
         raise BadInput("search_empty")
 
     def read(conn: Connection) -> list[SearchHit]:
-        reach = reach_of(conn, call)
+        reach = search_scope(conn, call)
         return [
             SearchHit(
                 **{key: row[key] for key in SearchHit.model_fields if key in row},
@@ -31,23 +31,25 @@ async def search(call: Call) -> SearchHits:
 
     hits = await call.services.database.read(read)
     shown = {hit.session_id for hit in hits[:PAGE]}
-    await accesses.record_across(call, "searched", body.text, shown)
+    await accesses.log_cross_session_access(call, "searched", body.text, shown)
     return SearchHits(hits=hits[:PAGE], more=len(hits) > PAGE)
 
 
-def reach_of(conn: Connection, call: Call) -> passages.Reach:
+def search_scope(conn: Connection, call: Call) -> passages.SearchScope:
     me, roles = call.principal.account_id or "", call.principal.roles
     officer = any(role == "officer" for role, _ in roles)
     summoned = passages.summoned_to(conn, me)
-    return passages.Reach(
-        sight=need_to_know.sight(conn, me, call.actor.today) if officer else None,
+    return passages.SearchScope(
+        sight=need_to_know.access_scope(conn, me, call.actor.today) if officer else None,
         leads={cell for role, cell in roles if role in access.LEADERS and cell},
         summoned=set(summoned),
-        shut_out={one for one, person in summoned.items() if access.shut_out(conn, one, person)},
+        shut_out={
+            one for one, person in summoned.items() if access.exclusion_reason(conn, one, person)
+        },
     )
 
 
-def _link(row: RowMapping, reach: passages.Reach) -> str:
+def _link(row: RowMapping, reach: passages.SearchScope) -> str:
     session_id, moment = row["session_id"], f"?luc={round(row['at'].timestamp() * 1000)}"
     if row["kind"] == "document":
         return f"/ho-so/{session_id}" if row["peer_id"] else f"/phien/{session_id}/van-ban"

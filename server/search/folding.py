@@ -14,7 +14,7 @@ import unicodedata
 from collections.abc import Sequence
 from functools import lru_cache
 
-from server.people.names import normalized, spelled
+from server.people.names import canonical_spelling, normalized
 
 LONGEST = 40  # characters of a word that count
 _WORD = re.compile(r"[1-9]\d{0,2}(?:\.\d{3})+(?!\d)|\d+|(?:[^\W\d_][\u0300-\u036f]*)+")
@@ -24,7 +24,7 @@ _QUOTES = re.compile('["“”]')
 Phrase = tuple[str, ...]  # terms that stand one after the other
 
 
-def fold(text: str) -> str:
+def strip_diacritics(text: str) -> str:
     """Lower case without marks; of composed text, one character for one."""
     return "".join(map(_letter, normalized("NFC", text)))
 
@@ -39,8 +39,8 @@ def _terms(word: str) -> tuple[str, str]:
     """Without its marks, and as it is written."""
     if word[0].isdecimal():
         word = word.replace(".", "").lstrip("0") or "0"
-    bare = "".join(char for char in fold(word) if not unicodedata.combining(char))
-    return _ascii(bare), _ascii(spelled(word))
+    bare = "".join(char for char in strip_diacritics(word) if not unicodedata.combining(char))
+    return _ascii(bare), _ascii(canonical_spelling(word))
 
 
 def _ascii(word: str) -> str:
@@ -52,14 +52,14 @@ def _all_terms(text: str) -> list[tuple[str, str]]:
     return [_terms(word[:LONGEST]) for word in _WORD.findall(text)]
 
 
-def indexed(text: str) -> str:
+def index_terms(text: str) -> str:
     """The bare words in their order, then once each the forms that bear marks."""
     terms = _all_terms(text)
     marked = dict.fromkeys(written for bare, written in terms if written != bare)
     return " ".join([*(bare for bare, _ in terms), *marked])
 
 
-def wanted(typed: str) -> list[Phrase]:
+def parse_query(typed: str) -> list[Phrase]:
     """The phrases that a passage must all contain: single words and quoted sequences."""
     found: list[Phrase] = [(written,) for _, written in _all_terms(typed)]
     for quoted in _QUOTES.split(typed)[1::2]:
@@ -69,7 +69,7 @@ def wanted(typed: str) -> list[Phrase]:
 
 def matches(text: str, phrases: Sequence[Phrase]) -> bool:
     """As the index would answer, for text that is in none."""
-    words = f" {indexed(text)} "
+    words = f" {index_terms(text)} "
     return all(f" {' '.join(phrase)} " in words for phrase in phrases)
 
 

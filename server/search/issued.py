@@ -9,7 +9,7 @@ from server.store.database import Connection
 
 def index_issued(conn: Connection, peer_id: str, session_id: str) -> None:
     """The newest version of each, and the newest signed one: members find what they may read."""
-    records = list(map(Record.of, issuing.versions(conn, peer_id, session_id)))
+    records = list(map(Record.from_row, issuing.versions(conn, peer_id, session_id)))
     newest = {one.name: one for one in records}
     signed = {one.name: one for one in records if one.next_signer is None}
     found = {}

@@ -12,7 +12,7 @@ _NOTES: dict[str, Kind] = {"task": "task", "conclusion": "conclusion"}
 DISTINCT = 12  # characters, from which a text in the minutes is that passage and no chance
 
 
-def passages_of(state: State, log: Sequence[e.Logged]) -> list[Passage]:
+def passages_of(state: State, log: Sequence[e.LoggedEvent]) -> list[Passage]:
     """The minutes repeat the rest; what is found with its own moment is not found again there."""
     found = [one for one in (*_entered(state), *_work(state, log)) if one.text]
     told = {line.rstrip(".") for one in found for line in one.text.splitlines()}
@@ -46,7 +46,7 @@ def _entered(state: State) -> Iterator[Passage]:
         yield Passage("minutes", correction.text, end, state.name(correction.person))
 
 
-def _work(state: State, log: Sequence[e.Logged]) -> Iterator[Passage]:
+def _work(state: State, log: Sequence[e.LoggedEvent]) -> Iterator[Passage]:
     """What was withdrawn is not found."""
     for line in log:
         match line.event:

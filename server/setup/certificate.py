@@ -19,7 +19,7 @@ def read_chain(pem: bytes) -> list[x509.Certificate]:
     return x509.load_pem_x509_certificates(pem)
 
 
-def covers(certificate: x509.Certificate, host: str) -> bool:
+def covers_host(certificate: x509.Certificate, host: str) -> bool:
     """As browsers see it: alternative names only, and a star stands for one label (RFC 6125)."""
     try:
         names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
@@ -32,7 +32,7 @@ def covers(certificate: x509.Certificate, host: str) -> bool:
     return host in known or (bool(above) and f"*.{above}" in known)
 
 
-def fits(certificate: x509.Certificate, key: bytes) -> bool:
+def matches_key(certificate: x509.Certificate, key: bytes) -> bool:
     """Whether this is the certificate's key. Raises ValueError if it is no key that we can read."""
     try:
         ours = load_pem_private_key(key, None).public_key()
@@ -44,7 +44,7 @@ def fits(certificate: x509.Certificate, key: bytes) -> bool:
 
 def faults(certificate: x509.Certificate, host: str, now: datetime) -> Iterator[str]:
     """Codes of what keeps browsers out; without a host, whatever it names will do."""
-    if host and not covers(certificate, host):
+    if host and not covers_host(certificate, host):
         yield "other_name"
     if now >= certificate.not_valid_after_utc:
         yield "expired"
@@ -52,7 +52,7 @@ def faults(certificate: x509.Certificate, host: str, now: datetime) -> Iterator[
         yield "not_yet"
 
 
-def words(certificate: x509.Certificate, host: str) -> dict[str, str]:
+def message_params(certificate: x509.Certificate, host: str) -> dict[str, str]:
     """The parameters for the messages about a certificate's faults."""
     return {"host": host, "names": names_of(certificate), "until": last_day(certificate)}
 

@@ -14,20 +14,24 @@ from urllib.parse import urlsplit
 from cryptography import x509
 
 from server.config import Config
-from server.launch import FORBIDDEN, Plan, port_troubles
-from server.operations.certificates import Met, examine, met
+from server.launch import FORBIDDEN, Plan, port_problems
+from server.operations.certificates import (
+    ServedCertificate,
+    inspect_certificate,
+    served_certificates,
+)
 from server.operations.condition import CERTIFICATE_SOON, DISK_LOW, Alarm
 from server.operations.receivers import receivers
-from server.operations.words import in_short, shown, size
-from server.session.law.recording import DISK_FLOOR
+from server.operations.words import describe_alarm, describe_code, format_size
+from server.session.law.recording import MIN_DISK_FREE
 from server.session.log.times import stamp_vi
 from server.setup import certificate, machine
-from server.setup.file import decoded, entries
-from server.setup.finding import FAULT, GOOD, NOTE, Finding, fault, good, note
-from server.setup.hearing import how, ready, try_installation
+from server.setup.file import decode_text, parse_entries
+from server.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault, good, note
+from server.setup.hearing import describe_test, probe_installation, ready_message
 from server.setup.names import SECRETS
 from server.setup.reach import Unreachable
-from server.setup.remembered import remembered
+from server.setup.remembered import read_stored_status
 from server.texts import say
 from server.vault.space import PER_PERSON_MINUTE
 from signaling.client.localhost import local_address
@@ -35,16 +39,16 @@ from signaling.config import SOCKET_BUFFER
 
 CAMERAS = 25  # of the session that the handbook and DISK_LOW reckon with
 # Alarms of the running server about what `of_machine` has looked at itself.
-OF_MACHINE = ("disk_full", "disk_low", "certificate_")
+MACHINE_ALARMS = ("disk_full", "disk_low", "certificate_")
 
 
-def of_machine(config: Config) -> Iterator[Finding]:
+def check_machine(config: Config) -> Iterator[CheckResult]:
     """The checks that apply both before the server starts and while it runs."""
     yield _name(config)
     user = machine.service_user(config.data_dir)
-    for one in met(config):
+    for one in served_certificates(config):
         yield from _certificate(one, user, datetime.now(UTC))
-    if not machine.clock_is_kept():
+    if not machine.is_clock_synchronised():
         yield note("clock", now=stamp_vi(datetime.now(UTC)))
     if config.installation_kind == "cell" and (kept := machine.media_buffer()) < SOCKET_BUFFER:
         yield note("media_buffer", kilobytes=kept >> 10, bytes=SOCKET_BUFFER)
@@ -54,47 +58,47 @@ def of_machine(config: Config) -> Iterator[Finding]:
     yield from _disks(config)
 
 
-def of_file(file: Path, environ: Mapping[str, str]) -> Iterator[Finding]:
+def check_settings_file(file: Path, environ: Mapping[str, str]) -> Iterator[CheckResult]:
     """Values in use that are not what their lines show. Never the value: it may be a password.
 
     Systemd reads such a line as we do, so it is neither refused nor read otherwise.
     """
-    last = {one.name: one for one in entries(decoded(file.read_bytes(), file), file)}
+    last = {one.name: one for one in parse_entries(decode_text(file.read_bytes(), file), file)}
     for one in last.values():
         if one.altered and environ.get(one.name) == one.value:
             found = fault if one.name in SECRETS else note  # those must be right to the letter
             yield found("altered", file=file, line=one.line + 1, name=one.name)
 
 
-def _name(config: Config) -> Finding:
-    found = machine.found_at(config.hostname)
+def _name(config: Config) -> CheckResult:
+    found = machine.resolve_host(config.hostname)
     if not found:
-        return Finding(FAULT, str(Unreachable("no_name", config.public_url)))
+        return CheckResult(FAULT, str(Unreachable("no_name", config.public_url)))
     told = {"host": config.hostname, "addresses": ", ".join(found)}
-    if machine.leads_here(found):
+    if machine.has_local_address(found):
         return good("name", **told)
     return note("name_elsewhere", own=local_address(), **told)
 
 
-def _data(folder: Path) -> Iterator[Finding]:
+def _data(folder: Path) -> Iterator[CheckResult]:
     """Root may have left it there, running an earlier version."""
     user = machine.service_user(folder)
     for each in (folder, folder / "chibo.db"):
-        if each.exists() and not machine.may(user, "w", each):
+        if each.exists() and not machine.has_permission(user, "w", each):
             yield fault("data", folder=folder, user=user)
             return
 
 
-def _certificate(one: Met, user: str, now: datetime) -> Iterator[Finding]:
+def _certificate(one: ServedCertificate, user: str, now: datetime) -> Iterator[CheckResult]:
     """The files, as the server will read them."""
     for file in filter(None, (one.cert, one.key)):
-        if file.exists() and not machine.may(user, "r", file):
+        if file.exists() and not machine.has_permission(user, "r", file):
             told = {"file": file, "user": user, "name": file.name}
-            yield Finding(FAULT, say("answer.not_for_service", **told))
+            yield CheckResult(FAULT, say("answer.not_for_service", **told))
             return
-    found = examine(one)
+    found = inspect_certificate(one)
     faults = list(found.faults(now))
-    yield from (Finding(FAULT, sentence) for _, sentence in faults)
+    yield from (CheckResult(FAULT, sentence) for _, sentence in faults)
     if not found.chain:
         return
     own = found.chain[0]
@@ -104,14 +108,14 @@ def _certificate(one: Met, user: str, now: datetime) -> Iterator[Finding]:
         yield _lasting(own, now)
 
 
-def _lasting(own: x509.Certificate, now: datetime) -> Finding:
+def _lasting(own: x509.Certificate, now: datetime) -> CheckResult:
     left, until = certificate.days_left(own, now), certificate.last_day(own)
     if left < CERTIFICATE_SOON.days:
         return note("ends_soon", days=left, until=until)
     return good("certificate", days=left, until=until)
 
 
-def _disks(config: Config) -> Iterator[Finding]:
+def _disks(config: Config) -> Iterator[CheckResult]:
     """How long a disk lasts is said only of the one that is recorded on."""
     data, recordings = config.data_dir, config.recording_dir
     records, inside = config.installation_kind == "cell", recordings.is_relative_to(data)
@@ -120,34 +124,38 @@ def _disks(config: Config) -> Iterator[Finding]:
         yield _disk(recordings, recorded_on=records)
 
 
-def _disk(folder: Path, *, recorded_on: bool) -> Finding:
+def _disk(folder: Path, *, recorded_on: bool) -> CheckResult:
     free = machine.free_bytes(folder)
-    told = {"folder": folder, "free": size(free), "lasts": _lasts(free) if recorded_on else ""}
-    if free < DISK_FLOOR:
+    told = {
+        "folder": folder,
+        "free": format_size(free),
+        "lasts": _lasts(free) if recorded_on else "",
+    }
+    if free < MIN_DISK_FREE:
         return fault("disk_full", **told)
     return note("disk_low", **told) if free < DISK_LOW else good("disk", **told)
 
 
 def _lasts(free: int) -> str:
     """By the figures of the chair's and the secretary's screens."""
-    minutes = (free - DISK_FLOOR) // (CAMERAS * PER_PERSON_MINUTE)
+    minutes = (free - MIN_DISK_FREE) // (CAMERAS * PER_PERSON_MINUTE)
     unit, count = ("minutes", minutes) if minutes < 180 else ("hours", minutes // 60)
     return say(f"check.lasts_{unit}", count=count, cameras=CAMERAS)
 
 
-def of_ports(plan: Plan) -> Iterator[Finding]:
+def check_free_ports(plan: Plan) -> Iterator[CheckResult]:
     """Checks that the ports are free. Call it only while the server is stopped."""
-    for why, sentence in port_troubles([plan]).items():
+    for why, sentence in port_problems([plan]).items():
         if why not in FORBIDDEN or not machine.has_service():  # which may open them
-            yield Finding(FAULT, sentence)
+            yield CheckResult(FAULT, sentence)
 
 
-def of_parts(config: Config, said: dict[str, Any]) -> Iterator[Finding]:
+def check_components(config: Config, said: dict[str, Any]) -> Iterator[CheckResult]:
     """The running installation: its parts, the certificate that it shows, and a room."""
     for mark, codes in ((FAULT, said.get("why", [])), (NOTE, said.get("warnings", []))):
         for code in codes:
-            if not code.startswith(OF_MACHINE):
-                yield Finding(mark, _alarm(config, code))
+            if not code.startswith(MACHINE_ALARMS):
+                yield CheckResult(mark, _alarm(config, code))
     if set(said["checks"].values()) == {"ok"}:
         yield good("parts")
     if config.tls:
@@ -158,13 +166,13 @@ def _alarm(config: Config, code: str) -> str:
     """Of which /readyz, being open to all, gives only the code."""
     if code == "backup_none" and config.upkeep.backup_dir:
         return say("check.backup_awaited", folder=config.upkeep.backup_dir)
-    if code == "backup_bad" and (problem := remembered(config).backup_problem):
-        words = shown(Alarm(code, params={"problem": problem}))
+    if code == "backup_bad" and (problem := read_stored_status(config).backup_problem):
+        words = describe_alarm(Alarm(code, params={"problem": problem}))
         return f"{words.title}: {words.todo}"
-    return in_short(code)
+    return describe_code(code)
 
 
-def _shown(config: Config) -> Iterator[Finding]:
+def _shown(config: Config) -> Iterator[CheckResult]:
     """A certificate that was renewed on disk, and not taken up by whoever ends TLS."""
     parts = urlsplit(config.public_url)
     try:
@@ -173,22 +181,22 @@ def _shown(config: Config) -> Iterator[Finding]:
     except OSError:
         return  # the test client says why
     now, own = datetime.now(UTC), x509.load_pem_x509_certificate(pem.encode())
-    files = met(config)
+    files = served_certificates(config)
     if not files:
-        told = {"file": config.public_url} | certificate.words(own, config.hostname)
+        told = {"file": config.public_url} | certificate.message_params(own, config.hostname)
         codes = list(certificate.faults(own, config.hostname, now))
-        yield from (Finding(FAULT, say(f"answer.certificate_{code}", **told)) for code in codes)
+        yield from (CheckResult(FAULT, say(f"answer.certificate_{code}", **told)) for code in codes)
         if not codes:
             yield _lasting(own, now)
-    elif own not in [cert for one in files for cert in examine(one).chain[:1]]:
+    elif own not in [cert for one in files for cert in inspect_certificate(one).chain[:1]]:
         yield note("renewed", until=certificate.last_day(own))
 
 
-def of_room(config: Config, said: dict[str, Any]) -> Finding:
+def check_media_room(config: Config, said: dict[str, Any]) -> CheckResult:
     """As a browser would come, and hear. Whether that is enough for a session, /readyz says."""
     try:
-        heard = asyncio.run(try_installation(config))
-        told = how(config, heard) if said.get("why") else ready(config, heard)
-        return Finding(GOOD, told.replace("\n", "\n  "))
+        heard = asyncio.run(probe_installation(config))
+        told = describe_test(config, heard) if said.get("why") else ready_message(config, heard)
+        return CheckResult(GOOD, told.replace("\n", "\n  "))
     except Unreachable as problem:
-        return Finding(FAULT, str(problem))
+        return CheckResult(FAULT, str(problem))

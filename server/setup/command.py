@@ -10,14 +10,14 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
 from server.config import Config
-from server.launch import Plan, planned, readiness
+from server.launch import Plan, fetch_readiness, plan_from_environment
 from server.session.log.times import hour_vi
 from server.setup import backups, checks, machine, messages, trial
-from server.setup.file import DEFAULT, arguments, changed, decoded, entries
-from server.setup.finding import FAULT, Finding, fault
+from server.setup.file import DEFAULT, apply_changes, decode_text, parse_assignments, parse_entries
+from server.setup.finding import FAULT, CheckResult, fault
 from server.setup.names import is_path
-from server.setup.questions import QUESTIONS, answers
-from server.setup.remembered import remembered
+from server.setup.questions import QUESTIONS, collect_answers
+from server.setup.remembered import read_stored_status
 from server.texts import say
 from signaling.config import default_workers
 
@@ -34,16 +34,16 @@ def set_up(options: argparse.Namespace) -> int:
     """Writes the settings file when every answer will do; 1 if something else is left to mend."""
     named = getattr(options, "settings", None) or os.environ.get("CHIBO_SETTINGS")
     file = Path(named or DEFAULT).resolve()
-    text = decoded(file.read_bytes(), file) if file.exists() else f"# {say('setup.head')}\n"
-    before = {entry.name: entry.value for entry in entries(text, file)}
-    more = arguments(options.more)
+    text = decode_text(file.read_bytes(), file) if file.exists() else f"# {say('setup.head')}\n"
+    before = {entry.name: entry.value for entry in parse_entries(text, file)}
+    more = parse_assignments(options.more)
     # The server starts in another folder than this command.
     more |= {name: os.path.abspath(v) for name, v in more.items() if v and is_path(name)}
     given = {each.flag: getattr(options, each.flag.replace("-", "_")) for each in QUESTIONS}
     ask = _typed if sys.stdin.isatty() else None
     if ask:
         print(say("setup.intro", file=file))
-    after = {**answers({**before, **more}, given, ask), **more}
+    after = {**collect_answers({**before, **more}, given, ask), **more}
     os.environ.update({n: v for n, v in after.items() if n.startswith("SSL_CERT_")})  # as at work
     config = Config.load(after, at_work=False)
     user = machine.service_user(config.data_dir)
@@ -52,27 +52,27 @@ def set_up(options: argparse.Namespace) -> int:
         for name in {**before, **after}
         if after.get(name, "") != before.get(name)
     }
-    save(file, changed(text, changes, file), user)
+    save(file, apply_changes(text, changes, file), user)
     make_folder(config.data_dir, user)
     print(say("setup.written", file=file))
-    plan = planned(after, at_work=False)
-    findings = [*checks.of_file(file, after), *looked_at(config)]
-    runs = _has_begun(config) or readiness(config.app_url, ANSWERS) is not None
+    plan = plan_from_environment(after, at_work=False)
+    findings = [*checks.check_settings_file(file, after), *run_offline_checks(config)]
+    runs = _has_begun(config) or fetch_readiness(config.app_url, ANSWERS) is not None
     if not runs:
-        findings += checks.of_ports(plan)
-    well = told(findings)
-    print(say("setup.open_ports", ports=ports(plan)))
+        findings += checks.check_free_ports(plan)
+    well = print_findings(findings)
+    print(say("setup.open_ports", ports=firewall_ports(plan)))
     start = start_command(file, runs)
     copy = _of_copy(config, file, start)
     print(copy or say("setup.start" if well else "setup.mend", command=start))
     return 0 if well else 1
 
 
-def looked_at(config: Config) -> Iterator[Finding]:
+def run_offline_checks(config: Config) -> Iterator[CheckResult]:
     """The checks that need no running server."""
-    yield from checks.of_machine(config)
-    yield from backups.of_backups(config)
-    yield from messages.of_mail_server(config)
+    yield from checks.check_machine(config)
+    yield from backups.check_backups(config)
+    yield from messages.check_mail_server(config)
 
 
 def _typed(question: str, usual: str) -> str:
@@ -117,7 +117,7 @@ def make_folder(folder: Path, user: str, *, readable: bool = False) -> None:
             shutil.chown(each, user)
 
 
-def told(findings: Iterable[Finding]) -> bool:
+def print_findings(findings: Iterable[CheckResult]) -> bool:
     """Prints the results as they arrive. True if none is a fault."""
     well = True
     for finding in findings:
@@ -126,7 +126,7 @@ def told(findings: Iterable[Finding]) -> bool:
     return well
 
 
-def ports(plan: Plan) -> str:
+def firewall_ports(plan: Plan) -> str:
     """What a firewall is to let in."""
     config, env = plan.config, plan.env
     proxied = config.tls and not config.tls_cert
@@ -156,39 +156,46 @@ def start_command(file: Path, runs: bool) -> str:
 def check(environ: Mapping[str, str], file: Path | None) -> int:
     """The machine, and the installation if it runs. 1 if something is to be mended."""
     config = Config.load(environ, at_work=False)
-    well = told(checks.of_file(file, environ) if file and file.is_file() else ())
-    well = told(looked_at(config)) and well
-    said = readiness(config.app_url, ANSWERS)
+    well = print_findings(
+        checks.check_settings_file(file, environ) if file and file.is_file() else ()
+    )
+    well = print_findings(run_offline_checks(config)) and well
+    said = fetch_readiness(config.app_url, ANSWERS)
     if said is None:
-        told(_why_silent(config, environ, file))
+        print_findings(_why_silent(config, environ, file))
         return 1
-    well = told(checks.of_parts(config, said)) and well
+    well = print_findings(checks.check_components(config, said)) and well
     (config.keys_dir / "installation.id").read_bytes()  # or `planned` would make new keys
-    well = told([checks.of_room(planned(environ).config, said)]) and well
+    well = (
+        print_findings([checks.check_media_room(plan_from_environment(environ).config, said)])
+        and well
+    )
     return 0 if well else 1
 
 
 def _has_begun(config: Config) -> bool:
     """Then the ports that are taken are its own."""
-    return machine.serves(config.recording_dir, machine.service_user(config.data_dir))
+    return machine.is_serving(config.recording_dir, machine.service_user(config.data_dir))
 
 
-def _why_silent(config: Config, environ: Mapping[str, str], file: Path | None) -> Iterator[Finding]:
+def _why_silent(
+    config: Config, environ: Mapping[str, str], file: Path | None
+) -> Iterator[CheckResult]:
     if _has_begun(config):
         yield fault("starting", url=config.app_url)
         return
-    yield from checks.of_ports(planned(environ, at_work=False))
+    yield from checks.check_free_ports(plan_from_environment(environ, at_work=False))
     usual = file in (None, DEFAULT)
     start = machine.start_command() if usual else _with_settings("serve", file)
     if copy := _of_copy(config, file, start):
-        yield Finding(FAULT, copy)
+        yield CheckResult(FAULT, copy)
     else:
         yield fault("not_running", url=config.app_url, command=start)
 
 
 def _of_copy(config: Config, file: Path | None, start: str) -> str:
     """What comes before the start of a restored copy; empty for an original."""
-    if (made := remembered(config).copy_of) is None:
+    if (made := read_stored_status(config).copy_of) is None:
         return ""
     take_over = _with_settings("take-over", file)
     return say("check.copy", made=hour_vi(made), take_over=take_over, command=start)
@@ -201,4 +208,8 @@ def _with_settings(command: str, file: Path | None) -> str:
 
 def send(environ: Mapping[str, str], named: Iterable[str]) -> int:
     """Test messages alone, whether or not the server runs. 1 if one did not go out."""
-    return 0 if told(trial.send_to(Config.load(environ, at_work=False), named)) else 1
+    return (
+        0
+        if print_findings(trial.send_test_messages(Config.load(environ, at_work=False), named))
+        else 1
+    )

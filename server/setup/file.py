@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, MutableMappin
 from dataclasses import dataclass
 from pathlib import Path
 
-from server.setup.names import known, nearest
+from server.setup.names import closest_setting, is_known_setting
 from server.texts import say
 
 DEFAULT = Path("/etc/chibo/chibo.env")
@@ -74,10 +74,13 @@ def _there(file: Path, env: Mapping[str, str]) -> bool:
 
 def read(file: Path) -> dict[str, str]:
     """Raises BadSettings or OSError."""
-    return {entry.name: entry.value for entry in entries(decoded(file.read_bytes(), file), file)}
+    return {
+        entry.name: entry.value
+        for entry in parse_entries(decode_text(file.read_bytes(), file), file)
+    }
 
 
-def decoded(data: bytes, file: Path) -> str:
+def decode_text(data: bytes, file: Path) -> str:
     """The text with line ends of one kind. Raises BadSettings if it is not Unicode."""
     encoding = next((name for mark, name in MARKS if data.startswith(mark)), "utf-8")
     try:
@@ -88,7 +91,7 @@ def decoded(data: bytes, file: Path) -> str:
     return text.replace("\r\n", "\n").replace("\r", "\n")
 
 
-def entries(text: str, file: Path) -> Iterator[Entry]:
+def parse_entries(text: str, file: Path) -> Iterator[Entry]:
     """Raises BadSettings for the first line that is no setting, or none of ours."""
     for number, line in enumerate(text.split("\n")):
         line = line.strip(INVISIBLE)
@@ -103,7 +106,7 @@ def entries(text: str, file: Path) -> Iterator[Entry]:
         yield Entry(name, value, number, value != _as_typed(typed))
 
 
-def arguments(words: Iterable[str]) -> dict[str, str]:
+def parse_assignments(words: Iterable[str]) -> dict[str, str]:
     """`NAME=value` of the command line, which a shell has unquoted. Raises BadSettings."""
     found: dict[str, str] = {}
     for number, word in enumerate(words, 1):
@@ -123,7 +126,10 @@ def arguments(words: Iterable[str]) -> dict[str, str]:
 def _lines(text: str) -> dict[str, str]:
     """A whole file in one argument will do; one value over several lines could not be written."""
     try:
-        return {one.name: one.value for one in entries(decoded(text.encode(), DEFAULT), DEFAULT)}
+        return {
+            one.name: one.value
+            for one in parse_entries(decode_text(text.encode(), DEFAULT), DEFAULT)
+        }
     except BadSettings:
         raise _Refused("lines") from None
 
@@ -138,8 +144,8 @@ def _setting(line: str, value_of: Callable[[str], str]) -> tuple[str, str]:
     name = _EXPORT.sub("", name, count=1).strip(INVISIBLE)
     if not equals or not _NAME.fullmatch(name) or "\0" in line:
         raise _Refused("no_setting")
-    if name.upper().startswith("CHIBO_") and not known(name):
-        meant = nearest(name.upper())
+    if name.upper().startswith("CHIBO_") and not is_known_setting(name):
+        meant = closest_setting(name.upper())
         raise _Refused("unknown_like" if meant else "unknown", name=name, meant=meant)
     value = value_of(rest.strip(INVISIBLE))
     if value[:1] in _TYPOGRAPHIC and value[-1:] in _TYPOGRAPHIC and value:
@@ -182,21 +188,21 @@ def _value(text: str) -> str:
     return found
 
 
-def written(value: str) -> str:
+def quote_value(value: str) -> str:
     """The value as both this and systemd read it back."""
     if _PLAIN.fullmatch(value):
         return value
     return '"' + re.sub(r'(["\\`$])', r"\\\1", value) + '"'
 
 
-def changed(text: str, changes: Mapping[str, str | None], file: Path) -> str:
+def apply_changes(text: str, changes: Mapping[str, str | None], file: Path) -> str:
     """The file's text with these settings set, or taken out where None; all else stays as it is."""
     lines: list[str | None] = list(text.split("\n"))
     left = {name: value for name, value in changes.items() if value is not None}
-    for entry in entries(text, file):
+    for entry in parse_entries(text, file):
         if entry.name in changes:
             new = left.pop(entry.name, None)
-            lines[entry.line] = None if new is None else f"{entry.name}={written(new)}"
+            lines[entry.line] = None if new is None else f"{entry.name}={quote_value(new)}"
     body = "\n".join(line for line in lines if line is not None).rstrip("\n")
-    added = [f"{name}={written(value)}" for name, value in left.items()]
+    added = [f"{name}={quote_value(value)}" for name, value in left.items()]
     return "\n".join([body, *added] if body else added) + "\n"

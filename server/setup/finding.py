@@ -8,7 +8,7 @@ GOOD, NOTE, FAULT = "✓", "!", "✗"
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class CheckResult:
     mark: str
     text: str
 
@@ -16,13 +16,13 @@ class Finding:
         return f"{self.mark} {self.text}"
 
 
-def good(code: str, **params: object) -> Finding:
-    return Finding(GOOD, say(f"check.{code}", **params))
+def good(code: str, **params: object) -> CheckResult:
+    return CheckResult(GOOD, say(f"check.{code}", **params))
 
 
-def note(code: str, **params: object) -> Finding:
-    return Finding(NOTE, say(f"check.{code}", **params))
+def note(code: str, **params: object) -> CheckResult:
+    return CheckResult(NOTE, say(f"check.{code}", **params))
 
 
-def fault(code: str, **params: object) -> Finding:
-    return Finding(FAULT, say(f"check.{code}", **params))
+def fault(code: str, **params: object) -> CheckResult:
+    return CheckResult(FAULT, say(f"check.{code}", **params))

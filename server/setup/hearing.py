@@ -11,10 +11,10 @@ from dataclasses import dataclass
 import httpx
 
 from server.config import Config
-from server.launch import readiness
-from server.operations.words import in_short
+from server.launch import fetch_readiness
+from server.operations.words import describe_code
 from server.session.running.media import member_token
-from server.setup.reach import Unreachable, explain, status
+from server.setup.reach import Unreachable, explain, explain_status
 from server.texts import say
 from signaling.client.assets import Asset, Frame
 from signaling.client.connection import Connection
@@ -25,8 +25,8 @@ from signaling.client.publication import Publication
 from signaling.client.transport import now_ns
 from signaling.wire.rtp import parse
 
-WITHIN = 20.0  # seconds; a busy machine at its first start takes some
-AGAIN = 3.0  # seconds between two tries
+TIMEOUT_SECONDS = 20.0  # seconds; a busy machine at its first start takes some
+RETRY_SECONDS = 3.0  # seconds between two tries
 CLOCK, FRAME = 48_000, 960  # Opus: 20 ms
 FRAMES = 50
 OPUS_FRAME = 0xF8  # RFC 6716 §3.1: one frame of 20 ms; what follows decodes to noise
@@ -34,7 +34,7 @@ AUDIBLE = 30  # -dBov: an engine may keep silence to itself
 
 
 @dataclass(frozen=True, slots=True)
-class Heard:
+class EchoTestResult:
     """A successful test.
 
     `url` is the address used. `instead_of` says why the public one was not.
@@ -44,38 +44,38 @@ class Heard:
     instead_of: str = ""
 
 
-async def until_heard(config: Config) -> None:
+async def retry_until_success(config: Config) -> None:
     """Retries the test until it succeeds. Prints each new failure, then the success."""
     said = ""
     while True:
         try:
-            heard = await try_installation(config)
-            answer = await asyncio.to_thread(readiness, config.app_url, WITHIN) or {}
+            heard = await probe_installation(config)
+            answer = await asyncio.to_thread(fetch_readiness, config.app_url, TIMEOUT_SECONDS) or {}
             if not (why := answer.get("why")):
-                print(ready(config, heard), flush=True)
+                print(ready_message(config, heard), flush=True)
                 return
-            reason = " ".join(map(in_short, why))
+            reason = " ".join(map(describe_code, why))
         except Unreachable as problem:
             reason = str(problem)
         if reason != said:
             print(say("serve.not_ready", reason=reason), flush=True)
             said = reason
-        await asyncio.sleep(AGAIN)
+        await asyncio.sleep(RETRY_SECONDS)
 
 
-def ready(config: Config, heard: Heard) -> str:
+def ready_message(config: Config, heard: EchoTestResult) -> str:
     """For the operator: where it is, and how that was tried."""
-    return f"{say('serve.ready', url=config.public_url)}\n{how(config, heard)}"
+    return f"{say('serve.ready', url=config.public_url)}\n{describe_test(config, heard)}"
 
 
-def how(config: Config, heard: Heard) -> str:
+def describe_test(config: Config, heard: EchoTestResult) -> str:
     if heard.instead_of:
         return say("serve.tried_inside", url=heard.url, reason=heard.instead_of)
     code = "tried" if config.installation_kind == "cell" else "tried_pages"
     return say(f"serve.{code}", url=heard.url)
 
 
-async def try_installation(config: Config) -> Heard:
+async def probe_installation(config: Config) -> EchoTestResult:
     """Opens the pages and a room as a browser would. Raises Unreachable with the cause.
 
     From behind a router a machine often cannot reach its own public address. Then the inner one is
@@ -91,16 +91,16 @@ async def try_installation(config: Config) -> Heard:
         instead = str(problem)
         await _pages(here)
     if config.installation_kind != "cell":
-        return Heard(here if instead else config.public_url, instead)
+        return EchoTestResult(here if instead else config.public_url, instead)
     try:
-        await hear_oneself(config, config.livekit_url)
-        return Heard(config.livekit_url, instead)
+        await run_echo_test(config, config.livekit_url)
+        return EchoTestResult(config.livekit_url, instead)
     except Unreachable as problem:
         if not problem.only_here:
             raise
         instead = str(problem)
-    await hear_oneself(config, config.livekit_internal_url)
-    return Heard(config.livekit_internal_url, instead)
+    await run_echo_test(config, config.livekit_internal_url)
+    return EchoTestResult(config.livekit_internal_url, instead)
 
 
 async def _pages(url: str) -> None:
@@ -120,11 +120,11 @@ async def _pages(url: str) -> None:
 
 
 def _not_ours(number: int, url: str) -> Unreachable:
-    problem = status(number, url)
+    problem = explain_status(number, url)
     return problem if problem.code == "proxy_alone" else Unreachable("other_pages", url)
 
 
-async def hear_oneself(config: Config, url: str) -> None:
+async def run_echo_test(config: Config, url: str) -> None:
     """Publishes sound in a room of its own and waits until it comes back. Raises Unreachable."""
     room = f"chibo-check-{secrets.token_hex(8)}"
     sound = Asset("audio", CLOCK, FRAMES * FRAME, 0, 0, tuple(_noise()))
@@ -143,7 +143,7 @@ async def hear_oneself(config: Config, url: str) -> None:
     ]
     try:
         done, _ = await asyncio.wait(
-            [heard, *joined], timeout=WITHIN, return_when=asyncio.FIRST_COMPLETED
+            [heard, *joined], timeout=TIMEOUT_SECONDS, return_when=asyncio.FIRST_COMPLETED
         )
         if heard in done:
             return

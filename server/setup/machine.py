@@ -39,7 +39,7 @@ def start_command() -> str:
     return f"sudo systemctl start {SERVICE}" if has_service() else "chibo serve"
 
 
-def serves(recordings: Path, user: str) -> bool:
+def is_serving(recordings: Path, user: str) -> bool:
     """Whether `chibo serve` keeps processes of one installation here, answering or not.
 
     It is known by its folder of recordings, which each is told and no change of port alters. The
@@ -59,7 +59,7 @@ def serves(recordings: Path, user: str) -> bool:
     return False
 
 
-def may(user: str, right: str, path: Path) -> bool:
+def has_permission(user: str, right: str, path: Path) -> bool:
     """Whether `user` may read ("r"), write ("w") or enter ("x") there.
 
     Only root can ask for somebody else.
@@ -76,7 +76,7 @@ def may(user: str, right: str, path: Path) -> bool:
     ).returncode
 
 
-def found_at(host: str) -> list[str]:
+def resolve_host(host: str) -> list[str]:
     """The addresses of a name; none if it has none."""
     try:
         found = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
@@ -85,11 +85,11 @@ def found_at(host: str) -> list[str]:
     return list(dict.fromkeys(str(info[4][0]) for info in found))
 
 
-def leads_here(addresses: list[str]) -> bool:
+def has_local_address(addresses: list[str]) -> bool:
     return any(is_local(address) for address in addresses)
 
 
-def clock_is_kept() -> bool:
+def is_clock_synchronised() -> bool:
     """Whether the clock is synchronised, e.g. by NTP. Assumed outside Linux."""
     if not sys.platform.startswith("linux"):
         return True

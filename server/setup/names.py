@@ -85,10 +85,10 @@ NAMES = SECRETS | {
     "LIVEKIT_URL",
 }
 # Told by a supervisor to its children, and to nobody else.
-INNER = frozenset(("CHIBO_MEDIA_FDS", "CHIBO_PROCESS", "CHIBO_SEAT"))
+INTERNAL = frozenset(("CHIBO_MEDIA_FDS", "CHIBO_PROCESS", "CHIBO_SEAT"))
 
 
-def known(name: str) -> bool:
+def is_known_setting(name: str) -> bool:
     return name in NAMES or name.removesuffix("_FILE") in SECRETS
 
 
@@ -96,10 +96,10 @@ def is_path(name: str) -> bool:
     """Whether its value names a file or a folder."""
     if name in ("CHIBO_DATA", "CHIBO_KEYS", "CHIBO_WEB_DIST", "SSL_CERT_FILE"):
         return True
-    return known(name) and name.endswith(("_DIR", "_FILE", "_CERT", "_TLS_KEY"))
+    return is_known_setting(name) and name.endswith(("_DIR", "_FILE", "_CERT", "_TLS_KEY"))
 
 
-def nearest(name: str) -> str:
+def closest_setting(name: str) -> str:
     """The setting that was probably meant; empty when none is like it."""
     found = get_close_matches(name, sorted(NAMES), n=1, cutoff=0.75)
     return found[0] if found else ""

@@ -45,7 +45,9 @@ class Question:
     wanted: bool = False  # a person is asked until they say it; who gives flags may leave it out
 
 
-def answers(before: Settings, given: Mapping[str, str | None], ask: Ask | None) -> dict[str, str]:
+def collect_answers(
+    before: Settings, given: Mapping[str, str | None], ask: Ask | None
+) -> dict[str, str]:
     """The settings after all questions. `given` are flags; without `ask` the rest stays usual.
 
     Raises BadAnswer for a flag that will not do, or an answer that is needed and not given.
@@ -138,7 +140,7 @@ def _readable(text: str, found: Settings) -> bytes:
     except OSError as error:
         raise BadAnswer("unreadable", file=path, reason=error.strerror) from None
     user = machine.service_user(data_folder(found))
-    if not machine.may(user, "r", path):
+    if not machine.has_permission(user, "r", path):
         raise BadAnswer("not_for_service", file=path, user=user, name=path.name)
     return data
 
@@ -150,7 +152,7 @@ def _certificate(text: str, found: Settings) -> str:
         raise BadAnswer("no_certificate", file=text) from None
     host = host_of(found)
     for fault in certificate.faults(own, host, datetime.now(UTC)):
-        raise BadAnswer(f"certificate_{fault}", file=text, **certificate.words(own, host))
+        raise BadAnswer(f"certificate_{fault}", file=text, **certificate.message_params(own, host))
     return os.path.abspath(text)
 
 
@@ -158,7 +160,7 @@ def _key(text: str, found: Settings) -> str:
     data = _readable(text, found)
     own = certificate.read_chain(Path(found["CHIBO_TLS_CERT"]).read_bytes())[0]
     try:
-        fits = certificate.fits(own, data)
+        fits = certificate.matches_key(own, data)
     except ValueError:
         raise BadAnswer("no_key", file=text) from None
     if not fits:
@@ -174,8 +176,8 @@ def _port(text: str, _: Settings) -> str:
 
 def _outside(found: Settings) -> str:
     """The address that the public name has, when it is not this machine's: a router's."""
-    addresses = machine.found_at(host_of(found))
-    return "" if machine.leads_here(addresses) else ",".join(addresses)
+    addresses = machine.resolve_host(host_of(found))
+    return "" if machine.has_local_address(addresses) else ",".join(addresses)
 
 
 def _issued(file: str) -> Callable[[Settings], str]:

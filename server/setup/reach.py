@@ -39,7 +39,7 @@ def explain(error: BaseException, url: str) -> Unreachable:
             case ssl.SSLError():
                 return Unreachable("no_tls", url)
             case InvalidStatus():
-                return status(cause.response.status_code, url)
+                return explain_status(cause.response.status_code, url)
             case InvalidMessage():
                 return Unreachable("no_media_server", url)
             case OSError() if _refused(cause):
@@ -49,7 +49,7 @@ def explain(error: BaseException, url: str) -> Unreachable:
     return Unreachable("broken", url, reason=str(error))
 
 
-def status(number: int, url: str) -> Unreachable:
+def explain_status(number: int, url: str) -> Unreachable:
     """For an HTTP answer that is none of ours."""
     if number in (401, 403):
         return Unreachable("wrong_secret", url)

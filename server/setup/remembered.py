@@ -8,8 +8,8 @@ from functools import partial
 from urllib.parse import unquote
 
 from server.config import Config
-from server.operations.backup_times import kept_backups
-from server.setup.waiting import within
+from server.operations.backup_times import backup_status
+from server.setup.waiting import run_with_timeout
 from server.store import upkeep
 from server.store.database import Database
 
@@ -17,26 +17,26 @@ ANSWERS = 10.0  # seconds
 
 
 @dataclass(frozen=True, slots=True)
-class Remembered:
+class StoredStatus:
     copy_of: datetime | None = None  # restored from a backup of then, and not taken over
     backup_problem: str = ""
 
 
-def remembered(config: Config) -> Remembered:
+def read_stored_status(config: Config) -> StoredStatus:
     """The stored status; empty if the database is missing, too old or unreachable.
 
     Creates and changes nothing.
     """
     try:
-        return within(ANSWERS, partial(_read, config))
+        return run_with_timeout(ANSWERS, partial(_read, config))
     except Exception:  # the start says which of these it is
-        return Remembered()
+        return StoredStatus()
 
 
-def _read(config: Config) -> Remembered:
+def _read(config: Config) -> StoredStatus:
     url = config.database_url
     if url.startswith("sqlite:///") and not os.path.exists(unquote(url.removeprefix("sqlite:///"))):
-        return Remembered()
+        return StoredStatus()
     with closing(Database(url)) as database, database.engine.connect() as conn:
         copy = None if config.demo else upkeep.get(conn, "copy")
-        return Remembered(copy[1] if copy else None, kept_backups(conn).problem)
+        return StoredStatus(copy[1] if copy else None, backup_status(conn).problem)

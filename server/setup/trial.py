@@ -14,23 +14,23 @@ import httpx
 
 from server.config import Config
 from server.operations.condition import Alarm
-from server.operations.receivers import Receiver, WebhookRefused, receivers
-from server.operations.telling import News
+from server.operations.receivers import AlertReceiver, WebhookRefused, receivers
+from server.operations.telling import AlertNotification
 from server.outgoing import gateway, mail
 from server.outgoing.failures import NotSent
 from server.outgoing.settings import mail_address
-from server.people.names import tidy_phone
-from server.setup.finding import FAULT, GOOD, Finding, fault
-from server.setup.messages import not_sent
+from server.people.names import normalise_phone
+from server.setup.finding import FAULT, GOOD, CheckResult, fault
+from server.setup.messages import send_failure
 from server.setup.reach import causes
-from server.setup.waiting import awaited, within
+from server.setup.waiting import run_async_with_timeout, run_with_timeout
 from server.texts import say
 
 ALARM = "alarm"
 SENDS = 45.0  # seconds for one message, all in all; more than any sender waits for one answer
 
 
-def send_to(config: Config, named: Iterable[str]) -> Iterator[Finding]:
+def send_test_messages(config: Config, named: Iterable[str]) -> Iterator[CheckResult]:
     """Once to each, however often and in whichever spelling they are named."""
     for way, to in dict.fromkeys(map(_way, named)):
         if way == ALARM:
@@ -38,7 +38,7 @@ def send_to(config: Config, named: Iterable[str]) -> Iterator[Finding]:
         elif way:
             yield _message(config, way, to)
         else:
-            yield Finding(FAULT, say("trial.nobody", to=to))
+            yield CheckResult(FAULT, say("trial.nobody", to=to))
 
 
 def _way(text: str) -> tuple[str, str]:
@@ -46,19 +46,19 @@ def _way(text: str) -> tuple[str, str]:
         return ALARM, ""
     if address := mail_address(text):
         return "email", address
-    if number := tidy_phone(text):
+    if number := normalise_phone(text):
         return "sms", number
     return "", text
 
 
-def _message(config: Config, way: str, to: str) -> Finding:
+def _message(config: Config, way: str, to: str) -> CheckResult:
     try:
         (_letter if way == "email" else _short)(config, to)
     except NotSent as error:
-        return _failed(to, not_sent(error).text)
+        return _failed(to, send_failure(error).text)
     except TimeoutError:
         return _failed(to, say("trial.slow", seconds=round(SENDS)))
-    return Finding(GOOD, say(f"trial.{way}_sent", to=to))
+    return CheckResult(GOOD, say(f"trial.{way}_sent", to=to))
 
 
 def _letter(config: Config, to: str) -> None:
@@ -66,7 +66,7 @@ def _letter(config: Config, to: str) -> None:
         raise NotSent("email_unset")
     told = {"name": config.name, "url": config.public_url}
     words = say("trial.subject", **told), say("trial.letter", **told)
-    for error in within(SENDS, partial(mail.send, config.mail, [to], *words)).values():
+    for error in run_with_timeout(SENDS, partial(mail.send, config.mail, [to], *words)).values():
         raise error
 
 
@@ -74,10 +74,12 @@ def _short(config: Config, to: str) -> None:
     """With a link, as a summons has: some gateways refuse those."""
     if config.sms is None:
         raise NotSent("sms_unset")
-    awaited(SENDS, gateway.send(config.sms, to, say("trial.short", url=config.public_url)))
+    run_async_with_timeout(
+        SENDS, gateway.send(config.sms, to, say("trial.short", url=config.public_url))
+    )
 
 
-def _alarms(config: Config) -> Iterator[Finding]:
+def _alarms(config: Config) -> Iterator[CheckResult]:
     # The subject is that of any alarm, with the installation's name: so the name carries the mark.
     found = receivers(replace(config, name=say("trial.marked", name=config.name)))
     if not found:
@@ -87,11 +89,14 @@ def _alarms(config: Config) -> Iterator[Finding]:
         yield _alarm(one, f"webhook {hook}" if one.kind == "webhook" else one.name)
 
 
-def _alarm(receiver: Receiver, to: str) -> Finding:
+def _alarm(receiver: AlertReceiver, to: str) -> CheckResult:
     try:
-        awaited(SENDS, receiver.send([News("test", "began", datetime.now(UTC), Alarm("test"))]))
+        run_async_with_timeout(
+            SENDS,
+            receiver.send([AlertNotification("test", "began", datetime.now(UTC), Alarm("test"))]),
+        )
     except NotSent as error:
-        why = not_sent(error).text
+        why = send_failure(error).text
     except TimeoutError:
         why = say("trial.slow", seconds=round(SENDS))
     except WebhookRefused as error:
@@ -100,9 +105,9 @@ def _alarm(receiver: Receiver, to: str) -> Finding:
         distrusted = any(isinstance(one, ssl.SSLCertVerificationError) for one in causes(error))
         why = say("trial.webhook_certificate" if distrusted else "trial.webhook_away")
     else:
-        return Finding(GOOD, say("trial.alarm_sent", to=to))
-    return Finding(FAULT, say("trial.alarm_failed", to=to, why=why))
+        return CheckResult(GOOD, say("trial.alarm_sent", to=to))
+    return CheckResult(FAULT, say("trial.alarm_failed", to=to, why=why))
 
 
-def _failed(to: str, why: str) -> Finding:
-    return Finding(FAULT, say("trial.failed", to=to, why=why))
+def _failed(to: str, why: str) -> CheckResult:
+    return CheckResult(FAULT, say("trial.failed", to=to, why=why))

@@ -27,12 +27,12 @@ class _LeftBehind(ThreadPoolExecutor):
         return future
 
 
-def within(seconds: float, work: Callable[[], T]) -> T:
+def run_with_timeout(seconds: float, work: Callable[[], T]) -> T:
     """What `work` returns or raises, or TimeoutError."""
     return _LeftBehind().submit(work).result(seconds)
 
 
-def awaited(seconds: float, work: Awaitable[T]) -> T:
+def run_async_with_timeout(seconds: float, work: Awaitable[T]) -> T:
     """Like `run_with_timeout` for an awaitable, even one that waits for a thread."""
 
     async def run() -> T:

@@ -14,45 +14,53 @@ from typing import Any
 
 import structlog
 
-from server.aside import Turns
+from server.aside import BoundedThreadPool
 from server.signatures.terms import (
-    Checked,
-    Expected,
-    Key,
-    Printed,
-    Signed,
-    Stamping,
-    Stretch,
-    Token,
-    Unsound,
+    Pkcs11Token,
+    SignatureExpectations,
+    SignatureFault,
+    SoftwareKey,
+    TextSpan,
+    TimestampSource,
+    ValidatedPdf,
+    ValidSignature,
+    VisibleText,
 )
 
-PATIENCE = 120.0  # seconds
-in_turn = Turns("signatures")
+SUBPROCESS_TIMEOUT = 120.0  # seconds
+signing_queue = BoundedThreadPool("signatures")
 log = structlog.get_logger()
 
 
-def check(pdf: bytes, expected: Expected) -> Checked:
+def verify_pdf(pdf: bytes, expected: SignatureExpectations) -> ValidatedPdf:
     return _run("check", pdf, expected)
 
 
-def sign(pdf: bytes, expected: Expected, by: Stamping, turn: int, key: Key | Token) -> Checked:
+def sign_pdf(
+    pdf: bytes,
+    expected: SignatureExpectations,
+    by: TimestampSource,
+    turn: int,
+    key: SoftwareKey | Pkcs11Token,
+) -> ValidatedPdf:
     return _run("sign", pdf, expected, by, turn, key)
 
 
-def preserve(pdf: bytes, expected: Expected, by: Stamping, turn: int | None) -> Checked:
+def timestamp_pdf(
+    pdf: bytes, expected: SignatureExpectations, by: TimestampSource, turn: int | None
+) -> ValidatedPdf:
     return _run("preserve", pdf, expected, by, turn)
 
 
-def read(pdf: bytes, bare: bool = False) -> Printed:
+def read_visible_text(pdf: bytes, bare: bool = False) -> VisibleText:
     answer, _ = _asked("read", pdf, bare)
-    return tuple(tuple(Stretch(*one) for one in page) for page in answer["pages"])
+    return tuple(tuple(TextSpan(*one) for one in page) for page in answer["pages"])
 
 
-def _run(task: str, *given: object) -> Checked:
+def _run(task: str, *given: object) -> ValidatedPdf:
     answer, pdf = _asked(task, *given)
-    signatures = tuple(Signed(**one) for one in answer["signatures"])
-    return Checked(pdf, signatures, datetime.fromisoformat(answer["good_until"]))
+    signatures = tuple(ValidSignature(**one) for one in answer["signatures"])
+    return ValidatedPdf(pdf, signatures, datetime.fromisoformat(answer["good_until"]))
 
 
 def _asked(task: str, *given: object) -> tuple[dict[str, Any], bytes]:
@@ -64,16 +72,16 @@ def _asked(task: str, *given: object) -> tuple[dict[str, Any], bytes]:
             input=pickle.dumps((task, given)),
             capture_output=True,
             env=env,
-            timeout=PATIENCE,
+            timeout=SUBPROCESS_TIMEOUT,
             check=True,
         )
     except (OSError, subprocess.SubprocessError) as error:
         log.warning("signing_failed", task=task, reason=str(error))
-        raise Unsound("failed") from None
+        raise SignatureFault("failed") from None
     head, _, pdf = done.stdout.partition(b"\n")
     answer = json.loads(head)
     if "fault" in answer:
         if answer["fault"] == "failed":
             log.warning("signing_failed", task=task, reason=answer["cause"])
-        raise Unsound(answer["fault"], **answer["params"])
+        raise SignatureFault(answer["fault"], **answer["params"])
     return answer, pdf

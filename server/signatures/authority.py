@@ -15,14 +15,14 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 from server.keys import Keyring
-from server.signatures.terms import Key, Stamping
+from server.signatures.terms import SoftwareKey, TimestampSource
 
 DER = serialization.Encoding.DER
 ALWAYS = (datetime(2020, 1, 1, tzinfo=UTC), datetime(2120, 1, 1, tzinfo=UTC))
-PERSONAL_LIFE, SLACK = timedelta(days=730), timedelta(days=1)
+PERSONAL_KEY_LIFETIME, SLACK = timedelta(days=730), timedelta(days=1)
 
 
-class Authority:
+class CertificateAuthority:
     def __init__(self, keys: Keyring) -> None:
         self._key, self._stamper = _derived(keys, b"root"), _derived(keys, b"stamps")
         self._label = f"chibo {keys.mac('authority', b'name')[:12]}"
@@ -33,12 +33,15 @@ class Authority:
         """The root certificate; its bytes are deterministic."""
         return self._certify(self._name, self._key, 1, ALWAYS, x509.BasicConstraints(True, 0))
 
-    def personal(self, name: str, now: datetime) -> Key:
-        key, life = ec.generate_private_key(ec.SECP256R1()), (now - SLACK, now + PERSONAL_LIFE)
+    def issue_personal_key(self, name: str, now: datetime) -> SoftwareKey:
+        key, life = (
+            ec.generate_private_key(ec.SECP256R1()),
+            (now - SLACK, now + PERSONAL_KEY_LIFETIME),
+        )
         serial, leaf = x509.random_serial_number(), x509.BasicConstraints(False, None)
-        return Key(self._certify(_named(name), key, serial, life, leaf), _plain(key))
+        return SoftwareKey(self._certify(_named(name), key, serial, life, leaf), _plain(key))
 
-    def stamping(self, url: str, now: datetime) -> Stamping:
+    def timestamp_source(self, url: str, now: datetime) -> TimestampSource:
         use = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.TIME_STAMPING])
         certificate = self._certify(_named(f"{self._label} TSA"), self._stamper, 2, ALWAYS, use)
         # Empty: a personal key never leaves the server, and is destroyed instead of revoked.
@@ -51,7 +54,9 @@ class Authority:
             .add_extension(self._identifier(), False)
             .sign(self._key, hashes.SHA256())
         )
-        return Stamping(url, Key(certificate, _plain(self._stamper)), revocations.public_bytes(DER))
+        return TimestampSource(
+            url, SoftwareKey(certificate, _plain(self._stamper)), revocations.public_bytes(DER)
+        )
 
     def _identifier(self) -> x509.AuthorityKeyIdentifier:
         return x509.AuthorityKeyIdentifier.from_issuer_public_key(self._key.public_key())

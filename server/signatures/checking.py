@@ -22,9 +22,15 @@ from pyhanko.sign.validation import (
 from pyhanko_certvalidator import ValidationContext
 
 from server.session.log.times import stamp_vi
-from server.signatures.places import place_of
-from server.signatures.terms import Checked, Expected, Signed, Signer, Unsound
-from server.signatures.trust import Trust, is_of, may_sign, name_of
+from server.signatures.places import signature_box
+from server.signatures.terms import (
+    SignatureExpectations,
+    SignatureFault,
+    Signer,
+    ValidatedPdf,
+    ValidSignature,
+)
+from server.signatures.trust import TrustStore, is_issued_to, may_sign, name_of
 from server.signatures.unchanged import require_only_signatures
 
 WEAK = {"md2", "md5", "sha1"}
@@ -32,17 +38,17 @@ LEEWAY = 36  # points above a signer's box: a hand that draws it covers no more 
 
 
 @dataclass(frozen=True, slots=True)
-class Stamp:
+class Timestamp:
     revision: int
     at: datetime
     certificate: x509.Certificate
     independent: bool
 
 
-async def check(pdf: bytes, expected: Expected) -> Checked:
-    """Raises Unsound with the first thing that is wrong."""
-    trust = Trust(expected)
-    reader = await intact(pdf, expected, trust)
+async def validate_signatures(pdf: bytes, expected: SignatureExpectations) -> ValidatedPdf:
+    """Raises SignatureFault with the first thing that is wrong."""
+    trust = TrustStore(expected)
+    reader = await check_integrity(pdf, expected, trust)
     if "/DSS" in reader.root:
         store = DocumentSecurityStore.read_dss(reader)
         trust.certificates += store.load_certs()
@@ -51,26 +57,30 @@ async def check(pdf: bytes, expected: Expected) -> Checked:
     for one, signer in zip(reader.embedded_regular_signatures, expected.signers, strict=False):
         stamp = next((stamp for stamp in stamps if stamp.revision > one.signed_revision), None)
         if stamp is None:
-            raise Unsound("no_stamp", name=signer.name)
+            raise SignatureFault("no_stamp", name=signer.name)
         _, independent = await trust.path(one.signer_cert, stamp.at)
         issuer, by = name_of(one.signer_cert.issuer), name_of(stamp.certificate.subject)
         found.append(
-            Signed(signer.name, issuer, independent, stamp.at.isoformat(), by, stamp.independent)
+            ValidSignature(
+                signer.name, issuer, independent, stamp.at.isoformat(), by, stamp.independent
+            )
         )
     # pyHanko passes over what no cross-reference names; a viewer that repairs the file shows it.
     if len(pdf) != max(sum(list(one.byte_range)[-2:]) for one in reader.embedded_signatures):
-        raise Unsound("changed")
-    return Checked(pdf, tuple(found), stamps[-1].certificate.not_valid_after)
+        raise SignatureFault("changed")
+    return ValidatedPdf(pdf, tuple(found), stamps[-1].certificate.not_valid_after)
 
 
-async def intact(pdf: bytes, expected: Expected, trust: Trust) -> PdfFileReader:
-    """All that needs no clock; `trust` learns the certificates that came along. Raises Unsound."""
+async def check_integrity(
+    pdf: bytes, expected: SignatureExpectations, trust: TrustStore
+) -> PdfFileReader:
+    """All that needs no clock; `trust` learns the certificates that came along. Raises SignatureFault."""
     reader, unsigned = PdfFileReader(BytesIO(pdf)), pdf[: expected.unsigned_size]
-    top = max(place_of(unsigned, signer)[3] for signer in expected.signers) + LEEWAY
+    top = max(signature_box(unsigned, signer)[3] for signer in expected.signers) + LEEWAY
     require_only_signatures(reader, unsigned, top)
     signatures = reader.embedded_regular_signatures
     if not signatures:
-        raise Unsound("unsigned")
+        raise SignatureFault("unsigned")
     for one in reader.embedded_signatures:
         await _require_whole(one)
         trust.certificates += one.other_embedded_certs
@@ -84,27 +94,27 @@ async def _require_whole(one: EmbeddedPdfSignature) -> None:
     is_stamp = one.sig_object_type == "/DocTimeStamp"
     validate = async_validate_pdf_timestamp if is_stamp else async_validate_pdf_signature
     if {one.md_algorithm, one.external_md_algorithm} & WEAK:
-        raise Unsound("weak", name=name_of(one.signer_cert.subject))
+        raise SignatureFault("weak", name=name_of(one.signer_cert.subject))
     status = await validate(one, nobody)
     level = status.modification_level
     if not status.intact or not status.valid or level in (None, ModificationLevel.OTHER):
-        raise Unsound("changed")
+        raise SignatureFault("changed")
 
 
 def _require_signer(certificate: x509.Certificate, turn: int, signers: Sequence[Signer]) -> None:
     name = name_of(certificate.subject)
     if turn >= len(signers):
-        raise Unsound("no_authority", name=name)
-    if not is_of(certificate, signers[turn].name):
-        later = any(is_of(certificate, one.name) for one in signers[turn + 1 :])
-        raise Unsound("order" if later else "person", name=name, wanted=signers[turn].name)
+        raise SignatureFault("no_authority", name=name)
+    if not is_issued_to(certificate, signers[turn].name):
+        later = any(is_issued_to(certificate, one.name) for one in signers[turn + 1 :])
+        raise SignatureFault("order" if later else "person", name=name, wanted=signers[turn].name)
     if not may_sign(certificate):
-        raise Unsound("usage", name=name)
+        raise SignatureFault("usage", name=name)
 
 
-async def _stamps(reader: PdfFileReader, trust: Trust, now: datetime) -> list[Stamp]:
+async def _stamps(reader: PdfFileReader, trust: TrustStore, now: datetime) -> list[Timestamp]:
     """Those of authorities that count here; a signer's own program may have added others."""
-    stamps: list[Stamp] = []
+    stamps: list[Timestamp] = []
     for one in reader.embedded_timestamp_signatures:
         certificate = one.signer_cert
         at = one.signed_data["encap_content_info"]["content"].parsed["gen_time"].native
@@ -113,16 +123,16 @@ async def _stamps(reader: PdfFileReader, trust: Trust, now: datetime) -> list[St
             continue
         try:
             _, independent = await trust.path(certificate, at)
-        except Unsound as fault:
+        except SignatureFault as fault:
             if fault.code != "untrusted":
                 raise
         else:
-            stamps.append(Stamp(one.signed_revision, at, certificate, independent))
+            stamps.append(Timestamp(one.signed_revision, at, certificate, independent))
     for index, stamp in enumerate(stamps):
         # The cell's own clock cannot prolong what an independent authority vouched for.
         later = (one.at for one in stamps[index + 1 :] if one.independent >= stamp.independent)
         try:
             await trust.path(stamp.certificate, max(stamp.at, next(later, now)), listed=False)
-        except Unsound:
-            raise Unsound("stamp_lapsed", at=stamp_vi(stamp.at)) from None
+        except SignatureFault:
+            raise SignatureFault("stamp_lapsed", at=stamp_vi(stamp.at)) from None
     return stamps

@@ -11,27 +11,27 @@ from pyhanko.sign import signers
 from pyhanko.sign.pkcs11 import PKCS11Signer
 from pyhanko_certvalidator.registry import SimpleCertificateStore
 
-from server.signatures.terms import Key, Token, Unsound
-from server.signatures.trust import is_of, may_sign
+from server.signatures.terms import Pkcs11Token, SignatureFault, SoftwareKey
+from server.signatures.trust import is_issued_to, may_sign
 
 
-def in_memory(key: Key) -> signers.SimpleSigner:
+def memory_signer(key: SoftwareKey) -> signers.SimpleSigner:
     certificate = x509.Certificate.load(key.certificate)
     private = keys.PrivateKeyInfo.load(key.private)
     return signers.SimpleSigner(certificate, private, SimpleCertificateStore.from_certs([]))
 
 
 @contextmanager
-def opened(key: Key | Token, name: str) -> Iterator[signers.Signer]:
-    """Raises Unsound."""
-    if isinstance(key, Key):
-        yield in_memory(key)
+def open_signer(key: SoftwareKey | Pkcs11Token, name: str) -> Iterator[signers.Signer]:
+    """Raises SignatureFault."""
+    if isinstance(key, SoftwareKey):
+        yield memory_signer(key)
         return
     try:
         found = list(_certificates(key.module, name))
         # A PIN is tried on one token only: a few wrong ones would lock a namesake's.
         if len({token.slot.slot_id for token, _, _ in found}) != 1:
-            raise Unsound("tokens" if found else "no_token", name=name)
+            raise SignatureFault("tokens" if found else "no_token", name=name)
         token, key_id, certificate = max(found, key=lambda one: one[2].not_valid_after)
         with token.open(user_pin=key.pin) as session:
             raw = certificate.public_key.algorithm == "ec"  # many tokens do not hash for ECDSA
@@ -39,11 +39,11 @@ def opened(key: Key | Token, name: str) -> Iterator[signers.Signer]:
                 session, signing_cert=certificate, key_id=key_id, use_raw_mechanism=raw
             )
     except (pkcs11.PinIncorrect, pkcs11.PinInvalid, pkcs11.PinLenRange):
-        raise Unsound("pin") from None
+        raise SignatureFault("pin") from None
     except (pkcs11.PinLocked, pkcs11.PinExpired):
-        raise Unsound("pin_locked") from None
+        raise SignatureFault("pin_locked") from None
     except pkcs11.PKCS11Error as error:
-        raise Unsound("token_away", reason=type(error).__name__) from None
+        raise SignatureFault("token_away", reason=type(error).__name__) from None
 
 
 def _certificates(module: str, name: str) -> Iterator[tuple[Any, bytes, x509.Certificate]]:
@@ -52,5 +52,5 @@ def _certificates(module: str, name: str) -> Iterator[tuple[Any, bytes, x509.Cer
         with token.open() as session:
             for held in list(session.get_objects({Attribute.CLASS: ObjectClass.CERTIFICATE})):
                 certificate = x509.Certificate.load(held[Attribute.VALUE])
-                if is_of(certificate, name) and may_sign(certificate):
+                if is_issued_to(certificate, name) and may_sign(certificate):
                     yield token, held[Attribute.ID], certificate

@@ -11,18 +11,20 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from server.caller import Actor
 from server.core import CoreServices
-from server.identity.passwords import one_form
+from server.identity.passwords import normalise_password
 from server.keys import KeysUnusable
-from server.signatures.apart import in_turn
-from server.signatures.authority import SLACK, Authority
-from server.signatures.terms import Key
+from server.signatures.apart import signing_queue
+from server.signatures.authority import SLACK, CertificateAuthority
+from server.signatures.terms import SoftwareKey
 from server.store import issuing as store
 
 SALT = 16  # bytes; it makes each wrapping key a new one, which is used once
 NONCE = bytes(12)
 
 
-async def key_of(services: CoreServices, actor: Actor, name: str, password: str) -> Key:
+async def unlock_personal_key(
+    services: CoreServices, actor: Actor, name: str, password: str
+) -> SoftwareKey:
     """Decrypts the person's key, or creates one. The caller has verified `password`.
 
     The key is replaced if the password does not decrypt it (after a change or reset), if it
@@ -33,10 +35,13 @@ async def key_of(services: CoreServices, actor: Actor, name: str, password: str)
     if row is not None and _serves(row["certificate"], name, actor.now):
         with suppress(KeysUnusable, InvalidTag):
             locked = keys.decrypt(row["locked"], context)
-            cipher = await in_turn(_cipher, password, locked[:SALT])
-            return Key(row["certificate"], cipher.decrypt(NONCE, locked[SALT:], None))
-    key, salt = Authority(keys).personal(name, actor.now), secrets.token_bytes(SALT)
-    cipher = await in_turn(_cipher, password, salt)
+            cipher = await signing_queue(_cipher, password, locked[:SALT])
+            return SoftwareKey(row["certificate"], cipher.decrypt(NONCE, locked[SALT:], None))
+    key, salt = (
+        CertificateAuthority(keys).issue_personal_key(name, actor.now),
+        secrets.token_bytes(SALT),
+    )
+    cipher = await signing_queue(_cipher, password, salt)
     locked = keys.encrypt(salt + cipher.encrypt(NONCE, key.private, None), context)
     await services.database.write(store.put_key, account_id, key.certificate, locked)
     return key
@@ -50,4 +55,6 @@ def _serves(certificate: bytes, name: str, now: datetime) -> bool:
 
 def _cipher(password: str, salt: bytes) -> AESGCM:
     """argon2id as for the password's hash (RFC 9106, second recommended option)."""
-    return AESGCM(hash_secret_raw(one_form(password).encode(), salt, 3, 65536, 4, 32, Type.ID))
+    return AESGCM(
+        hash_secret_raw(normalise_password(password).encode(), salt, 3, 65536, 4, 32, Type.ID)
+    )

@@ -5,7 +5,7 @@ from datetime import datetime
 import pypdfium2
 
 from server.session.log.times import stamp_vi
-from server.signatures.terms import Signer, Unsound
+from server.signatures.terms import SignatureFault, Signer
 from server.texts import say
 
 Box = tuple[float, float, float, float]  # left, bottom, right, top; points from the lower left
@@ -20,9 +20,9 @@ _MARK = f"""
 """
 
 
-def place_of(unsigned: bytes, signer: Signer) -> Box:
+def signature_box(unsigned: bytes, signer: Signer) -> Box:
     """Under the lowest of their lines in their column. It is looked for on the page, so that
-    minutes sealed by an earlier version are signed as they are. Raises Unsound."""
+    minutes sealed by an earlier version are signed as they are. Raises SignatureFault."""
     with pypdfium2.PdfDocument(unsigned) as document:
         words = document[len(document) - 1].get_textpage()
         search, found = words.search(signer.line, match_case=True), []
@@ -32,12 +32,12 @@ def place_of(unsigned: bytes, signer: Signer) -> Box:
             if (left < MIDDLE) == signer.left:
                 found.append((bottom, (left + right) / 2))
     if not found:
-        raise Unsound("unreadable")
+        raise SignatureFault("unreadable")
     bottom, centre = min(found)
     return centre - WIDTH / 2, bottom - GAP - HEIGHT, centre + WIDTH / 2, bottom - GAP
 
 
-def mark(name: str, at: datetime) -> bytes:
+def signature_appearance(name: str, at: datetime) -> bytes:
     """A PDF of the box's size with its face embedded, as PDF/A asks."""
     from server.reports.glyphs import printable  # only who signs needs the typesetter
     from server.reports.pdf import typeset

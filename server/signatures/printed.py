@@ -17,10 +17,10 @@ import pypdfium2
 from pypdfium2 import raw
 
 from server.signatures.places import Box
-from server.signatures.terms import Printed, Stretch, Unsound
+from server.signatures.terms import SignatureFault, TextSpan, VisibleText
 
 FONTS = Path(__file__).parents[1] / "reports/fonts"
-MOST_PAGES, LONGEST_SIDE = 200, 1200  # A3 has 1191 points
+MAX_PAGES, LONGEST_SIDE = 200, 1200  # A3 has 1191 points
 SMALLEST, LARGEST, THICKEST_RULE = 7, 24, 2.5  # points; pdfium doubles the width of a stroke
 SCALE = 3  # pixels a point: the dot under a letter has several
 # Shades of 255: where one picture is darker than the first of a pair, the other must be darker
@@ -46,17 +46,17 @@ class Run:
     size: float
     letters: list[Letter]
 
-    def stretch(self, boxes: list[Box]) -> Stretch:
+    def stretch(self, boxes: list[Box]) -> TextSpan:
         left, right, y = self.letters[0].left, self.letters[-1].right, self.letters[0].y
         covered = any(_meet(box, (left, y, right, y + self.size)) for box in boxes)
-        return Stretch("".join(one.text for one in self.letters), left, right, y, covered)
+        return TextSpan("".join(one.text for one in self.letters), left, right, y, covered)
 
 
-def read(pdf: bytes, bare: bool = False) -> Printed:
-    """Without what the boxes of signatures show; `bare` if it may have none. Raises Unsound."""
+def extract_visible_text(pdf: bytes, bare: bool = False) -> VisibleText:
+    """Without what the boxes of signatures show; `bare` if it may have none. Raises SignatureFault."""
     with pypdfium2.PdfDocument(pdf) as document, pypdfium2.PdfDocument.new() as copy:
-        if len(document) > MOST_PAGES or (bare and raw.FPDF_GetFormType(document)):
-            raise Unsound("unreadable")
+        if len(document) > MAX_PAGES or (bare and raw.FPDF_GetFormType(document)):
+            raise SignatureFault("unreadable")
         faces = {
             path.stem.removesuffix("-Regular"): _face(copy, path.read_bytes())
             for path in FONTS.glob("*.ttf")
@@ -73,8 +73,8 @@ def _face(copy: Any, data: bytes) -> Any:
     return raw.FPDFText_LoadFont(copy, held, len(data), raw.FPDF_FONT_TRUETYPE, True)
 
 
-def _page(document: Any, index: int, copy: Any, faces: dict[str, Any]) -> tuple[Stretch, ...]:
-    page, disguised = document[index], Unsound("disguised", page=str(index + 1))
+def _page(document: Any, index: int, copy: Any, faces: dict[str, Any]) -> tuple[TextSpan, ...]:
+    page, disguised = document[index], SignatureFault("disguised", page=str(index + 1))
     (width, height), runs = page.get_size(), list(_runs(page))
     legible = all(one.face in faces and _legible(one, width, height) for one in runs)
     if not legible or max(width, height) > LONGEST_SIDE:
@@ -126,7 +126,7 @@ def _legible(run: Run, width: float, height: float) -> bool:
     return inside and in_order and SMALLEST <= run.size <= LARGEST
 
 
-def _is_rule(path: Any, stretches: tuple[Stretch, ...]) -> bool:
+def _is_rule(path: Any, stretches: tuple[TextSpan, ...]) -> bool:
     """A thin line of a table or under a word, which strikes nothing out."""
     left, bottom, right, top = box = path.get_bounds()
     return min(right - left, top - bottom) <= THICKEST_RULE and not any(

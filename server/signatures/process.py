@@ -15,7 +15,7 @@ from dataclasses import asdict
 from typing import Any
 
 from server.signatures import printed
-from server.signatures.terms import Unsound
+from server.signatures.terms import SignatureFault
 
 MEMORY, CPU = 1 << 30, 60  # bytes, seconds
 
@@ -23,7 +23,11 @@ MEMORY, CPU = 1 << 30, 60  # bytes, seconds
 def task_of(name: str) -> Any:
     from server.signatures import checking, signing  # most of a second, which reading is spared
 
-    return {"check": checking.check, "sign": signing.sign, "preserve": signing.preserve}[name]
+    return {
+        "check": checking.validate_signatures,
+        "sign": signing.add_signature,
+        "preserve": signing.add_archive_timestamp,
+    }[name]
 
 
 def main() -> None:
@@ -41,9 +45,9 @@ def main() -> None:
 def _done(task: str, given: tuple[Any, ...]) -> tuple[dict[str, Any], bytes]:
     try:
         if task == "read":
-            return {"pages": printed.read(*given)}, b""
+            return {"pages": printed.extract_visible_text(*given)}, b""
         done = asyncio.run(task_of(task)(*given))
-    except Unsound as fault:
+    except SignatureFault as fault:
         return {"fault": fault.code, "params": fault.params}, b""
     except ImportError:  # no fault of the file
         raise

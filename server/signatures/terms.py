@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from server.texts import say
 
-MOST_BYTES = 16 << 20  # of a signed file, with the revocation lists in it
+MAX_SIGNED_BYTES = 16 << 20  # of a signed file, with the revocation lists in it
 # These say nothing against a signature: who checks lacks something.
-UNDECIDED = (
+INCONCLUSIVE_CODES = (
     "untrusted",
     "no_list",
     "no_stamp",
@@ -20,7 +20,7 @@ UNDECIDED = (
 )
 
 
-class Unsound(Exception):
+class SignatureFault(Exception):
     """Why signing or validation failed; the message is `signatures.fault.<code>`."""
 
     def __init__(self, code: str, **params: str) -> None:
@@ -41,7 +41,7 @@ class Signer:
 
 
 @dataclass(frozen=True, slots=True)
-class Expected:
+class SignatureExpectations:
     """What a file is validated against.
 
     Its first `unsigned_size` bytes are the document as issued.
@@ -55,28 +55,28 @@ class Expected:
 
 
 @dataclass(frozen=True, slots=True)
-class Key:
+class SoftwareKey:
     certificate: bytes
     private: bytes = field(repr=False)
 
 
 @dataclass(frozen=True, slots=True)
-class Token:
+class Pkcs11Token:
     module: str
     pin: str = field(repr=False)
 
 
 @dataclass(frozen=True, slots=True)
-class Stamping:
+class TimestampSource:
     """The source of time stamps: the authority at `url`, or else our own key."""
 
     url: str = field(repr=False)
-    key: Key
+    key: SoftwareKey
     revocations: bytes  # our own authority's list
 
 
 @dataclass(frozen=True, slots=True)
-class Signed:
+class ValidSignature:
     """One signature that was found valid."""
 
     name: str
@@ -88,13 +88,13 @@ class Signed:
 
 
 @dataclass(frozen=True, slots=True)
-class Checked:
+class ValidatedPdf:
     pdf: bytes
-    signatures: tuple[Signed, ...]
+    signatures: tuple[ValidSignature, ...]
     good_until: datetime  # when the certificate of the last time stamp ends
 
 
-class Stretch(NamedTuple):
+class TextSpan(NamedTuple):
     """Letters on one line, without their spaces; points from the lower left of the page."""
 
     text: str
@@ -104,4 +104,4 @@ class Stretch(NamedTuple):
     covered: bool  # by an annotation, such as the box of a signature
 
 
-Printed = tuple[tuple[Stretch, ...], ...]  # page by page, in the order of the file
+VisibleText = tuple[tuple[TextSpan, ...], ...]  # page by page, in the order of the file

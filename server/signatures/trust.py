@@ -16,10 +16,10 @@ from pyhanko_certvalidator.policy_decl import (
     RevocationCheckingPolicy,
 )
 
-from server.people.names import plain, spelled
+from server.people.names import canonical_spelling, fold_for_matching
 from server.session.log.times import stamp_vi
-from server.signatures.terms import Expected, Unsound
-from server.signatures.trust_files import read_folder
+from server.signatures.terms import SignatureExpectations, SignatureFault
+from server.signatures.trust_files import read_trust_folder
 
 # A list that has run out still tells who was revoked, and is no worse than having none.
 ANY_LIST = CertRevTrustPolicy(
@@ -32,9 +32,9 @@ CURRENT_LIST = CertRevTrustPolicy(
 )
 
 
-class Trust:
-    def __init__(self, expected: Expected) -> None:
-        found = list(read_folder(expected.trust_dir))
+class TrustStore:
+    def __init__(self, expected: SignatureExpectations) -> None:
+        found = list(read_trust_folder(expected.trust_dir))
         self.certificates = [one for one in found if isinstance(one, x509.Certificate)]
         self.lists = [one for one in found if isinstance(one, crl.CertificateList)]
         self.carried: list[crl.CertificateList] = []  # by the file
@@ -57,19 +57,21 @@ class Trust:
                     every = self.lists + self.carried
                     await self._validate(certificate, at, roots, every, CURRENT_LIST)
             except errors.RevokedError as error:
-                raise Unsound("revoked", name=name, at=stamp_vi(error.revocation_dt)) from None
+                raise SignatureFault(
+                    "revoked", name=name, at=stamp_vi(error.revocation_dt)
+                ) from None
             except errors.ExpiredError as error:
-                raise Unsound("expired", name=name, at=stamp_vi(error.expired_dt)) from None
+                raise SignatureFault("expired", name=name, at=stamp_vi(error.expired_dt)) from None
             except errors.NotYetValidError:
-                raise Unsound("early", name=name) from None
+                raise SignatureFault("early", name=name) from None
             except errors.InsufficientRevinfoError:
-                raise Unsound("no_list", issuer=issuer) from None
+                raise SignatureFault("no_list", issuer=issuer) from None
             except errors.DisallowedAlgorithmError:
-                raise Unsound("weak", name=name) from None
+                raise SignatureFault("weak", name=name) from None
             except (errors.PathError, errors.ValidationError):
                 continue
             return path, roots is self._roots
-        raise Unsound("untrusted", name=name, issuer=issuer)
+        raise SignatureFault("untrusted", name=name, issuer=issuer)
 
     async def _validate(
         self,
@@ -96,10 +98,10 @@ def name_of(name: x509.Name) -> str:
     return str(parts.get("common_name") or parts.get("given_name") or name.human_friendly)
 
 
-def is_of(certificate: x509.Certificate, person: str) -> bool:
+def is_issued_to(certificate: x509.Certificate, person: str) -> bool:
     """Authorities write names in capitals, without diacritics, or with a number after them."""
     named = re.sub(r"[ -]+\d{6,}$", "", name_of(certificate.subject)[:400])
-    same = plain if named.isascii() else spelled
+    same = fold_for_matching if named.isascii() else canonical_spelling
     return same(named) == same(person)
 
 

@@ -12,26 +12,26 @@ from typing import TypeAlias
 
 from asn1crypto import cms, core, crl, x509
 
-from server.signatures.terms import Unsound
+from server.signatures.terms import SignatureFault
 
-ENDINGS = (".pem", ".crt", ".cer", ".der", ".p7b", ".p7c", ".crl")
+FILE_SUFFIXES = (".pem", ".crt", ".cer", ".der", ".p7b", ".p7c", ".crl")
 _BLOCK = re.compile(r"^[ \t\ufeff]*-----BEGIN [^-]+-----([^-]+)-----END ", re.M)
 
-Held: TypeAlias = x509.Certificate | crl.CertificateList
+TrustItem: TypeAlias = x509.Certificate | crl.CertificateList
 
 
-def read_folder(folder: Path | None) -> Iterator[Held]:
-    """Raises Unsound for a file that cannot be read whole."""
+def read_trust_folder(folder: Path | None) -> Iterator[TrustItem]:
+    """Raises SignatureFault for a file that cannot be read whole."""
     for file in sorted(folder.glob("[!.]*")) if folder else ():
         ending = file.suffix.lower()
-        if ending not in ENDINGS:
+        if ending not in FILE_SUFFIXES:
             continue
         try:
             for der in _encoded(file.read_bytes()):
                 # Lists are fetched unattended: what comes in their place must never be a root.
                 yield from [_list(der)] if ending == ".crl" else _held(der)
         except (OSError, ValueError, TypeError, LookupError):
-            raise Unsound("trust_unreadable", file=file.name) from None
+            raise SignatureFault("trust_unreadable", file=file.name) from None
 
 
 def _encoded(data: bytes) -> list[bytes]:
@@ -46,7 +46,7 @@ def _encoded(data: bytes) -> list[bytes]:
     return [base64.b64decode("".join(one.split()), validate=True) for one in blocks or [text]]
 
 
-def _held(der: bytes) -> list[Held]:
+def _held(der: bytes) -> list[TrustItem]:
     if isinstance(core.Sequence.load(der)[0], core.ObjectIdentifier):  # a bundle, PKCS #7
         bundle = cms.ContentInfo.load(der)["content"]
         certificates = [_certificate(one.dump()) for one in bundle["certificates"]]

@@ -11,20 +11,20 @@ from typing import Any
 from pyhanko.pdf_utils import generic
 from pyhanko.pdf_utils.reader import PdfFileReader
 
-from server.signatures.terms import Unsound
+from server.signatures.terms import SignatureFault
 
-MOST_REVISIONS = 100
+MAX_REVISIONS = 100
 OF_SIGNING = ("/AcroForm", "/DSS", "/Extensions", "/Version", "/Metadata", "/Perms")
 ACTIVE = {"/A", "/AA", "/XFA"}
 
 
 def require_only_signatures(reader: PdfFileReader, unsigned: bytes, top: float) -> None:
-    """`top` is how far up on the last page a signature may reach. Raises Unsound."""
+    """`top` is how far up on the last page a signature may reach. Raises SignatureFault."""
     issued = PdfFileReader(BytesIO(unsigned))
     first, total = issued.xrefs.total_revisions, reader.xrefs.total_revisions
     begins = [one.xrefs.get_startxref_for_revision(0) for one in (issued, reader)]
-    if total > MOST_REVISIONS or begins[0] != begins[1] or reader.encrypted:
-        raise Unsound("changed")
+    if total > MAX_REVISIONS or begins[0] != begins[1] or reader.encrypted:
+        raise SignatureFault("changed")
     ours = {ref.idnum for n in range(first) for ref in issued.xrefs.explicit_refs_in_revision(n)}
     for holder, key in ((issued.trailer_view, "/Info"), (issued.root, "/Metadata")):
         if key in holder:
@@ -34,15 +34,15 @@ def require_only_signatures(reader: PdfFileReader, unsigned: bytes, top: float) 
         then = reader.get_historical_resolver(revision)
         freed = {ref.idnum for ref in reader.xrefs.refs_freed_in_revision(revision)}
         if freed & ours or not _same(issued.root, then.root, OF_SIGNING):
-            raise Unsound("changed")
+            raise SignatureFault("changed")
         for ref in reader.xrefs.explicit_refs_in_revision(revision):
             if ref.idnum in ours and ref.idnum != issued.root_ref.idnum:
                 old = issued.get_object(generic.Reference(ref.idnum, 0, issued))
                 is_page = isinstance(old, dict) and old.get("/Type") == "/Page"
                 if ref.generation or not _same(old, then(ref), ("/Annots",) if is_page else ()):
-                    raise Unsound("changed")
+                    raise SignatureFault("changed")
     if ACTIVE & set(_part(reader.root, "/AcroForm")):
-        raise Unsound("changed")
+        raise SignatureFault("changed")
     for number in range(int(issued.root["/Pages"]["/Count"])):
         page = reader.find_page_for_modification(number)[0]
         for shown in _part(page.get_object(), "/Annots"):
@@ -57,10 +57,10 @@ def _require_signature(shown: Any, top: float | None) -> None:
     field = shown if "/FT" in shown else _part(shown, "/Parent") or {}
     signature = field.get("/FT") == "/Sig" and "/V" in field
     if shown.get("/Subtype") != "/Widget" or not signature or ACTIVE & set(shown):
-        raise Unsound("changed")
+        raise SignatureFault("changed")
     left, bottom, right, upper = map(float, shown["/Rect"])
     if left != right and bottom != upper and (top is None or max(bottom, upper) > top):
-        raise Unsound("covers")
+        raise SignatureFault("covers")
 
 
 def _same(old: Any, new: Any, but: Collection[str] = ()) -> bool:

@@ -58,7 +58,7 @@ _SHUTTING_OUT = (
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
+class SessionRelation:
     """An account's relation to one session."""
 
     cell_id: str
@@ -106,7 +106,7 @@ def cell_of_member(conn: Connection, member_id: str) -> str | None:
     return conn.execute(select(member.c.cell_id).where(member.c.id == member_id)).scalar()
 
 
-def keeps_account(conn: Connection, member_id: str) -> bool:
+def cell_manages_account(conn: Connection, member_id: str) -> bool:
     """Whether this member's cell manages their account.
 
     That is the first of their current cells to have added them: any cell may add anybody
@@ -117,7 +117,7 @@ def keeps_account(conn: Connection, member_id: str) -> bool:
     return first is not None and first.id == member_id
 
 
-def answers_for(conn: Connection, giver: str, account_id: str) -> bool:
+def may_manage_account(conn: Connection, giver: str, account_id: str) -> bool:
     """Whether a leader alone may give access to this account or rename it.
 
     It must be their own, or one that their cell manages and that has no role beyond their
@@ -140,7 +140,7 @@ def cell_of_session(conn: Connection, session_id: str) -> str | None:
     return conn.execute(query).scalar()
 
 
-def standing(conn: Connection, session_id: str, account_id: str) -> Standing | None:
+def session_relation(conn: Connection, session_id: str, account_id: str) -> SessionRelation | None:
     """None when there is no such session."""
     found = conn.execute(_SESSION, {"session": session_id}).first()
     if found is None:
@@ -150,17 +150,17 @@ def standing(conn: Connection, session_id: str, account_id: str) -> Standing | N
     held = roles_held(conn, account_id)
     leads = any((name, cell_id) in held for name in LEADERS)
     mine = on_roster.id if on_roster else member_in(conn, account_id, cell_id) if leads else None
-    out = shut_out(conn, session_id, on_roster.person) if on_roster else ""
-    return Standing(cell_id, stage, mine, leads, out)
+    out = exclusion_reason(conn, session_id, on_roster.person) if on_roster else ""
+    return SessionRelation(cell_id, stage, mine, leads, out)
 
 
 def removed_from(conn: Connection, session_ids: Iterable[str], account_id: str) -> set[str]:
     """Those of these sessions which this account was put out of."""
-    found = {one: standing(conn, one, account_id) for one in session_ids}
+    found = {one: session_relation(conn, one, account_id) for one in session_ids}
     return {one for one, how in found.items() if how is not None and how.shut_out}
 
 
-def shut_out(conn: Connection, session_id: str, person: str) -> str:
+def exclusion_reason(conn: Connection, session_id: str, person: str) -> str:
     """The refusal code if the person was removed (final) or is barred, else ""."""
     told = conn.execute(_SHUTTING_OUT, {"session": session_id})
     about = {kind: body for kind, body in told if f'"person":"{person}"' in body}

@@ -11,29 +11,29 @@ from server.store.people import Line
 from server.store.tables import account
 
 
-class Taken(Exception):
+class AccessEntryConflict(Exception):
     """Another process wrote the same entry concurrently."""
 
 
-def last(conn: Connection, session_id: str) -> Line | None:
+def last_entry(conn: Connection, session_id: str) -> Line | None:
     query = select(access_line).where(access_line.c.session_id == session_id)
     return conn.execute(query.order_by(access_line.c.seq.desc()).limit(1)).mappings().first()
 
 
 def put(conn: Connection, line: Line) -> None:
-    """Raises Taken."""
+    """Raises AccessEntryConflict."""
     try:
         conn.execute(insert(access_line).values(**line))
     except IntegrityError:
-        raise Taken from None
+        raise AccessEntryConflict from None
 
 
-def lines(conn: Connection, session_id: str) -> Sequence[Line]:
+def list_entries(conn: Connection, session_id: str) -> Sequence[Line]:
     query = select(access_line).where(access_line.c.session_id == session_id)
     return conn.execute(query.order_by(access_line.c.seq)).mappings().all()
 
 
-def since(conn: Connection, when: datetime) -> Sequence[Line]:
+def entries_since(conn: Connection, when: datetime) -> Sequence[Line]:
     """Of every session. Lines from before their hour had a column are not among them."""
     return conn.execute(select(access_line).where(access_line.c.at >= when)).mappings().all()
 

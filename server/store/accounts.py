@@ -34,7 +34,7 @@ def set_password(conn: Connection, account_id: str, password_hash: str) -> None:
     )
 
 
-def of_member(conn: Connection, member_id: str) -> RowMapping | None:
+def account_of_member(conn: Connection, member_id: str) -> RowMapping | None:
     """The account of a member, if the member has one."""
     query = (
         select(account, member.c.cell_id, member.c.name.label("member_name"))
@@ -48,7 +48,7 @@ def cell_name(conn: Connection, cell_id: str) -> str | None:
     return conn.execute(select(cell_table.c.name).where(cell_table.c.id == cell_id)).scalar()
 
 
-def administrators(conn: Connection) -> int:
+def count_administrators(conn: Connection) -> int:
     """How many administrators can sign in."""
     query = (
         select(func.count())
@@ -176,7 +176,7 @@ def unseen_notices(conn: Connection, account_id: str) -> Sequence[RowMapping]:
     return conn.execute(query).mappings().all()
 
 
-def see_notices(
+def mark_notices_seen(
     conn: Connection, account_id: str, notice_ids: Sequence[str], now: datetime
 ) -> None:
     conn.execute(

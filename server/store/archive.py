@@ -35,12 +35,14 @@ def sessions(conn: Connection, cell_id: str | None) -> Sequence[RowMapping]:
     return conn.execute(query.order_by(_kept.c.cell_name, _kept.c.starts_at)).mappings().all()
 
 
-def of_session(conn: Connection, session_id: str) -> RowMapping | None:
+def get_session(conn: Connection, session_id: str) -> RowMapping | None:
     """None until it has ended."""
     return conn.execute(_ALL.where(_kept.c.session_id == session_id)).mappings().first()
 
 
-def unchecked(conn: Connection, new: datetime, sound: datetime, bad: datetime) -> list[str]:
+def due_for_fixity_check(
+    conn: Connection, new: datetime, sound: datetime, bad: datetime
+) -> list[str]:
     """A few of those that came before `new` and were never read, or were last found sound before
     `sound`, or damaged before `bad`."""
     never = _c.checked_at.is_(None) & (_kept.c.since < new)
@@ -48,13 +50,15 @@ def unchecked(conn: Connection, new: datetime, sound: datetime, bad: datetime) -
     return list(conn.execute(_ALL.where(due).limit(5)).scalars())
 
 
-def checked(conn: Connection, session_id: str, files: int, faults: list[str], at: datetime) -> None:
+def record_fixity_check(
+    conn: Connection, session_id: str, files: int, faults: list[str], at: datetime
+) -> None:
     conn.execute(delete(archive_check).where(_c.session_id == session_id))
     found = {"files": files, "faults": faults, "damaged": bool(faults)}
     conn.execute(insert(archive_check).values(session_id=session_id, checked_at=at, **found))
 
 
-def swept(conn: Connection) -> RowMapping | None:
+def last_full_fixity_check(conn: Connection) -> RowMapping | None:
     return conn.execute(select(archive_check).filter_by(session_id=WHOLE)).mappings().first()
 
 
@@ -71,7 +75,7 @@ def count_damaged(conn: Connection) -> int:
     return conn.execute(select(func.count(_c.session_id)).where(_c.damaged)).scalar_one()
 
 
-def sums(conn: Connection, asked: datetime | None) -> dict[str, Any]:
+def archive_totals(conn: Connection, asked: datetime | None) -> dict[str, Any]:
     fresh = func.count(_c.checked_at).filter(_c.checked_at >= asked if asked else true())
     query = select(
         func.count().label("sessions"),

@@ -2,15 +2,15 @@
 
 from sqlalchemy import JSON, Boolean, Column, Integer, Table
 
-from server.store.columns import Word, at, text
+from server.store.columns import BoundedString, at, text
 from server.store.peer_tables import metadata
 
 filing = Table(  # only added to
     "filing",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
-    Column("place", Word(40), primary_key=True),
-    Column("reference", Word(300), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("place", BoundedString(40), primary_key=True),
+    Column("reference", BoundedString(300), primary_key=True),
     text("by"),
     at("at"),
 )
@@ -18,7 +18,7 @@ filing = Table(  # only added to
 archive_check = Table(
     "archive_check",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
     at("checked_at"),
     Column("files", Integer, nullable=False),
     Column("damaged", Boolean, nullable=False, index=True),
@@ -28,8 +28,8 @@ archive_check = Table(
 stored_file = Table(  # each file of the blob store, as it was written
     "stored_file",
     metadata,
-    Column("name", Word(300), primary_key=True),
-    Column("sha256", Word(64), nullable=False),
+    Column("name", BoundedString(300), primary_key=True),
+    Column("sha256", BoundedString(64), nullable=False),
     at("checked_at", nullable=True),
     text("fault"),  # damaged, lost; empty: none was found
 )
@@ -37,17 +37,17 @@ stored_file = Table(  # each file of the blob store, as it was written
 received_paper = Table(  # upper committee; the row stays when the paper is destroyed
     "received_paper",
     metadata,
-    Column("peer_id", Word(40), primary_key=True),
-    Column("session_id", Word(40), primary_key=True),
-    Column("sha256", Word(64), primary_key=True),
-    Column("blob", Word(300), nullable=False),
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("sha256", BoundedString(64), primary_key=True),
+    Column("blob", BoundedString(300), nullable=False),
 )
 
 disposal = Table(  # what was decided about one kind of thing that a session left
     "disposal",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
-    Column("kind", Word(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("kind", BoundedString(40), primary_key=True),
     # Each of these three: who, when and why.
     Column("hold", JSON(none_as_null=True)),
     Column("asked", JSON(none_as_null=True)),

@@ -32,7 +32,7 @@ class UtcDateTime(TypeDecorator[datetime]):
         return zoned.astimezone(UTC)
 
 
-class Word(TypeDecorator[str]):
+class BoundedString(TypeDecorator[str]):
     """Text of at most `length` characters, which PostgreSQL enforces and SQLite would not.
 
     Raises ValueError when a longer one is written; looking for one finds nothing, as there.
@@ -55,12 +55,12 @@ class Word(TypeDecorator[str]):
 
 
 def Id() -> Column[str]:
-    return Column("id", Word(40), primary_key=True)
+    return Column("id", BoundedString(40), primary_key=True)
 
 
 def ref(name: str, target: str, **more: object) -> Column[str]:
     more.setdefault("nullable", False)
-    return Column(name, Word(40), ForeignKey(f"{target}.id"), index=True, **more)  # type: ignore[arg-type]
+    return Column(name, BoundedString(40), ForeignKey(f"{target}.id"), index=True, **more)  # type: ignore[arg-type]
 
 
 def at(name: str, nullable: bool = False) -> Column[Any]:

@@ -22,13 +22,13 @@ def session_by_id(conn: Connection, session_id: str) -> Line | None:
     return conn.execute(_sessions().where(session.c.id == session_id)).mappings().first()
 
 
-def lock_hours(conn: Connection) -> None:
+def lock_schedule(conn: Connection) -> None:
     """Serialises scheduling until this transaction ends. SQLite has only one writer."""
     if conn.dialect.name == "postgresql":
         conn.execute(select(func.pg_advisory_xact_lock(func.hashtext("hours"))))
 
 
-def held_around(
+def sessions_near(
     conn: Connection, at: datetime, reach: timedelta, but: str
 ) -> list[tuple[datetime, int]]:
     """Begin and planned minutes of the sessions summoned or going on around that hour."""
@@ -46,7 +46,7 @@ def held_around(
     return [(starts_at, minutes) for starts_at, minutes in conn.execute(query)]
 
 
-def by_groups(conn: Connection, cell_id: str, but: str) -> Sequence[datetime]:
+def group_session_times(conn: Connection, cell_id: str, but: str) -> Sequence[datetime]:
     """The hours of the cell's sessions of party groups that are summoned or were held."""
     query = select(session.c.starts_at).where(
         session.c.cell_id == cell_id,
@@ -57,7 +57,7 @@ def by_groups(conn: Connection, cell_id: str, but: str) -> Sequence[datetime]:
     return conn.execute(query).scalars().all()
 
 
-def summoned(conn: Connection, cell_id: str) -> Sequence[Line]:
+def upcoming_sessions(conn: Connection, cell_id: str) -> Sequence[Line]:
     """A cell's sessions that are summoned and not opened yet, the next one first."""
     ahead = (session.c.cell_id == cell_id, session.c.stage.in_(("convened", "waiting")))
     return conn.execute(_sessions().where(*ahead).order_by(session.c.starts_at)).mappings().all()
@@ -228,7 +228,7 @@ def put_summonses(conn: Connection, session_id: str, rows: Sequence[Mapping[str,
     conn.execute(insert(summons), [{**row, "session_id": session_id} for row in rows])
 
 
-def take_back_summonses(conn: Connection, session_id: str) -> None:
+def delete_summonses(conn: Connection, session_id: str) -> None:
     """Of a convening that was refused half-way; not if another has begun the log meanwhile."""
     if lock_session(conn, session_id) == "draft":
         conn.execute(delete(summons).where(summons.c.session_id == session_id))
@@ -258,7 +258,7 @@ def summoned_accounts(conn: Connection, session_id: str) -> Sequence[str]:
     return [str(account_id) for account_id in conn.execute(query).scalars()]
 
 
-def see_summons(conn: Connection, session_id: str, member_id: str, now: datetime) -> None:
+def mark_summons_seen(conn: Connection, session_id: str, member_id: str, now: datetime) -> None:
     """The first time counts."""
     conn.execute(
         update(summons)

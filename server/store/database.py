@@ -23,7 +23,7 @@ from server.http.errors import BadInput, Unavailable
 
 AWAY, FULL = "database_away", "disk_full"  # codes of refusals
 READ_ONLY = "25006"  # PostgreSQL's state for a write where none is taken
-IN_TURN = 32  # readings of a crowd that wait for a thread at once
+MAX_QUEUED_READS = 32  # readings of a crowd that wait for a thread at once
 log = structlog.get_logger()
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -43,7 +43,7 @@ class Database:
         self._writing = self.engine.execution_options(immediate=True)
         self._writers = ThreadPoolExecutor(1 if self.sqlite else 8, "db-write")
         self._readers = ThreadPoolExecutor(4 if self.sqlite else 8, "db-read")
-        self._turns = asyncio.Semaphore(IN_TURN)
+        self._turns = asyncio.Semaphore(MAX_QUEUED_READS)
         self.trouble = ""  # "", or why the last attempt failed: database_away, disk_full
 
     async def read(
@@ -52,12 +52,12 @@ class Database:
         """Runs `f` in a transaction that is rolled back."""
 
         def run() -> T:
-            with self.telling(writing=False), self.engine.connect() as conn:
+            with self.translate_errors(writing=False), self.engine.connect() as conn:
                 return f(conn, *args, **kwargs)
 
         return await asyncio.get_running_loop().run_in_executor(self._readers, run)
 
-    async def read_in_turn(
+    async def read_queued(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
     ) -> T:
         """Like `read`, with limited concurrency, for reads that hundreds start at once.
@@ -68,7 +68,7 @@ class Database:
         async with self._turns:
             return await self.read(f, *args, **kwargs)
 
-    def crowded(self) -> bool:
+    def is_congested(self) -> bool:
         return self._turns.locked()
 
     async def write(
@@ -77,19 +77,19 @@ class Database:
         """Runs `f` and commits; when this returns the change is durable."""
 
         def run() -> T:
-            return self.write_now(f, *args, **kwargs)
+            return self.write_blocking(f, *args, **kwargs)
 
         return await asyncio.get_running_loop().run_in_executor(self._writers, run)
 
-    def write_now(
+    def write_blocking(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
     ) -> T:
         """Like `write`, but blocks the calling thread."""
-        with self.telling(writing=True), self._writing.begin() as conn:
+        with self.translate_errors(writing=True), self._writing.begin() as conn:
             return f(conn, *args, **kwargs)
 
     @contextmanager
-    def telling(self, writing: bool) -> Iterator[None]:
+    def translate_errors(self, writing: bool) -> Iterator[None]:
         """Translates database errors into refusals, and updates `trouble`.
 
         An unreachable database or a full disk raises Unavailable. A value that cannot be
@@ -99,7 +99,7 @@ class Database:
         try:
             yield
         except (OperationalError, InterfaceError, InternalError, PoolTimeout) as error:
-            if (found := trouble_of(error)) is None:
+            if (found := transient_error_code(error)) is None:
                 raise
             if self.trouble != found:
                 log.error("database_trouble", trouble=found)
@@ -118,7 +118,7 @@ class Database:
         self.engine.dispose()
 
 
-def trouble_of(error: Exception) -> str | None:
+def transient_error_code(error: Exception) -> str | None:
     """The refusal code for a transient database error, or None for a bug of ours."""
     original = getattr(error, "orig", None)
     if isinstance(original, sqlite3.Error):

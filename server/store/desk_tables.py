@@ -6,7 +6,7 @@ Summaries and passages are derived from logs and can be rebuilt. The full-text i
 
 from sqlalchemy import JSON, Boolean, Column, Index, Integer, Table
 
-from server.store.columns import Id, Word, at, text
+from server.store.columns import BoundedString, Id, at, text
 from server.store.peer_tables import metadata as metadata
 
 FULL_TEXT = "passage_words"  # the index, and how the names of its parts begin
@@ -14,9 +14,9 @@ FULL_TEXT = "passage_words"  # the index, and how the names of its parts begin
 summary = Table(  # one for each ended session, held here or reported to us
     "summary",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
-    Column("peer_id", Word(40), nullable=False),  # empty: held here
-    Column("cell_id", Word(40), nullable=False),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("peer_id", BoundedString(40), nullable=False),  # empty: held here
+    Column("cell_id", BoundedString(40), nullable=False),
     text("cell_name"),
     text("title"),
     at("starts_at"),
@@ -31,9 +31,9 @@ passage = Table(
     "passage",
     metadata,
     Column("n", Integer, primary_key=True, autoincrement=True),
-    Column("session_id", Word(40), nullable=False, index=True),
+    Column("session_id", BoundedString(40), nullable=False, index=True),
     Column("told", Boolean, nullable=False),  # to the whole cell
-    Column("kind", Word(20), nullable=False),
+    Column("kind", BoundedString(20), nullable=False),
     text("name"),
     at("at"),
     text("text"),
@@ -44,8 +44,8 @@ passage = Table(
 petition = Table(  # upper committee: what cells ask of it in their reports
     "petition",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
-    Column("id", Word(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("id", BoundedString(40), primary_key=True),
     text("text"),
 )
 
@@ -53,11 +53,11 @@ dispatch = Table(  # sent down or replied, the same on both sides; never changed
     "dispatch",
     metadata,
     Id(),
-    Column("peer_id", Word(40), nullable=False),  # the other side
-    Column("cell_id", Word(40), nullable=False),
-    Column("session_id", Word(40), nullable=False, index=True),  # empty: about none
-    Column("kind", Word(20), nullable=False),
-    Column("about", Word(40), nullable=False, index=True),
+    Column("peer_id", BoundedString(40), nullable=False),  # the other side
+    Column("cell_id", BoundedString(40), nullable=False),
+    Column("session_id", BoundedString(40), nullable=False, index=True),  # empty: about none
+    Column("kind", BoundedString(20), nullable=False),
+    Column("about", BoundedString(40), nullable=False, index=True),
     at("kept_at"),
     text("body"),  # JSON, exactly as signed
     text("spki"),
@@ -68,7 +68,7 @@ dispatch = Table(  # sent down or replied, the same on both sides; never changed
 told_cell = Table(  # upper committee: the cells that an installation says it serves
     "told_cell",
     metadata,
-    Column("peer_id", Word(40), primary_key=True),
-    Column("cell_id", Word(40), primary_key=True),
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("cell_id", BoundedString(40), primary_key=True),
     text("name"),
 )

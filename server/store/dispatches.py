@@ -7,16 +7,18 @@ from typing import Any
 from sqlalchemy import Connection, RowMapping, delete, exists, func, insert, literal, select
 from sqlalchemy.exc import IntegrityError
 
-from server.dispatches.envelopes import read
+from server.dispatches.envelopes import parse_dispatch
 from server.dispatches.models import Envelope
-from server.sight import Sight
+from server.sight import AccessScope
 from server.store.desk_tables import dispatch, petition, summary, told_cell
-from server.store.need_to_know import within
+from server.store.need_to_know import scope_filter
 
 
 def put(conn: Connection, peer_id: str, envelope: Envelope, now: datetime) -> bool:
     """False when it is here already."""
-    named = read(envelope).model_dump(include={"id", "cell_id", "session_id", "kind", "about"})
+    named = parse_dispatch(envelope).model_dump(
+        include={"id", "cell_id", "session_id", "kind", "about"}
+    )
     values = {**named, **envelope.model_dump(), "peer_id": peer_id, "kept_at": now}
     try:
         with conn.begin_nested():
@@ -38,7 +40,7 @@ def kinds(conn: Connection, peer_id: str) -> dict[str, str]:
     return {row.id: row.kind for row in conn.execute(query.order_by(dispatch.c.kept_at))}
 
 
-def cells_told(conn: Connection, peer_id: str) -> dict[str, str]:
+def reported_cells(conn: Connection, peer_id: str) -> dict[str, str]:
     rows = conn.execute(select(told_cell).filter_by(peer_id=peer_id))
     return {row.cell_id: row.name for row in rows}
 
@@ -51,7 +53,7 @@ def put_cells(conn: Connection, peer_id: str, cells: Mapping[str, str]) -> None:
 
 def answers_to_petitions(conn: Connection, cell_id: str) -> dict[tuple[str, str], str]:
     """The committee's last word on each, by session and petition."""
-    found = map(read, find(conn, cell_id=cell_id, kind="petition_answer"))
+    found = map(parse_dispatch, find(conn, cell_id=cell_id, kind="petition_answer"))
     return {(one.session_id, one.about): one.text for one in found}
 
 
@@ -60,7 +62,7 @@ def petitions(conn: Connection, session_id: str) -> dict[str, str]:
     return {row.id: row.text for row in rows}
 
 
-def waiting(conn: Connection, sight: Sight) -> Sequence[RowMapping]:
+def awaiting_answer(conn: Connection, sight: AccessScope) -> Sequence[RowMapping]:
     """By session: answers to findings that no conclusion rests on, petitions without an answer."""
     other = dispatch.alias()
     to_finding = exists().where(other.c.id == dispatch.c.about, other.c.kind == "finding")
@@ -80,7 +82,7 @@ def waiting(conn: Connection, sight: Sight) -> Sequence[RowMapping]:
         query = (
             select(*named, literal(kind).label("kind"), func.count().label("count"))
             .join_from(table, summary, summary.c.session_id == table.c.session_id)
-            .where(*open_, summary.c.peer_id != "", within(sight, summary))
+            .where(*open_, summary.c.peer_id != "", scope_filter(sight, summary))
         )
         return conn.execute(query.group_by(*named).order_by(summary.c.starts_at)).mappings().all()
 

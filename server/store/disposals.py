@@ -12,7 +12,7 @@ from server.store.peer_tables import inbox
 from server.store.vault_tables import kept_recording
 
 
-def row(conn: Connection, session_id: str, kind: str) -> Mapping[Any, Any]:
+def get_disposal(conn: Connection, session_id: str, kind: str) -> Mapping[Any, Any]:
     """Empty while nothing was decided."""
     query = select(disposal).filter_by(session_id=session_id, kind=kind)
     return conn.execute(query).mappings().first() or {}
@@ -26,7 +26,7 @@ def change(conn: Connection, session_id: str, kind: str, values: Mapping[str, An
 
 
 def destroyed(conn: Connection, session_id: str, kind: str) -> Any:
-    return row(conn, session_id, kind).get("destroyed")
+    return get_disposal(conn, session_id, kind).get("destroyed")
 
 
 def pending(conn: Connection) -> Sequence[RowMapping]:

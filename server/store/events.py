@@ -98,7 +98,7 @@ def append(
                 **(appointed or {}),
             )
         )
-        notices.tell(conn, session_id, lines[-1].seq)
+        notices.notify_appended(conn, session_id, lines[-1].seq)
     except IntegrityError:
         raise HeadMoved from None
     except OperationalError as error:

@@ -131,7 +131,7 @@ def create_passkey(conn: Connection, values: dict[str, Any]) -> None:
     conn.execute(insert(passkey).values(**values))
 
 
-def move_passkey(conn: Connection, factor_id: str, counter: int) -> bool:
+def advance_passkey_counter(conn: Connection, factor_id: str, counter: int) -> bool:
     """False when its counter did not move on, also in a race: the key exists twice. Phones that
     share their keys among a person's devices do not count, and always say 0."""
     moved = passkey.c.counter < counter if counter else passkey.c.counter == 0

@@ -2,15 +2,15 @@
 
 from sqlalchemy import JSON, Column, Integer, Table
 
-from server.store.columns import Word, at, text
+from server.store.columns import BoundedString, at, text
 from server.store.peer_tables import metadata as metadata
 
 film = Table(
     "film",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
-    Column("kind", Word(40), primary_key=True),  # video, audio
-    Column("state", Word(40), nullable=False),  # making, stopped, done
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("kind", BoundedString(40), primary_key=True),  # video, audio
+    Column("state", BoundedString(40), nullable=False),  # making, stopped, done
     text("asked_by"),
     at("asked_at"),
     text("source"),  # what the parts that are kept were made of

@@ -12,9 +12,9 @@ from server.store.film_tables import film
 ANEW = {"source": "", "parts": 0, "parts_done": 0, "left_out": (), "parentage": ""}
 
 
-def ask(conn: Connection, session_id: str, kind: str, by: str, now: datetime) -> None:
+def request_film(conn: Connection, session_id: str, kind: str, by: str, now: datetime) -> None:
     """One that was stopped goes on; one that lacks files is made anew; any other stays as it is."""
-    row = of_session(conn, session_id).get(kind)
+    row = films_by_kind(conn, session_id).get(kind)
     asked = {"state": "making", "asked_by": by, "asked_at": now, "why": ""}
     if row is None:
         with suppress(IntegrityError), conn.begin_nested():  # somebody else asked just now
@@ -31,12 +31,12 @@ def change(conn: Connection, row: RowMapping, values: Mapping[str, object]) -> b
     return conn.execute(update(film).where(*same).values(**values)).rowcount == 1
 
 
-def of_session(conn: Connection, session_id: str) -> dict[str, RowMapping]:
+def films_by_kind(conn: Connection, session_id: str) -> dict[str, RowMapping]:
     rows = conn.execute(select(film).where(film.c.session_id == session_id)).mappings()
     return {row["kind"]: row for row in rows}
 
 
-def first_in_line(conn: Connection) -> RowMapping | None:
+def next_queued(conn: Connection) -> RowMapping | None:
     query = select(film).where(film.c.state == "making").order_by(film.c.asked_at)
     return conn.execute(query.limit(1)).mappings().first()
 

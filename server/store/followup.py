@@ -8,15 +8,15 @@ from datetime import datetime
 
 from sqlalchemy import Connection, and_, exists, select
 
-from server.sight import Sight
+from server.sight import AccessScope
 from server.store.desk_tables import summary
-from server.store.need_to_know import within
+from server.store.need_to_know import scope_filter
 from server.store.peer_tables import followed, inbox
 from server.store.people import Line
 from server.store.tables import event, event_payload, member, session, summons
 
 
-def lines(conn: Connection, cell_id: str, types: Iterable[str]) -> Sequence[Line]:
+def log_entries(conn: Connection, cell_id: str, types: Iterable[str]) -> Sequence[Line]:
     """Of sessions that were opened and have ended, in order; none whose content was destroyed."""
     beside = and_(
         event_payload.c.session_id == event.c.session_id, event_payload.c.seq == event.c.seq
@@ -38,7 +38,7 @@ def lines(conn: Connection, cell_id: str, types: Iterable[str]) -> Sequence[Line
     return conn.execute(query.order_by(session.c.closed_at, event.c.seq)).mappings().all()
 
 
-def summoned(conn: Connection, cell_id: str) -> dict[tuple[str, str], tuple[str, str]]:
+def summoned_members(conn: Connection, cell_id: str) -> dict[tuple[str, str], tuple[str, str]]:
     """Member id and name, by session and pseudonym."""
     query = (
         select(summons.c.session_id, summons.c.person, member.c.id, member.c.name)
@@ -54,7 +54,7 @@ def memberships(conn: Connection, account_id: str) -> dict[str, str]:
     return {row.id: row.cell_id for row in conn.execute(query)}
 
 
-def own_sittings(conn: Connection, cell_id: str, since: datetime) -> Sequence[Line]:
+def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Line]:
     received = exists().where(event.c.session_id == session.c.id, event.c.type == "report-received")
     query = (
         select(session, summary.c.figures, received.label("received"))
@@ -68,7 +68,7 @@ def own_sittings(conn: Connection, cell_id: str, since: datetime) -> Sequence[Li
     return conn.execute(query).mappings().all()
 
 
-def followed_sittings(conn: Connection, sight: Sight, since: datetime) -> Sequence[Line]:
+def followed_sessions(conn: Connection, sight: AccessScope, since: datetime) -> Sequence[Line]:
     reported, summed = (
         and_(table.c.peer_id == followed.c.peer_id, table.c.session_id == followed.c.session_id)
         for table in (inbox, summary)
@@ -76,6 +76,6 @@ def followed_sittings(conn: Connection, sight: Sight, since: datetime) -> Sequen
     query = (
         select(followed, summary.c.figures, exists().where(reported).label("received"))
         .outerjoin(summary, summed)
-        .where(followed.c.starts_at >= since, within(sight, followed))
+        .where(followed.c.starts_at >= since, scope_filter(sight, followed))
     )
     return conn.execute(query).mappings().all()

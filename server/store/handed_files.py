@@ -33,7 +33,7 @@ class File:
 
 
 @dataclass(frozen=True, slots=True)
-class Left:
+class Remaining:
     files: int
     bytes: int
 
@@ -48,9 +48,9 @@ def _wanted(before: datetime) -> ColumnElement[bool]:
     return and_(handed_file.c.kept_at.is_(None), or_(refused.is_(None), refused < before))
 
 
-def want(conn: Connection, peer_id: str, session_id: str, files: Collection[File]) -> None:
+def mark_wanted(conn: Connection, peer_id: str, session_id: str, files: Collection[File]) -> None:
     """Also these. One that is here stays, unless the manifest now has another under its name."""
-    known = {row["name"]: row["sha256"] for row in rows(conn, peer_id, session_id)}
+    known = {row["name"]: row["sha256"] for row in list_files(conn, peer_id, session_id)}
     new = [file for file in files if file.name not in known]
     key = {"peer_id": peer_id, "session_id": session_id}
     if new:
@@ -61,11 +61,11 @@ def want(conn: Connection, peer_id: str, session_id: str, files: Collection[File
             _change(conn, peer_id, session_id, file.name, **told, kept_at=None, refused_at=None)
 
 
-def rows(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
+def list_files(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
     return conn.execute(select(handed_file).where(_of(peer_id, session_id))).mappings().all()
 
 
-def row(conn: Connection, peer_id: str, session_id: str, name: str) -> RowMapping | None:
+def get_file(conn: Connection, peer_id: str, session_id: str, name: str) -> RowMapping | None:
     query = select(handed_file).where(_of(peer_id, session_id), handed_file.c.name == name)
     return conn.execute(query).mappings().first()
 
@@ -78,9 +78,9 @@ def next_names(
     return conn.execute(ordered).scalars().all()
 
 
-def left(conn: Connection, peer_id: str, session_id: str, before: datetime) -> Left:
+def count_remaining(conn: Connection, peer_id: str, session_id: str, before: datetime) -> Remaining:
     query = select(func.count(), func.coalesce(func.sum(handed_file.c.bytes), 0))
-    return Left(*conn.execute(query.where(_of(peer_id, session_id), _wanted(before))).one())
+    return Remaining(*conn.execute(query.where(_of(peer_id, session_id), _wanted(before))).one())
 
 
 def sessions(conn: Connection, peer_id: str, before: datetime) -> Sequence[str]:
@@ -91,7 +91,7 @@ def sessions(conn: Connection, peer_id: str, before: datetime) -> Sequence[str]:
     )
 
 
-def keep(conn: Connection, peer_id: str, session_id: str, file: File, now: datetime) -> None:
+def mark_stored(conn: Connection, peer_id: str, session_id: str, file: File, now: datetime) -> None:
     """The file lies in our store, whether it had been wanted or not."""
     kept = {"sha256": file.sha256, "kept_at": now, "refused_at": None}
     if not _change(conn, peer_id, session_id, file.name, **kept):
@@ -100,12 +100,14 @@ def keep(conn: Connection, peer_id: str, session_id: str, file: File, now: datet
             conn.execute(insert(handed_file).values(**key, **asdict(file), kept_at=now))
 
 
-def refuse(conn: Connection, peer_id: str, session_id: str, name: str, now: datetime) -> None:
+def mark_rejected(
+    conn: Connection, peer_id: str, session_id: str, name: str, now: datetime
+) -> None:
     """What came under that name was not it."""
     _change(conn, peer_id, session_id, name, refused_at=now)
 
 
-def lose(conn: Connection, peer_id: str, session_id: str, name: str) -> None:
+def mark_lost(conn: Connection, peer_id: str, session_id: str, name: str) -> None:
     """Our own copy is gone or damaged: it is wanted again."""
     _change(conn, peer_id, session_id, name, kept_at=None)
 

@@ -13,7 +13,7 @@ TAKEN = ("received", "acknowledged")  # states of a report that the committee ha
 
 def begin(conn: Connection, session_id: str, now: datetime) -> None:
     """The recording is finished, or asked for: it is to go. One that is on its way stays so."""
-    row = of_session(conn, session_id)
+    row = get_handover(conn, session_id)
     if row is None:
         values = {"session_id": session_id, "state": "waiting"}
         conn.execute(insert(handover).values(**values, next_try_at=now, changed_at=now))
@@ -21,7 +21,7 @@ def begin(conn: Connection, session_id: str, now: datetime) -> None:
         _change(conn, session_id, state="waiting", next_try_at=now, changed_at=now)
 
 
-def ask_for(conn: Connection, session_ids: Collection[str], now: datetime) -> None:
+def mark_requested(conn: Connection, session_ids: Collection[str], now: datetime) -> None:
     """Of what the committee names, the recordings that were finished here."""
     finished = recording.c.finished_at.is_not(None)
     query = select(recording.c.session_id).where(recording.c.session_id.in_(session_ids), finished)
@@ -48,7 +48,7 @@ def due(conn: Connection, now: datetime) -> RowMapping | None:
     return conn.execute(query.limit(1)).mappings().first()
 
 
-def offered(conn: Connection, session_id: str, files: int, size: int, now: datetime) -> None:
+def record_offer(conn: Connection, session_id: str, files: int, size: int, now: datetime) -> None:
     """Records the files and bytes that remain. With none left, the transfer is done."""
     left = {"files_left": files, "bytes_left": size, "changed_at": now}
     _change(
@@ -56,17 +56,17 @@ def offered(conn: Connection, session_id: str, files: int, size: int, now: datet
     )
 
 
-def went_on(conn: Connection, session_id: str) -> None:
+def record_progress(conn: Connection, session_id: str) -> None:
     """Records that a file was accepted, which clears the last error."""
     _change(conn, session_id, attempts=0, error="")
 
 
-def put_off(conn: Connection, session_id: str, next_try_at: datetime, error: str) -> None:
+def schedule_retry(conn: Connection, session_id: str, next_try_at: datetime, error: str) -> None:
     attempts = handover.c.attempts + 1
     _change(conn, session_id, attempts=attempts, next_try_at=next_try_at, error=error)
 
 
-def of_session(conn: Connection, session_id: str) -> RowMapping | None:
+def get_handover(conn: Connection, session_id: str) -> RowMapping | None:
     query = select(handover).where(handover.c.session_id == session_id)
     return conn.execute(query).mappings().first()
 

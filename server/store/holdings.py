@@ -8,7 +8,7 @@ from sqlalchemy import Connection, RowMapping, select, update
 from server.store.peer_tables import inbox, inbox_former, outbox
 
 
-def held(conn: Connection, peer_id: str) -> dict[str, str]:
+def report_states(conn: Connection, peer_id: str) -> dict[str, str]:
     """The state of each report, by its SHA-256."""
     former = conn.execute(select(inbox_former.c.sha256).filter_by(peer_id=peer_id)).scalars()
     found = dict.fromkeys(former, "returned")

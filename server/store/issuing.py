@@ -65,7 +65,7 @@ def put(conn: Connection, old: Values | None, values: Values) -> bool:
     return conn.execute(update(document).filter_by(**same).values(**values)).rowcount == 1
 
 
-def of_session(conn: Connection, session_id: str) -> Sequence[RowMapping]:
+def session_versions(conn: Connection, session_id: str) -> Sequence[RowMapping]:
     return conn.execute(select(document).filter_by(session_id=session_id)).mappings().all()
 
 
@@ -82,7 +82,7 @@ def to_send(conn: Connection, now: datetime) -> Sequence[RowMapping]:
     return conn.execute(query.limit(20)).mappings().all()
 
 
-def to_look_at(conn: Connection, now: datetime) -> RowMapping | None:
+def next_due_for_check(conn: Connection, now: datetime) -> RowMapping | None:
     query = select(document).where(document.c.send_at.is_(None), document.c.look_at <= now)
     return conn.execute(query.order_by(document.c.look_at).limit(1)).mappings().first()
 
@@ -107,7 +107,7 @@ def owed(conn: Connection, session_id: str) -> RowMapping | None:
     return conn.execute(query).mappings().first()
 
 
-def sum_up(conn: Connection, session_id: str, word: str) -> None:
+def set_signature_status(conn: Connection, session_id: str, word: str) -> None:
     conn.execute(update(signatures_owed).filter_by(session_id=session_id).values(signatures=word))
 
 
@@ -143,7 +143,7 @@ def to_remind(conn: Connection, since: datetime, before: datetime) -> Sequence[s
     return conn.execute(query).scalars().all()
 
 
-def reminded(conn: Connection, session_id: str, now: datetime) -> None:
+def mark_reminded(conn: Connection, session_id: str, now: datetime) -> None:
     conn.execute(delete(signing_reminder).filter_by(session_id=session_id))
     _added(conn, signing_reminder, {"session_id": session_id, "reminded_at": now})
 

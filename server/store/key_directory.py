@@ -30,7 +30,7 @@ def keys_of(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapp
     return conn.execute(query.order_by(key_directory.c.seq)).mappings().all()
 
 
-def elsewhere(conn: Connection, peer_id: str, session_id: str) -> frozenset[str]:
+def reused_key_ids(conn: Connection, peer_id: str, session_id: str) -> frozenset[str]:
     """Those of this session's key ids that some other session has told too."""
     here = select(key_directory.c.key_id).where(
         key_directory.c.peer_id == peer_id, key_directory.c.session_id == session_id

@@ -9,7 +9,7 @@ from server.store.presence import database_now
 from server.store.tables import job_lease
 
 
-def take(conn: Connection, name: str, holder: str, seconds: int, seat: str = "") -> bool:
+def acquire(conn: Connection, name: str, holder: str, seconds: int, seat: str = "") -> bool:
     """Acquires or renews a lease. False while another process holds it.
 
     `seat` is a supervisor's slot id. At most one live process has it, because a successor
@@ -40,7 +40,7 @@ def _gone(seat: str) -> ColumnElement[bool]:
     return job_lease.c.holder.startswith(f"{seat}/", autoescape=True) if seat else false()
 
 
-def held(conn: Connection, prefix: str, lasting: int = 0) -> dict[str, str]:
+def holders(conn: Connection, prefix: str, lasting: int = 0) -> dict[str, str]:
     """Holders by name, of the leases that begin so and hold for at least so many seconds."""
     until = database_now(conn) + timedelta(seconds=lasting)
     query = select(job_lease.c.name, job_lease.c.holder).where(
@@ -56,5 +56,5 @@ def is_held(conn: Connection, name: str) -> bool:
     return conn.execute(query).first() is not None
 
 
-def give_up(conn: Connection, name: str, holder: str) -> None:
+def release(conn: Connection, name: str, holder: str) -> None:
     conn.execute(delete(job_lease).where(job_lease.c.name == name, job_lease.c.holder == holder))

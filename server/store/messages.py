@@ -15,7 +15,7 @@ NEWS = ("summons", "moved", "cancelled")  # the others are reminders
 _UNSENT = message.c.state != "sent"  # one in a worker's hands may come back to be tried again
 
 
-def summoned(conn: Connection, session_id: str) -> Sequence[str]:
+def summoned_member_ids(conn: Connection, session_id: str) -> Sequence[str]:
     """Ids of those summoned who have not left the cell."""
     query = (
         select(summons.c.member_id)
@@ -48,7 +48,9 @@ def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
     return conn.execute(query.order_by(message.c.next_try_at).limit(most)).scalars().all()
 
 
-def put_off(conn: Connection, way: str, now: datetime, until: datetime, error: str) -> None:
+def postpone_channel(
+    conn: Connection, way: str, now: datetime, until: datetime, error: str
+) -> None:
     """Postpones every message that is due on this channel."""
     conn.execute(update(message).where(*_due(way, now)).values(next_try_at=until, error=error))
 
@@ -58,7 +60,7 @@ def _due(way: str, now: datetime) -> tuple[Any, ...]:
     return (pending, message.c.way == way, message.c.next_try_at <= now)
 
 
-def one(conn: Connection, message_id: str) -> Line | None:
+def get_message(conn: Connection, message_id: str) -> Line | None:
     """With its person and their answer, and the session's stage and planned minutes."""
     minutes = select(func.sum(agenda_item.c.minutes)).where(
         agenda_item.c.session_id == session.c.id
@@ -87,7 +89,7 @@ def one(conn: Connection, message_id: str) -> Line | None:
     return conn.execute(query).mappings().first()
 
 
-def went_to(conn: Connection, like: Line, email: str) -> bool:
+def already_sent_to(conn: Connection, like: Line, email: str) -> bool:
     """Whether the same was sent to that address already, for somebody else who shares it."""
     query = (
         select(message.c.id)
@@ -101,7 +103,7 @@ def went_to(conn: Connection, like: Line, email: str) -> bool:
     return conn.execute(query.limit(1)).first() is not None
 
 
-def hour_told(conn: Connection, like: Line) -> datetime | None:
+def last_notified_start(conn: Connection, like: Line) -> datetime | None:
     """The start time that this person was last sent on this channel."""
     query = select(message.c.starts_at).where(
         *(message.c[name] == like[name] for name in ("session_id", "member_id", "way")),
@@ -110,7 +112,7 @@ def hour_told(conn: Connection, like: Line) -> datetime | None:
     return conn.execute(query.order_by(message.c.due_at.desc()).limit(1)).scalar()
 
 
-def try_again(conn: Connection, member_id: str, now: datetime) -> None:
+def requeue_failed(conn: Connection, member_id: str, now: datetime) -> None:
     """News of sessions still ahead that did not reach this person, who can be reached now."""
     ahead = select(session.c.id).where(session.c.stage.in_(AHEAD), session.c.starts_at > now)
     conn.execute(
@@ -124,7 +126,7 @@ def try_again(conn: Connection, member_id: str, now: datetime) -> None:
     )
 
 
-def newest_news(conn: Connection, session_id: str) -> Sequence[Line]:
+def latest_notifications(conn: Connection, session_id: str) -> Sequence[Line]:
     """What everybody was told last about the session, by each way."""
     news = message.c.session_id == session_id, message.c.kind.in_(NEWS)
     newest = select(func.max(message.c.due_at)).where(*news).scalar_subquery()

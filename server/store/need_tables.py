@@ -2,15 +2,15 @@
 
 from sqlalchemy import Column, Date, Table
 
-from server.store.columns import Id, Word, at, ref, text
+from server.store.columns import BoundedString, Id, at, ref, text
 from server.store.desk_tables import metadata as metadata
 
 cell_officer = Table(  # a cell that has none is followed by every officer
     "cell_officer",
     metadata,
-    Column("peer_id", Word(40), primary_key=True),
-    Column("cell_id", Word(40), primary_key=True),
-    Column("account_id", Word(40), primary_key=True),
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("cell_id", BoundedString(40), primary_key=True),
+    Column("account_id", BoundedString(40), primary_key=True),
     at("assigned_at"),
 )
 
@@ -18,9 +18,11 @@ reading_grant = Table(  # what an officer who does not follow a cell asked to se
     "reading_grant",
     metadata,
     Id(),
-    Column("peer_id", Word(40), nullable=False),
-    Column("cell_id", Word(40), nullable=False),
-    Column("session_id", Word(40), nullable=False, server_default=""),  # empty: all of the cell
+    Column("peer_id", BoundedString(40), nullable=False),
+    Column("cell_id", BoundedString(40), nullable=False),
+    Column(
+        "session_id", BoundedString(40), nullable=False, server_default=""
+    ),  # empty: all of the cell
     ref("account_id", "account"),
     text("purpose"),
     at("asked_at"),
@@ -33,8 +35,8 @@ reading_grant = Table(  # what an officer who does not follow a cell asked to se
 stated_purpose = Table(  # what an officer last said a recording is opened for
     "stated_purpose",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
-    Column("account_id", Word(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("account_id", BoundedString(40), primary_key=True),
     text("purpose"),
     at("stated_at"),
 )

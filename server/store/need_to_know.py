@@ -5,7 +5,7 @@ from datetime import date, datetime
 
 from sqlalchemy import ColumnElement, Connection, Table, and_, delete, func, insert, select, update
 
-from server.sight import Cell, Sight
+from server.sight import AccessScope, Cell
 from server.store.desk_tables import told_cell
 from server.store.need_tables import cell_officer, reading_grant, stated_purpose
 from server.store.peer_tables import followed, inbox
@@ -67,7 +67,7 @@ def cell_of(conn: Connection, session_id: str) -> Cell | None:
     return (row.peer_id, row.cell_id) if row else None
 
 
-def sight(conn: Connection, account_id: str, today: date) -> Sight:
+def access_scope(conn: Connection, account_id: str, today: date) -> AccessScope:
     """What this officer may see, grants that have not ended included."""
     query = select(reading_grant).where(
         reading_grant.c.account_id == account_id,
@@ -75,7 +75,7 @@ def sight(conn: Connection, account_id: str, today: date) -> Sight:
         reading_grant.c.ended_at.is_(None),
     )
     rows = conn.execute(query).all()
-    return Sight(
+    return AccessScope(
         account_id,
         assigned(conn),
         frozenset((row.peer_id, row.cell_id) for row in rows if not row.session_id),
@@ -83,12 +83,12 @@ def sight(conn: Connection, account_id: str, today: date) -> Sight:
     )
 
 
-def within(seen: Sight, table: Table) -> ColumnElement[bool]:
+def scope_filter(seen: AccessScope, table: Table) -> ColumnElement[bool]:
     """`AccessScope.covers_session` as an SQL condition.
 
     The table must have columns for installation, cell and session.
     """
-    closed = ["/".join(cell) for cell in seen.assigned if not seen.whole(cell)]
+    closed = ["/".join(cell) for cell in seen.assigned if not seen.covers_cell(cell)]
     cell = table.c.peer_id.concat("/").concat(table.c.cell_id)
     return cell.not_in(closed) | table.c.session_id.in_(seen.sessions)
 
@@ -96,7 +96,11 @@ def within(seen: Sight, table: Table) -> ColumnElement[bool]:
 def may_see(conn: Connection, account_id: str, session_id: str, today: date) -> bool | None:
     """None when there is no such session."""
     cell = cell_of(conn, session_id)
-    return None if cell is None else sight(conn, account_id, today).sees(cell, session_id)
+    return (
+        None
+        if cell is None
+        else access_scope(conn, account_id, today).covers_session(cell, session_id)
+    )
 
 
 def grants(conn: Connection) -> Sequence[Line]:
@@ -129,7 +133,7 @@ def grant_row(conn: Connection, grant_id: str) -> Line | None:
     return conn.execute(query).mappings().first()
 
 
-def asker(conn: Connection, grant_id: str) -> tuple[str, Cell]:
+def grant_requester(conn: Connection, grant_id: str) -> tuple[str, Cell]:
     """Who asked for it, by name, and whose cell it is."""
     query = select(reading_grant, account.c.name).join(
         account, account.c.id == reading_grant.c.account_id
@@ -138,7 +142,7 @@ def asker(conn: Connection, grant_id: str) -> tuple[str, Cell]:
     return row.name, (row.peer_id, row.cell_id)
 
 
-def waiting(conn: Connection, account_id: str, of: Line) -> bool:
+def has_pending_request(conn: Connection, account_id: str, of: Line) -> bool:
     """Whether this officer has asked for the same and nobody has decided."""
     query = select(reading_grant.c.id).where(
         reading_grant.c.account_id == account_id,
@@ -157,11 +161,13 @@ def may_grant(conn: Connection, by: str, grant_id: str, administrator: bool) -> 
     return row["account_id"] != by and (administrator or follows)
 
 
-def ask(conn: Connection, values: Line) -> None:
+def request_grant(conn: Connection, values: Line) -> None:
     conn.execute(insert(reading_grant).values(**values))
 
 
-def decide(conn: Connection, grant_id: str, by: str, until: date | None, now: datetime) -> bool:
+def decide_grant(
+    conn: Connection, grant_id: str, by: str, until: date | None, now: datetime
+) -> bool:
     """False when somebody has decided it before."""
     done = conn.execute(
         update(reading_grant)
@@ -171,7 +177,7 @@ def decide(conn: Connection, grant_id: str, by: str, until: date | None, now: da
     return done.rowcount == 1
 
 
-def end(conn: Connection, grant_id: str, today: date, now: datetime) -> bool:
+def end_grant(conn: Connection, grant_id: str, today: date, now: datetime) -> bool:
     """False unless it was running."""
     running = (reading_grant.c.until >= today) & reading_grant.c.ended_at.is_(None)
     change = update(reading_grant).where(reading_grant.c.id == grant_id, running)

@@ -8,21 +8,23 @@ from sqlalchemy import Connection, func, select
 from server.store.database import REMOTE, Database
 
 CHANNEL = "chibo_log"
-HEARD_WITHIN = 3.0  # seconds
-QUIET = 5.0  # seconds without a word, after which the line is tried: it may have died in silence
+PING_TIMEOUT = 3.0  # seconds
+PING_INTERVAL = (
+    5.0  # seconds without a word, after which the line is tried: it may have died in silence
+)
 
 
-class NotHeard(Exception):
+class ListenFailed(Exception):
     """LISTEN succeeded but nothing arrives: a connection pooler, or a dead connection."""
 
 
-def tell(conn: Connection, session_id: str, seq: int) -> None:
+def notify_appended(conn: Connection, session_id: str, seq: int) -> None:
     """Notifies the listeners at commit. Does nothing on SQLite, which has one instance."""
     if conn.dialect.name == "postgresql":
         conn.execute(select(func.pg_notify(CHANNEL, f"{seq} {session_id}")))
 
 
-async def grown(
+async def listen_for_appends(
     database: Database, listening: Callable[[], Awaitable[None]]
 ) -> AsyncIterator[tuple[str, int]]:
     """Yields the session id and last seq after each append by any instance, forever.
@@ -42,14 +44,14 @@ async def grown(
     async with await psycopg.AsyncConnection.connect(**options) as line:
         await line.execute(f"LISTEN {CHANNEL}")
         while True:
-            await database.write(tell, "", 0)
-            if not [notice async for notice in line.notifies(timeout=HEARD_WITHIN, stop_after=1)]:
-                raise NotHeard
+            await database.write(notify_appended, "", 0)
+            if not [notice async for notice in line.notifies(timeout=PING_TIMEOUT, stop_after=1)]:
+                raise ListenFailed
             await listening()
             heard = True
             while heard:
                 heard = False
-                async for notice in line.notifies(timeout=QUIET):
+                async for notice in line.notifies(timeout=PING_INTERVAL):
                     heard = True
                     seq, _, session_id = notice.payload.partition(" ")
                     yield session_id, int(seq)

@@ -13,7 +13,7 @@ from server.store.tables import agenda_item, document
 _ACKNOWLEDGED = select(outbox.c.session_id).filter_by(kind="report", state="acknowledged")
 
 
-def reports(conn: Connection) -> int:
+def count_reports(conn: Connection) -> int:
     return conn.execute(select(func.count()).select_from(_ACKNOWLEDGED.subquery())).scalar_one()
 
 
@@ -39,7 +39,7 @@ def received(conn: Connection, peer_id: str, session_id: str) -> dict[str, str]:
     return {row.sha256: row.blob for row in conn.execute(query)}
 
 
-def held(conn: Connection, peer_id: str) -> list[tuple[str, str]]:
+def intact_attachments(conn: Connection, peer_id: str) -> list[tuple[str, str]]:
     """Session and SHA-256 of each, but for those that were found damaged: they are to come anew."""
     damaged = select(stored_file).where(
         stored_file.c.name == received_paper.c.blob, stored_file.c.fault != ""

@@ -7,7 +7,7 @@ from sqlalchemy import Connection, delete, insert, select
 from server.store.issuing_tables import parcel_piece as piece
 
 
-def places(conn: Connection, peer_id: str, sha256: str) -> list[int]:
+def chunk_indexes(conn: Connection, peer_id: str, sha256: str) -> list[int]:
     query = select(piece.c.place).filter_by(peer_id=peer_id, sha256=sha256)
     return list(conn.execute(query.order_by(piece.c.place)).scalars())
 
@@ -25,7 +25,7 @@ def put(
     conn.execute(insert(piece).values(**key, data=data, received_at=now))
 
 
-def joined(conn: Connection, peer_id: str, sha256: str) -> bytes:
+def assemble(conn: Connection, peer_id: str, sha256: str) -> bytes:
     query = select(piece.c.data).filter_by(peer_id=peer_id, sha256=sha256)
     return b"".join(conn.execute(query.order_by(piece.c.place)).scalars())
 

@@ -6,21 +6,21 @@ from typing import Any
 
 from sqlalchemy import Connection, RowMapping, delete, insert, select, text
 
-from server.search.folding import Phrase, indexed
+from server.search.folding import Phrase, index_terms
 from server.search.passage import Passage
-from server.sight import Sight
+from server.sight import AccessScope
 from server.store.desk_tables import passage, summary
-from server.store.need_to_know import within
+from server.store.need_to_know import scope_filter
 from server.store.tables import member, summons
 
 LONGEST = 20_000  # characters of a passage; a vector of PostgreSQL holds a megabyte
 
 
 @dataclass(frozen=True, slots=True)
-class Reach:
+class SearchScope:
     """What one reader may find."""
 
-    sight: Sight | None  # an officer's, over reported sessions
+    sight: AccessScope | None  # an officer's, over reported sessions
     leads: set[str]  # cells here: all of their sessions
     summoned: set[str]  # sessions here: what the whole cell was told
     shut_out: set[str]
@@ -37,7 +37,7 @@ def put(conn: Connection, session_id: str, found: Iterable[Passage], issued: boo
 
 def row_of(one: Passage) -> dict[str, Any]:
     name, said = (part[:LONGEST].replace("\0", " ") for part in (one.name, one.text))
-    words = indexed(f"{name} {said}")
+    words = index_terms(f"{name} {said}")
     return {
         "kind": one.kind,
         "told": one.told,
@@ -61,7 +61,7 @@ def summoned_to(conn: Connection, account_id: str) -> dict[str, str]:
 def find(
     conn: Connection,
     phrases: Sequence[Phrase],
-    reach: Reach,
+    reach: SearchScope,
     kind: str | None,
     skip: int,
     most: int,
@@ -90,8 +90,8 @@ def _having(conn: Connection, phrases: Sequence[Phrase]) -> Any:
     return text(match).bindparams(asked=asked)
 
 
-def _reached(reach: Reach) -> Any:
+def _reached(reach: SearchScope) -> Any:
     session_id, here = summary.c.session_id, summary.c.peer_id == ""
     written = session_id.in_(reach.summoned) & passage.c.told
     own = here & (summary.c.cell_id.in_(reach.leads) | written) & session_id.not_in(reach.shut_out)
-    return own if reach.sight is None else own | (~here & within(reach.sight, summary))
+    return own if reach.sight is None else own | (~here & scope_filter(reach.sight, summary))

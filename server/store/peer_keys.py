@@ -45,7 +45,7 @@ def replace_key(
     return True
 
 
-def known(conn: Connection, key_id: str) -> bool:
+def is_key_known(conn: Connection, key_id: str) -> bool:
     """Whether any installation has, or had, that key."""
     has = exists().where(peer.c.key_id == key_id)
     had = exists().where(former_key.c.key_id == key_id)
@@ -106,7 +106,7 @@ def drop_proposal(conn: Connection, peer_id: str) -> bool:
     return done.rowcount == 1
 
 
-def untold(conn: Connection, key_id: str) -> Sequence[RowMapping]:
+def peers_unaware_of_key(conn: Connection, key_id: str) -> Sequence[RowMapping]:
     """Confirmed installations that are not known to have taken that key of ours."""
     query = select(peer).where(
         peer.c.confirmed_at.is_not(None),
@@ -115,5 +115,5 @@ def untold(conn: Connection, key_id: str) -> Sequence[RowMapping]:
     return conn.execute(query.order_by(peer.c.id)).mappings().all()
 
 
-def told(conn: Connection, peer_id: str, key_id: str) -> None:
+def mark_key_delivered(conn: Connection, peer_id: str, key_id: str) -> None:
     conn.execute(update(peer).where(peer.c.id == peer_id).values(told_key_id=key_id))

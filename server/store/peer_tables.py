@@ -12,7 +12,7 @@ from sqlalchemy import (
     Text,
 )
 
-from server.store.columns import NAMING, Id, Word, at, ref, text
+from server.store.columns import NAMING, BoundedString, Id, at, ref, text
 
 metadata = MetaData(naming_convention=NAMING)
 
@@ -21,14 +21,14 @@ peer = Table(
     metadata,
     Id(),
     text("name"),
-    Column("kind", Word(20), nullable=False),
+    Column("kind", BoundedString(20), nullable=False),
     text("url"),
     text("spki"),
-    Column("key_id", Word(40), nullable=False),
+    Column("key_id", BoundedString(40), nullable=False),
     at("enrolled_at"),
     at("confirmed_at", nullable=True),
     at("removed_at", nullable=True),  # and then not confirmed any more
-    Column("told_key_id", Word(40)),  # the key of ours that it last took
+    Column("told_key_id", BoundedString(40)),  # the key of ours that it last took
     Column("contact", Text, nullable=False, server_default=""),  # whom to phone when it is late
     Column("phone", Text, nullable=False, server_default=""),
 )
@@ -36,11 +36,11 @@ peer = Table(
 former_key = Table(  # keys of other installations that gave way to another
     "former_key",
     metadata,
-    Column("peer_id", Word(40), primary_key=True),
-    Column("key_id", Word(40), primary_key=True),
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("key_id", BoundedString(40), primary_key=True),
     text("spki"),
     at("ended_at"),
-    Column("how", Word(20), nullable=False),  # rotation, administrator
+    Column("how", BoundedString(20), nullable=False),  # rotation, administrator
     text("rotation"),  # the signed change to its successor, as JSON; empty without one
     text("acceptance"),  # our signed word that an administrator took the successor; likewise
 )
@@ -48,8 +48,8 @@ former_key = Table(  # keys of other installations that gave way to another
 proposed_key = Table(  # a key that came with a one-time code but without the old one's signature
     "proposed_key",
     metadata,
-    Column("peer_id", Word(40), primary_key=True),
-    Column("key_id", Word(40), nullable=False),
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("key_id", BoundedString(40), nullable=False),
     text("spki"),
     at("proposed_at"),
 )
@@ -57,15 +57,15 @@ proposed_key = Table(  # a key that came with a one-time code but without the ol
 peer_nonce = Table(  # of signed requests in the last minutes, so that none counts twice
     "peer_nonce",
     metadata,
-    Column("peer_id", Word(40), primary_key=True),
-    Column("nonce", Word(64), primary_key=True),
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("nonce", BoundedString(64), primary_key=True),
     at("at"),
 )
 
 enrolment_code = Table(
     "enrolment_code",
     metadata,
-    Column("code_hash", Word(64), primary_key=True),
+    Column("code_hash", BoundedString(64), primary_key=True),
     at("expires_at"),
     at("used_at", nullable=True),
 )
@@ -75,12 +75,12 @@ outbox = Table(
     metadata,
     Id(),
     ref("peer_id", "peer"),
-    Column("kind", Word(20), nullable=False),  # schedule, running, report
+    Column("kind", BoundedString(20), nullable=False),  # schedule, running, report
     ref("session_id", "session"),
-    Column("blob", Word(120)),
+    Column("blob", BoundedString(120)),
     Column("body", Text),
-    Column("sha256", Word(64), nullable=False),
-    Column("state", Word(20), nullable=False),  # waiting, acknowledged
+    Column("sha256", BoundedString(64), nullable=False),
+    Column("state", BoundedString(20), nullable=False),  # waiting, acknowledged
     Column("attempts", Integer, nullable=False, server_default="0"),
     at("created_at"),
     at("next_try_at"),
@@ -91,26 +91,26 @@ outbox = Table(
 followed = Table(  # upper committee: each session of each cell installation, as last heard
     "followed",
     metadata,
-    Column("peer_id", Word(40), ForeignKey("peer.id"), primary_key=True),
-    Column("session_id", Word(40), primary_key=True),
-    Column("cell_id", Word(40), nullable=False),
+    Column("peer_id", BoundedString(40), ForeignKey("peer.id"), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("cell_id", BoundedString(40), nullable=False),
     text("cell_name"),
     text("title"),
     at("starts_at"),
-    Column("stage", Word(20), nullable=False),
+    Column("stage", BoundedString(20), nullable=False),
     Column("status", JSON, nullable=False),
     Column("seq", Integer, nullable=False, server_default="0"),
-    Column("head", Word(64), nullable=False, server_default=""),
+    Column("head", BoundedString(64), nullable=False, server_default=""),
     at("heard_at"),
 )
 
 followed_header = Table(  # the upper committee's own copy of the chain it witnessed
     "followed_header",
     metadata,
-    Column("peer_id", Word(40), primary_key=True),
-    Column("session_id", Word(40), primary_key=True),
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
     Column("seq", Integer, primary_key=True),
-    Column("hash", Word(64), nullable=False),
+    Column("hash", BoundedString(64), nullable=False),
     Column("header", Text, nullable=False),
     at("told_at", nullable=True),  # unknown of lines that came before it was written down
 )
@@ -118,20 +118,26 @@ followed_header = Table(  # the upper committee's own copy of the chain it witne
 received_file = Table(  # what each cell gave out of a recording; never taken back
     "received_file",
     metadata,
-    Column("peer_id", Word(40), primary_key=True),
-    Column("session_id", Word(40), primary_key=True),
-    Column("name", Word(200), primary_key=True),  # as the manifest names it, or the manifest
-    Column("sha256", Word(64), primary_key=True),  # empty: the cell had no such file
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column(
+        "name", BoundedString(200), primary_key=True
+    ),  # as the manifest names it, or the manifest
+    Column("sha256", BoundedString(64), primary_key=True),  # empty: the cell had no such file
     at("received_at"),  # the last time
 )
 
 handed_file = Table(  # upper committee: each file of a recording that it wants to have itself
     "handed_file",
     metadata,
-    Column("peer_id", Word(40), primary_key=True),
-    Column("session_id", Word(40), primary_key=True),
-    Column("name", Word(200), primary_key=True),  # its last part in the manifest, or the manifest
-    Column("sha256", Word(64), nullable=False),  # of the manifest its end, as the cell told it
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column(
+        "name", BoundedString(200), primary_key=True
+    ),  # its last part in the manifest, or the manifest
+    Column(
+        "sha256", BoundedString(64), nullable=False
+    ),  # of the manifest its end, as the cell told it
     Column("bytes", Integer, nullable=False),
     Column("turn", Integer, nullable=False),  # the lowest is wanted first
     at("kept_at", nullable=True),  # null: it is not here
@@ -141,8 +147,8 @@ handed_file = Table(  # upper committee: each file of a recording that it wants 
 handover = Table(  # cell: each finished recording on its way to the upper committee
     "handover",
     metadata,
-    Column("session_id", Word(40), ForeignKey("session.id"), primary_key=True),
-    Column("state", Word(10), nullable=False),  # waiting, done
+    Column("session_id", BoundedString(40), ForeignKey("session.id"), primary_key=True),
+    Column("state", BoundedString(10), nullable=False),  # waiting, done
     Column("files_left", Integer, nullable=False, server_default="0"),
     Column("bytes_left", BigInteger, nullable=False, server_default="0"),
     Column("attempts", Integer, nullable=False, server_default="0"),  # failed in a row
@@ -154,10 +160,10 @@ handover = Table(  # cell: each finished recording on its way to the upper commi
 access_line = Table(  # who opened, played or judged: a hash chain for each session, only added to
     "access_line",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
     Column("seq", Integer, primary_key=True),
-    Column("prev", Word(64), nullable=False),
-    Column("hash", Word(64), nullable=False),
+    Column("prev", BoundedString(64), nullable=False),
+    Column("hash", BoundedString(64), nullable=False),
     Column("body", Text, nullable=False),  # canonical JSON, as hashed with `prev`
     at("at", nullable=True),  # the time in it, to look for; unknown of older lines
     Index("ix_access_line_at", "at"),
@@ -166,12 +172,12 @@ access_line = Table(  # who opened, played or judged: a hash chain for each sess
 key_directory = Table(  # device keys as each cell told them while its session ran; never changed
     "key_directory",
     metadata,
-    Column("peer_id", Word(40), primary_key=True),
-    Column("session_id", Word(40), primary_key=True),
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
     Column("seq", Integer, primary_key=True),
-    Column("type", Word(30), nullable=False),  # of the event: device-certified, …-revoked
-    Column("person", Word(12), nullable=False),
-    Column("key_id", Word(40), nullable=False, index=True),
+    Column("type", BoundedString(30), nullable=False),  # of the event: device-certified, …-revoked
+    Column("person", BoundedString(12), nullable=False),
+    Column("key_id", BoundedString(40), nullable=False, index=True),
     Column("spki", Text, nullable=False),
     at("told_at"),
 )
@@ -179,9 +185,9 @@ key_directory = Table(  # device keys as each cell told them while its session r
 inbox_former = Table(  # reports that were returned and have been corrected since; never changed
     "inbox_former",
     metadata,
-    Column("peer_id", Word(40), primary_key=True),
-    Column("session_id", Word(40), primary_key=True),
-    Column("sha256", Word(64), primary_key=True),
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("sha256", BoundedString(64), primary_key=True),
     text("blob"),
     at("received_at"),
     text("receipt"),
@@ -192,16 +198,16 @@ inbox_former = Table(  # reports that were returned and have been corrected sinc
 inbox = Table(
     "inbox",
     metadata,
-    Column("peer_id", Word(40), ForeignKey("peer.id"), primary_key=True),
-    Column("session_id", Word(40), primary_key=True),
+    Column("peer_id", BoundedString(40), ForeignKey("peer.id"), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
     Column("number", Integer, nullable=False, unique=True),
-    Column("sha256", Word(64), nullable=False),
-    Column("blob", Word(120), nullable=False),
+    Column("sha256", BoundedString(64), nullable=False),
+    Column("blob", BoundedString(120), nullable=False),
     at("received_at"),
     Column("receipt", Text, nullable=False),
-    Column("state", Word(20), nullable=False, server_default="received"),
+    Column("state", BoundedString(20), nullable=False, server_default="received"),
     text("review_note"),
-    Column("reviewed_by", Word(40)),
+    Column("reviewed_by", BoundedString(40)),
     at("reviewed_at", nullable=True),
 )
 

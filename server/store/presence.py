@@ -118,7 +118,7 @@ def remind(conn: Connection, session_id: str, person: str, at: datetime) -> None
     conn.execute(reminder.insert().values(session_id=session_id, person=person, reminded_at=at))
 
 
-def reminded(conn: Connection, session_id: str) -> dict[str, datetime]:
+def last_reminders(conn: Connection, session_id: str) -> dict[str, datetime]:
     """When each person was last reminded."""
     rows = conn.execute(_REMINDED, {"session": session_id})
     return {row.person: row.reminded_at for row in rows}

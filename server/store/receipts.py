@@ -21,6 +21,6 @@ def begin_series(conn: Connection, lost_at: datetime, now: datetime) -> None:
         upkeep.put(conn, SERIES, {}, now)
 
 
-def named(conn: Connection, number: int) -> str:
+def format_receipt_number(conn: Connection, number: int) -> str:
     begun = upkeep.get(conn, SERIES)
     return f"BN {number:04d}" + (f"/{begun[1].astimezone(VIETNAM):%y%m%d-%H%M}" if begun else "")

@@ -40,12 +40,12 @@ def require_current(conn: Connection) -> None:
 
 
 @contextmanager
-def alone(database: Database) -> Iterator[None]:
+def migration_lock(database: Database) -> Iterator[None]:
     """Holds the lock that serialises migrations between machines. SQLite needs none."""
     if database.sqlite:
         yield
         return
-    with database.telling(writing=False), database.engine.connect() as conn:
+    with database.translate_errors(writing=False), database.engine.connect() as conn:
         conn.execute(select(func.pg_advisory_xact_lock(func.hashtext("schema"))))
         yield
 
@@ -64,7 +64,7 @@ def upgrade(database: Database, to: str = "head") -> bool:
     settings = Config()
     settings.set_main_option("script_location", str(MIGRATIONS))
     changing = database.engine.execution_options(immediate=True)
-    with database.telling(writing=True), changing.begin() as conn:
+    with database.translate_errors(writing=True), changing.begin() as conn:
         settings.attributes["connection"] = conn
         command.upgrade(settings, to)
     return True

@@ -206,7 +206,7 @@ def use_pairing(conn: Connection, code_hash: str, now: datetime) -> RowMapping |
     return row if used.rowcount == 1 else None
 
 
-def living_sign_ins(conn: Connection, session_id: str, now: datetime) -> list[tuple[str, str]]:
+def active_sign_ins(conn: Connection, session_id: str, now: datetime) -> list[tuple[str, str]]:
     """(person, sign-in) of everybody summoned who is still of the cell and signed in."""
     query = (
         select(summons.c.person, sign_in.c.id)

@@ -47,7 +47,7 @@ def touch(conn: Connection, sign_in_id: str, now: datetime) -> None:
         )
 
 
-def prove(conn: Connection, sign_in_id: str, now: datetime) -> None:
+def record_step_up(conn: Connection, sign_in_id: str, now: datetime) -> None:
     """The second factor was given again."""
     conn.execute(
         update(sign_in)
@@ -56,13 +56,13 @@ def prove(conn: Connection, sign_in_id: str, now: datetime) -> None:
     )
 
 
-def ask(conn: Connection, sign_in_id: str, challenge: str, until: datetime) -> None:
+def set_challenge(conn: Connection, sign_in_id: str, challenge: str, until: datetime) -> None:
     """Stores a passkey challenge, replacing an earlier one."""
     values = {"challenge": challenge, "challenge_until": until}
     conn.execute(update(sign_in).where(sign_in.c.id == sign_in_id).values(**values))
 
 
-def asked(conn: Connection, sign_in_id: str, now: datetime) -> str | None:
+def consume_challenge(conn: Connection, sign_in_id: str, now: datetime) -> str | None:
     """Returns the pending challenge and consumes it: it is single-use, even in a race."""
     waits = (sign_in.c.id == sign_in_id) & (sign_in.c.challenge_until > now)
     challenge = conn.execute(select(sign_in.c.challenge).where(waits)).scalar()
@@ -74,7 +74,7 @@ def asked(conn: Connection, sign_in_id: str, now: datetime) -> str | None:
     return challenge if taken.rowcount == 1 else None
 
 
-def living(conn: Connection, account_id: str, now: datetime) -> Sequence[RowMapping]:
+def list_active(conn: Connection, account_id: str, now: datetime) -> Sequence[RowMapping]:
     query = (
         select(sign_in)
         .where(

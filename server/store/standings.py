@@ -8,23 +8,25 @@ from sqlalchemy import Connection, select
 
 from server.store.tables import account, member, role, sign_in
 
-TOGETHER = 500  # sign-ins in one query
-Mark = tuple[object, ...]
+BATCH_SIZE = 500  # sign-ins in one query
+PermissionSnapshot = tuple[object, ...]
 
 
-def marks(conn: Connection, sign_in_ids: Iterable[str], now: datetime) -> dict[str, Mark]:
+def permission_snapshots(
+    conn: Connection, sign_in_ids: Iterable[str], now: datetime
+) -> dict[str, PermissionSnapshot]:
     """A snapshot of each active sign-in: token, factor times, roles and memberships.
 
     Two equal snapshots mean that nothing was granted or revoked between them. A revoked,
     expired or disabled sign-in has none.
     """
-    ids, found = sorted(sign_in_ids), dict[str, Mark]()
-    for start in range(0, len(ids), TOGETHER):
-        found |= _marks(conn, ids[start : start + TOGETHER], now)
+    ids, found = sorted(sign_in_ids), dict[str, PermissionSnapshot]()
+    for start in range(0, len(ids), BATCH_SIZE):
+        found |= _marks(conn, ids[start : start + BATCH_SIZE], now)
     return found
 
 
-def _marks(conn: Connection, ids: list[str], now: datetime) -> dict[str, Mark]:
+def _marks(conn: Connection, ids: list[str], now: datetime) -> dict[str, PermissionSnapshot]:
     own = (sign_in.c.token_hash, sign_in.c.factor_at, sign_in.c.stepped_up_at)
     living = conn.execute(
         select(sign_in.c.id, sign_in.c.account_id, *own)

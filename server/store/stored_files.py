@@ -42,14 +42,18 @@ def forget_folder(conn: Connection, folder: str) -> None:
     )
 
 
-def due(conn: Connection, before: datetime, after: str, most: int) -> Sequence[RowMapping]:
+def due_for_fixity_check(
+    conn: Connection, before: datetime, after: str, most: int
+) -> Sequence[RowMapping]:
     """The next by name that have not been found sound since `before`."""
     unread = _f.checked_at.is_(None) | (_f.checked_at < before) | (_f.fault != "")
     query = select(stored_file).where(_f.name > after, unread).order_by(_f.name).limit(most)
     return conn.execute(query).mappings().all()
 
 
-def checked(conn: Connection, found: Sequence[tuple[RowMapping, str]], at: datetime) -> None:
+def record_fixity_checks(
+    conn: Connection, found: Sequence[tuple[RowMapping, str]], at: datetime
+) -> None:
     """Each with its fault. One that was replaced or deleted while it was read has none."""
     for row, fault in found:
         same = update(stored_file).filter_by(name=row["name"], sha256=row["sha256"])

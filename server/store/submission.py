@@ -19,9 +19,9 @@ from sqlalchemy import (
 )
 from sqlalchemy.exc import IntegrityError
 
-from server.sight import Sight
+from server.sight import AccessScope
 from server.store.issuing_tables import signatures_owed
-from server.store.need_to_know import within
+from server.store.need_to_know import scope_filter
 from server.store.peer_tables import (
     enrolment_code,
     followed,
@@ -36,7 +36,7 @@ Values = Mapping[str, Any]
 A_YEAR = timedelta(days=365)
 
 
-class Taken(Exception):
+class WriteConflict(Exception):
     """Another process wrote the same row concurrently."""
 
 
@@ -69,14 +69,14 @@ def put_peer(conn: Connection, values: Values) -> bool:
     return True
 
 
-def move_peer(conn: Connection, peer_id: str, url: str, now: datetime) -> None:
+def set_peer_url(conn: Connection, peer_id: str, url: str, now: datetime) -> None:
     """Sets the address, and makes due what was put off because nobody answered at the old one."""
     conn.execute(update(peer).where(peer.c.id == peer_id).values(url=url))
     waiting = (outbox.c.peer_id == peer_id) & (outbox.c.state == "waiting")
     conn.execute(update(outbox).where(waiting).values(next_try_at=now))
 
 
-def name_contact(conn: Connection, peer_id: str, contact: str, phone: str) -> bool:
+def set_peer_contact(conn: Connection, peer_id: str, contact: str, phone: str) -> bool:
     """False when there is no such installation."""
     values = {"contact": contact, "phone": phone}
     return conn.execute(update(peer).where(peer.c.id == peer_id).values(**values)).rowcount == 1
@@ -148,7 +148,7 @@ def put_message(conn: Connection, values: Values) -> None:
     conn.execute(insert(outbox).values(**values))
 
 
-def put_off(conn: Connection, message_id: str, next_try_at: datetime, error: str) -> None:
+def schedule_retry(conn: Connection, message_id: str, next_try_at: datetime, error: str) -> None:
     conn.execute(
         update(outbox)
         .where(outbox.c.id == message_id)
@@ -180,7 +180,7 @@ def followed_row(conn: Connection, peer_id: str, session_id: str) -> RowMapping 
     return conn.execute(query.with_for_update()).mappings().first()
 
 
-def told_by_another(conn: Connection, peer_id: str, session_id: str) -> bool:
+def claimed_by_other_peer(conn: Connection, peer_id: str, session_id: str) -> bool:
     """Whether another installation has told of that session, or reported it."""
     told, reported = (
         exists().where(table.c.session_id == session_id, table.c.peer_id != peer_id)
@@ -198,7 +198,7 @@ def put_followed(conn: Connection, values: Values) -> None:
         _insert(conn, followed, [values])
 
 
-def all_followed(conn: Connection, since: datetime, seen: Sight) -> Sequence[RowMapping]:
+def all_followed(conn: Connection, since: datetime, seen: AccessScope) -> Sequence[RowMapping]:
     """Sessions of every cell that begin since then, or still want something, and a year's of those
     that are `seen`; with their reports."""
     query = (
@@ -231,7 +231,7 @@ def all_followed(conn: Connection, since: datetime, seen: Sight) -> Sequence[Row
                 followed.c.starts_at >= since,
                 inbox.c.state.is_(None),
                 inbox.c.state != "accepted",
-                (followed.c.starts_at >= since - A_YEAR) & within(seen, followed),
+                (followed.c.starts_at >= since - A_YEAR) & scope_filter(seen, followed),
             )
         )
         # Nothing more is waited for from an installation that was removed.
@@ -262,12 +262,12 @@ def arrivals(conn: Connection, peer_id: str, session_id: str) -> dict[int, datet
 
 
 def put_headers(conn: Connection, rows: Sequence[Values]) -> None:
-    """Raises Taken."""
+    """Raises WriteConflict."""
     if rows:
         _insert(conn, followed_header, list(rows))
 
 
-def results_told(conn: Connection, peer_id: str, session_id: str) -> list[str]:
+def reported_live_results(conn: Connection, peer_id: str, session_id: str) -> list[str]:
     """Results as they were told while the session ran, if its report has others."""
     row = conn.execute(
         select(followed.c.status).where(
@@ -369,7 +369,7 @@ def next_number(conn: Connection) -> int:
 
 
 def put_received(conn: Connection, values: Values) -> None:
-    """Raises Taken when the number is, or the report."""
+    """Raises WriteConflict when the number is, or the report."""
     _insert(conn, inbox, [values])
 
 
@@ -377,16 +377,16 @@ def _insert(conn: Connection, table: Table, rows: Sequence[Values]) -> None:
     try:
         conn.execute(insert(table), [dict(row) for row in rows])
     except IntegrityError:
-        raise Taken from None
+        raise WriteConflict from None
 
 
-def keep_former(conn: Connection, row: RowMapping) -> None:
+def save_returned_report(conn: Connection, row: RowMapping) -> None:
     """The returned report as it was, before a corrected one takes its place in the inbox."""
     names = inbox_former.c.keys()
     conn.execute(insert(inbox_former).values(**{name: row[name] for name in names}))
 
 
-def former(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
+def returned_reports(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
     """Returned reports of that session, the oldest first."""
     query = select(inbox_former).where(
         inbox_former.c.peer_id == peer_id, inbox_former.c.session_id == session_id

@@ -7,9 +7,9 @@ from typing import Any
 from sqlalchemy import Connection, RowMapping, delete, exists, insert, literal, select
 
 from server.session.log.stages import ENDED
-from server.sight import Cell, Sight
+from server.sight import AccessScope, Cell
 from server.store.desk_tables import petition, summary
-from server.store.need_to_know import within
+from server.store.need_to_know import scope_filter
 from server.store.peer_tables import followed, inbox
 from server.store.tables import cell, session
 
@@ -24,7 +24,7 @@ def _lacking(session_id: Any, version: Any, reckoning: int) -> Any:
     )
 
 
-def reports_without(
+def reports_without_summary(
     conn: Connection, reckoning: int, after: int, most: int
 ) -> Sequence[RowMapping]:
     """Received reports by the number of their receipt, which a corrected one gets anew."""
@@ -37,7 +37,9 @@ def reports_without(
     return conn.execute(query.order_by(inbox.c.number).limit(most)).mappings().all()
 
 
-def own_without(conn: Connection, reckoning: int, most: int) -> Sequence[RowMapping]:
+def own_sessions_without_summary(
+    conn: Connection, reckoning: int, most: int
+) -> Sequence[RowMapping]:
     query = (
         select(
             session.c.id.label("session_id"),
@@ -68,19 +70,19 @@ def put_petitions(conn: Connection, session_id: str, texts: Mapping[str, str]) -
         conn.execute(insert(petition).values(session_id=session_id, id=one, text=text))
 
 
-def of_cell(conn: Connection, sight: Sight, which: Cell) -> Sequence[RowMapping]:
+def cell_summaries(conn: Connection, sight: AccessScope, which: Cell) -> Sequence[RowMapping]:
     query = _seen(sight).filter_by(peer_id=which[0], cell_id=which[1])
     return conn.execute(query).mappings().all()
 
 
-def between(
-    conn: Connection, sight: Sight, begin: datetime, end: datetime, most: int
+def summaries_between(
+    conn: Connection, sight: AccessScope, begin: datetime, end: datetime, most: int
 ) -> Sequence[RowMapping]:
     query = _seen(sight).where(summary.c.starts_at >= begin, summary.c.starts_at < end)
     return conn.execute(query.limit(most)).mappings().all()
 
 
-def _seen(sight: Sight) -> Any:
+def _seen(sight: AccessScope) -> Any:
     """Reported sessions that this officer may see, the oldest first."""
-    query = select(summary).where(summary.c.peer_id != "", within(sight, summary))
+    query = select(summary).where(summary.c.peer_id != "", scope_filter(sight, summary))
     return query.order_by(summary.c.starts_at, summary.c.session_id)

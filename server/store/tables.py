@@ -25,7 +25,7 @@ from server.store import issuing_tables as issuing_tables
 from server.store import need_tables
 from server.store import vault_tables as vault_tables
 from server.store import words_tables as words_tables
-from server.store.columns import Id, Word, at, ref, text
+from server.store.columns import BoundedString, Id, at, ref, text
 
 metadata = need_tables.metadata  # those are part of it, and `peer_tables`
 
@@ -50,7 +50,7 @@ account = Table(
     "account",
     metadata,
     Id(),
-    Column("phone", Word(20), nullable=False, unique=True),
+    Column("phone", BoundedString(20), nullable=False, unique=True),
     text("name"),
     Column("password_hash", Text),  # argon2id; null until the one-time link is used
     Column("disabled", Boolean, nullable=False, server_default="0"),
@@ -64,15 +64,15 @@ member = Table(
     ref("cell_id", "cell"),
     ref("account_id", "account", nullable=True),
     text("name"),
-    Column("phone", Word(20), nullable=False),
-    Column("kind", Word(20), nullable=False),
+    Column("phone", BoundedString(20), nullable=False),
+    Column("kind", BoundedString(20), nullable=False),
     Column("exempt", Boolean, nullable=False, server_default="0"),
     Column("suspended", Boolean, nullable=False, server_default="0"),
     Column("detained", Boolean, nullable=False, server_default="0"),
-    Column("temporary", Word(20), nullable=False, server_default="none"),
-    Column("circumstance", Word(20), nullable=False, server_default="none"),
+    Column("temporary", BoundedString(20), nullable=False, server_default="none"),
+    Column("circumstance", BoundedString(20), nullable=False, server_default="none"),
     text("honour"),
-    Column("email", Word(254), nullable=False, server_default=""),
+    Column("email", BoundedString(254), nullable=False, server_default=""),
     Column("left_at", Date),
     at("created_at"),
     UniqueConstraint("cell_id", "phone"),
@@ -83,7 +83,7 @@ role = Table(
     metadata,
     Id(),
     ref("account_id", "account"),
-    Column("role", Word(20), nullable=False),
+    Column("role", BoundedString(20), nullable=False),
     ref("cell_id", "cell", nullable=True),
     at("granted_at"),
     at("ended_at", nullable=True),
@@ -94,7 +94,7 @@ factor = Table(
     metadata,
     Id(),
     ref("account_id", "account"),
-    Column("kind", Word(20), nullable=False),  # totp, card, recovery, passkey
+    Column("kind", BoundedString(20), nullable=False),  # totp, card, recovery, passkey
     # Encrypted under the key kept outside; empty for a passkey.
     Column("secret", LargeBinary, nullable=False),
     Column("counter", Integer, nullable=False, server_default="-1"),  # last one used
@@ -109,14 +109,14 @@ recovery_code = Table(
     metadata,
     Id(),
     ref("factor_id", "factor"),
-    Column("code_hash", Word(64), nullable=False),
+    Column("code_hash", BoundedString(64), nullable=False),
     at("used_at", nullable=True),
 )
 
 passkey = Table(
     "passkey",
     metadata,
-    Column("factor_id", Word(40), ForeignKey("factor.id"), primary_key=True),
+    Column("factor_id", BoundedString(40), ForeignKey("factor.id"), primary_key=True),
     Column("credential_id", Text, nullable=False, unique=True),  # base64url, by the phone
     Column("public_key", LargeBinary, nullable=False),  # COSE
     text("host"),  # it works under this name alone
@@ -127,7 +127,7 @@ sign_in = Table(
     "sign_in",
     metadata,
     Id(),
-    Column("token_hash", Word(64), nullable=False, unique=True),
+    Column("token_hash", BoundedString(64), nullable=False, unique=True),
     ref("account_id", "account"),
     text("device"),
     at("created_at"),
@@ -136,14 +136,14 @@ sign_in = Table(
     at("factor_at", nullable=True),
     at("stepped_up_at", nullable=True),
     at("revoked_at", nullable=True),
-    Column("challenge", Word(60)),  # what a passkey is to sign next
+    Column("challenge", BoundedString(60)),  # what a passkey is to sign next
     at("challenge_until", nullable=True),
 )
 
 throttle = Table(
     "throttle",
     metadata,
-    Column("key", Word(80), primary_key=True),  # hash of source, or of source and account
+    Column("key", BoundedString(80), primary_key=True),  # hash of source, or of source and account
     Column("failures", Integer, nullable=False),
     at("last_at"),
     at("blocked_until", nullable=True),
@@ -153,10 +153,10 @@ one_time_link = Table(
     "one_time_link",
     metadata,
     Id(),
-    Column("token_hash", Word(64), nullable=False, unique=True),
-    Column("purpose", Word(20), nullable=False),  # first_administrator, reset
+    Column("token_hash", BoundedString(64), nullable=False, unique=True),
+    Column("purpose", BoundedString(20), nullable=False),  # first_administrator, reset
     ref("account_id", "account", nullable=True),
-    Column("given_by", Word(40)),  # worth only what that account may still give
+    Column("given_by", BoundedString(40)),  # worth only what that account may still give
     at("created_at"),
     at("expires_at"),
     at("used_at", nullable=True),
@@ -169,8 +169,8 @@ reset = Table(
     ref("account_id", "account"),
     text("reason"),
     at("requested_at"),
-    Column("secretary_id", Word(40)),
-    Column("administrator_id", Word(40)),
+    Column("secretary_id", BoundedString(40)),
+    Column("administrator_id", BoundedString(40)),
     at("approved_at", nullable=True),
 )
 
@@ -179,7 +179,7 @@ notice = Table(  # told to an account on its next screen: "mật khẩu đã đ�
     metadata,
     Id(),
     ref("account_id", "account"),
-    Column("code", Word(40), nullable=False),
+    Column("code", BoundedString(40), nullable=False),
     Column("params", JSON, nullable=False),
     at("created_at"),
     at("seen_at", nullable=True),
@@ -190,8 +190,8 @@ audit = Table(
     metadata,
     Column("n", Integer, primary_key=True, autoincrement=True),
     at("at"),
-    Column("account_id", Word(40)),
-    Column("action", Word(60), nullable=False),
+    Column("account_id", BoundedString(40)),
+    Column("action", BoundedString(60), nullable=False),
     text("subject"),
 )
 
@@ -211,7 +211,7 @@ ruling = Table(  # a body's decision on one rule of `voting`, and the document i
     "ruling",
     metadata,
     Id(),
-    Column("key", Word(80), nullable=False),
+    Column("key", BoundedString(80), nullable=False),
     Column("value", JSON, nullable=False),
     Column("effective_from", Date, nullable=False),
     text("issuer"),
@@ -224,7 +224,7 @@ ruling = Table(  # a body's decision on one rule of `voting`, and the document i
 ruling_withdrawal = Table(
     "ruling_withdrawal",
     metadata,
-    Column("ruling_id", Word(40), ForeignKey("ruling.id"), primary_key=True),
+    Column("ruling_id", BoundedString(40), ForeignKey("ruling.id"), primary_key=True),
     text("reason"),
     ref("account_id", "account"),
     at("created_at"),
@@ -238,16 +238,16 @@ session = Table(
     text("title"),
     at("starts_at"),
     text("place"),
-    Column("mode", Word(20), nullable=False),
-    Column("kind", Word(20), nullable=False, server_default="monthly"),
+    Column("mode", BoundedString(20), nullable=False),
+    Column("kind", BoundedString(20), nullable=False, server_default="monthly"),
     Column("participants", JSON, nullable=False, server_default="[]"),  # of a committee or group
-    Column("stage", Word(20), nullable=False),  # copy of the fold, for lists
+    Column("stage", BoundedString(20), nullable=False),  # copy of the fold, for lists
     at("created_at"),
     at("convened_at", nullable=True),
     at("opened_at", nullable=True),
     at("closed_at", nullable=True),
     Column("head_seq", Integer, nullable=False, server_default="0"),
-    Column("head_hash", Word(64), nullable=False, server_default=""),
+    Column("head_hash", BoundedString(64), nullable=False, server_default=""),
     Column("witnessed_seq", Integer, nullable=False, server_default="0"),
     Column("corrections", Integer, nullable=False, server_default="0"),  # copy of the fold
 )
@@ -258,11 +258,11 @@ agenda_item = Table(
     Id(),
     ref("session_id", "session"),
     Column("number", Integer, nullable=False),
-    Column("kind", Word(20), nullable=False),
+    Column("kind", BoundedString(20), nullable=False),
     text("title"),
     Column("minutes", Integer, nullable=False),
     Column("motion", Text),
-    Column("decision", Word(40), nullable=False, server_default="ordinary"),
+    Column("decision", BoundedString(40), nullable=False, server_default="ordinary"),
     Column("contents", JSON, nullable=False, server_default="[]"),
 )
 
@@ -271,13 +271,13 @@ document = Table(
     metadata,
     Id(),
     ref("session_id", "session"),
-    Column("item_id", Word(40)),
+    Column("item_id", BoundedString(40)),
     text("name"),
     Column("pages", Integer, nullable=False),
     Column("size", Integer, nullable=False),
-    Column("sha256", Word(64), nullable=False),
+    Column("sha256", BoundedString(64), nullable=False),
     at("uploaded_at"),
-    Column("uploaded_by", Word(40), nullable=False),
+    Column("uploaded_by", BoundedString(40), nullable=False),
     Column("late_reason", Text),
     Column("contents", JSON, nullable=False, server_default="[]"),
     Column("stays", Boolean, nullable=False, server_default="0"),  # from before papers went up
@@ -286,8 +286,8 @@ document = Table(
 read_mark = Table(
     "read_mark",
     metadata,
-    Column("document_id", Word(40), ForeignKey("document.id"), primary_key=True),
-    Column("member_id", Word(40), ForeignKey("member.id"), primary_key=True),
+    Column("document_id", BoundedString(40), ForeignKey("document.id"), primary_key=True),
+    Column("member_id", BoundedString(40), ForeignKey("member.id"), primary_key=True),
     Column("last_page", Integer, nullable=False),
     at("at"),
 )
@@ -295,12 +295,12 @@ read_mark = Table(
 summons = Table(
     "summons",
     metadata,
-    Column("session_id", Word(40), ForeignKey("session.id"), primary_key=True),
-    Column("member_id", Word(40), ForeignKey("member.id"), primary_key=True),
-    Column("person", Word(12), nullable=False),  # pseudonym in this session
+    Column("session_id", BoundedString(40), ForeignKey("session.id"), primary_key=True),
+    Column("member_id", BoundedString(40), ForeignKey("member.id"), primary_key=True),
+    Column("person", BoundedString(12), nullable=False),  # pseudonym in this session
     at("sent_at"),
     at("seen_at", nullable=True),
-    Column("reply", Word(10), nullable=False, server_default="none"),
+    Column("reply", BoundedString(10), nullable=False, server_default="none"),
     text("reason"),
 )
 
@@ -310,10 +310,12 @@ message = Table(  # outbox to people, written with what it tells of, sent by the
     Id(),
     ref("session_id", "session"),
     ref("member_id", "member"),
-    Column("kind", Word(10), nullable=False),  # summons, moved, cancelled; day, soon: reminders
-    Column("way", Word(10), nullable=False),  # email, sms
+    Column(
+        "kind", BoundedString(10), nullable=False
+    ),  # summons, moved, cancelled; day, soon: reminders
+    Column("way", BoundedString(10), nullable=False),  # email, sms
     at("starts_at"),  # of the session, as this tells it
-    Column("state", Word(10), nullable=False),  # waiting, sending, sent, failed
+    Column("state", BoundedString(10), nullable=False),  # waiting, sending, sent, failed
     at("due_at"),
     at("next_try_at"),
     at("sent_at", nullable=True),
@@ -323,34 +325,34 @@ message = Table(  # outbox to people, written with what it tells of, sent by the
 event = Table(
     "event",
     metadata,
-    Column("session_id", Word(40), ForeignKey("session.id"), primary_key=True),
+    Column("session_id", BoundedString(40), ForeignKey("session.id"), primary_key=True),
     Column("seq", Integer, primary_key=True),
-    Column("prev", Word(64), nullable=False),
-    Column("type", Word(40), nullable=False),
-    Column("time", Word(32), nullable=False),  # ISO 8601 UTC, exactly as hashed
-    Column("actor", Word(40), nullable=False),
-    Column("payload_hash", Word(64), nullable=False),
-    Column("hash", Word(64), nullable=False),
+    Column("prev", BoundedString(64), nullable=False),
+    Column("type", BoundedString(40), nullable=False),
+    Column("time", BoundedString(32), nullable=False),  # ISO 8601 UTC, exactly as hashed
+    Column("actor", BoundedString(40), nullable=False),
+    Column("payload_hash", BoundedString(64), nullable=False),
+    Column("hash", BoundedString(64), nullable=False),
     Index("ix_event_type", "session_id", "type"),
 )
 
 event_payload = Table(
     "event_payload",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
     Column("seq", Integer, primary_key=True),
-    Column("salt", Word(64), nullable=False),
+    Column("salt", BoundedString(64), nullable=False),
     Column("body", Text, nullable=False),  # canonical JSON, exactly as hashed
 )
 
 presence = Table(  # a lease: expired in database time means gone
     "presence",
     metadata,
-    Column("session_id", Word(40), ForeignKey("session.id"), primary_key=True),
-    Column("person", Word(12), primary_key=True),
-    Column("device", Word(40), primary_key=True),
-    Column("instance", Word(40), nullable=False),
-    Column("line", Word(8), nullable=False, server_default="none"),
+    Column("session_id", BoundedString(40), ForeignKey("session.id"), primary_key=True),
+    Column("person", BoundedString(12), primary_key=True),
+    Column("device", BoundedString(40), primary_key=True),
+    Column("instance", BoundedString(40), nullable=False),
+    Column("line", BoundedString(8), nullable=False, server_default="none"),
     Column("microphone", Boolean, nullable=False, server_default="0"),
     Column("camera", Boolean, nullable=False, server_default="0"),
     at("expires_at"),
@@ -359,16 +361,16 @@ presence = Table(  # a lease: expired in database time means gone
 reminder = Table(  # to vote: screens show it until the ballot is there
     "reminder",
     metadata,
-    Column("session_id", Word(40), ForeignKey("session.id"), primary_key=True),
-    Column("person", Word(12), primary_key=True),
+    Column("session_id", BoundedString(40), ForeignKey("session.id"), primary_key=True),
+    Column("person", BoundedString(12), primary_key=True),
     at("reminded_at"),
 )
 
 device_key = Table(
     "device_key",
     metadata,
-    Column("key_id", Word(40), primary_key=True),
-    Column("session_id", Word(40), ForeignKey("session.id"), primary_key=True),
+    Column("key_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), ForeignKey("session.id"), primary_key=True),
     ref("member_id", "member"),
     ref("sign_in_id", "sign_in"),
     text("spki"),
@@ -382,10 +384,10 @@ room_device = Table(
     metadata,
     Id(),
     ref("session_id", "session"),
-    Column("code_hash", Word(64), nullable=False),
+    Column("code_hash", BoundedString(64), nullable=False),
     at("expires_at"),
     at("paired_at", nullable=True),
-    Column("person", Word(12)),  # who made the code; null in those made before it was kept
+    Column("person", BoundedString(12)),  # who made the code; null in those made before it was kept
     at("ended_at", nullable=True),
 )
 
@@ -396,19 +398,19 @@ checkpoint = Table(  # every signed statement of the recorder, kept as posted
     ref("session_id", "session"),
     at("received_at"),
     Column("seq", Integer, nullable=False),
-    Column("head", Word(64), nullable=False),
+    Column("head", BoundedString(64), nullable=False),
     Column("body", Text, nullable=False),
-    Column("key_id", Word(40), nullable=False),
+    Column("key_id", BoundedString(40), nullable=False),
     Column("signature", Text, nullable=False),
 )
 
 recording = Table(
     "recording",
     metadata,
-    Column("session_id", Word(40), ForeignKey("session.id"), primary_key=True),
+    Column("session_id", BoundedString(40), ForeignKey("session.id"), primary_key=True),
     at("started_at"),
     at("finished_at", nullable=True),
-    Column("head", Word(64), nullable=False, server_default=""),
+    Column("head", BoundedString(64), nullable=False, server_default=""),
     Column("duration_ms", Integer, nullable=False, server_default="0"),
     Column("segments", Integer, nullable=False, server_default="0"),
     Column("bytes", BigInteger, nullable=False, server_default="0"),
@@ -417,29 +419,29 @@ recording = Table(
 report = Table(  # files rendered after the close, and the sealed report
     "report",
     metadata,
-    Column("session_id", Word(40), ForeignKey("session.id"), primary_key=True),
-    Column("kind", Word(20), primary_key=True),  # minutes, report
-    Column("form", Word(8), primary_key=True),  # json, html, pdf
-    Column("sha256", Word(64), nullable=False),
+    Column("session_id", BoundedString(40), ForeignKey("session.id"), primary_key=True),
+    Column("kind", BoundedString(20), primary_key=True),  # minutes, report
+    Column("form", BoundedString(8), primary_key=True),  # json, html, pdf
+    Column("sha256", BoundedString(64), nullable=False),
     Column("size", Integer, nullable=False),
-    Column("blob", Word(120), nullable=False),
+    Column("blob", BoundedString(120), nullable=False),
     at("created_at"),
 )
 
 document_number = Table(  # the register of each cell: numbers by year and kind, no gap, no repeat
     "document_number",
     metadata,
-    Column("cell_id", Word(40), primary_key=True),
+    Column("cell_id", BoundedString(40), primary_key=True),
     Column("year", Integer, primary_key=True),
-    Column("kind", Word(20), primary_key=True),
+    Column("kind", BoundedString(20), primary_key=True),
     Column("number", Integer, primary_key=True),
-    Column("session_id", Word(40), nullable=False, index=True),
+    Column("session_id", BoundedString(40), nullable=False, index=True),
 )
 
 job_lease = Table(  # which worker does a thing; expires in database time
     "job_lease",
     metadata,
-    Column("name", Word(60), primary_key=True),
+    Column("name", BoundedString(60), primary_key=True),
     Column("holder", Text, nullable=False),
     at("expires_at"),
 )
@@ -447,7 +449,7 @@ job_lease = Table(  # which worker does a thing; expires in database time
 upkeep = Table(  # of the installation itself: one line a matter, written over
     "upkeep",
     metadata,
-    Column("name", Word(60), primary_key=True),
+    Column("name", BoundedString(60), primary_key=True),
     Column("value", JSON, nullable=False),
     at("at"),
 )

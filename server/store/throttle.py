@@ -11,7 +11,7 @@ from sqlalchemy.exc import IntegrityError
 from server.store.tables import throttle
 
 
-def locked(conn: Connection, key: str, now: datetime) -> RowMapping:
+def lock_row(conn: Connection, key: str, now: datetime) -> RowMapping:
     """The key's row, made if there is none; parallel attempts wait for each other here."""
     query = select(throttle).where(throttle.c.key == key).with_for_update()
     while (row := conn.execute(query).mappings().first()) is None:
@@ -34,7 +34,7 @@ def forget(conn: Connection, keys: list[str]) -> None:
     conn.execute(delete(throttle).where(throttle.c.key.in_(keys)))
 
 
-def take_back(conn: Connection, keys: list[str]) -> None:
+def refund_attempt(conn: Connection, keys: list[str]) -> None:
     """One attempt fewer against each key."""
     counted = throttle.c.key.in_(keys) & (throttle.c.failures > 0)
     conn.execute(update(throttle).where(counted).values(failures=throttle.c.failures - 1))

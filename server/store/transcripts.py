@@ -27,7 +27,7 @@ def begun(conn: Connection, session_id: str) -> bool:
     return conn.execute(_listed.where(transcript.c.session_id == session_id)).first() is not None
 
 
-def of_session(conn: Connection, session_id: str) -> Line | None:
+def get_transcript(conn: Connection, session_id: str) -> Line | None:
     query = select(transcript).where(transcript.c.session_id == session_id)
     return conn.execute(query).mappings().first()
 

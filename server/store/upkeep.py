@@ -29,7 +29,7 @@ def get(conn: Connection, name: str) -> tuple[Any, datetime] | None:
     return (row.value, row.at) if row else None
 
 
-def note(conn: Connection, name: str, stands: bool, now: datetime) -> None:
+def set_flag(conn: Connection, name: str, stands: bool, now: datetime) -> None:
     """Sets or clears a flag. A flag that stays set keeps its start time."""
     if not stands:
         forget(conn, name)

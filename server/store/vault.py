@@ -30,13 +30,13 @@ from server.store.tables import agenda_item, cell, event, event_payload, member,
 from server.store.vault_tables import kept_recording as kept
 
 
-def row(conn: Connection, session_id: str) -> RowMapping | None:
+def get_row(conn: Connection, session_id: str) -> RowMapping | None:
     return conn.execute(select(kept).where(kept.c.session_id == session_id)).mappings().first()
 
 
-def locked(conn: Connection, session_id: str) -> RowMapping:
+def lock_row(conn: Connection, session_id: str) -> RowMapping:
     """Its row, made if need be; nobody else changes it until this transaction ends."""
-    if row(conn, session_id) is None:
+    if get_row(conn, session_id) is None:
         with suppress(IntegrityError), conn.begin_nested():  # another process was as quick
             conn.execute(insert(kept).values(session_id=session_id))
     query = select(kept).where(kept.c.session_id == session_id).with_for_update()
@@ -44,7 +44,7 @@ def locked(conn: Connection, session_id: str) -> RowMapping:
 
 
 def change(conn: Connection, session_id: str, values: Line) -> None:
-    locked(conn, session_id)
+    lock_row(conn, session_id)
     conn.execute(update(kept).where(kept.c.session_id == session_id).values(**values))
 
 
@@ -55,12 +55,12 @@ def destroyed(conn: Connection, session_id: str) -> bool:
 
 def certificates(conn: Connection, session_id: str) -> list[Any]:
     """Of destruction: the cell's first."""
-    found = row(conn, session_id)
+    found = get_row(conn, session_id)
     texts = (found["cells_certificate"], found["certificate"]) if found else ()
     return [json.loads(text) for text in texts if text]
 
 
-def waits(conn: Connection, session_id: str, why: str) -> None:
+def set_wait_reason(conn: Connection, session_id: str, why: str) -> None:
     this = update(kept).where(kept.c.session_id == session_id, kept.c.approved.is_not(None))
     conn.execute(this.values(waits=why))
 
@@ -133,7 +133,7 @@ def all_sessions(conn: Connection) -> Sequence[str]:
     return conn.execute(select(_subjects().c.id)).scalars().all()
 
 
-def logged(conn: Connection, session_id: str, kind: str) -> list[Any]:
+def logged_payloads(conn: Connection, session_id: str, kind: str) -> list[Any]:
     """What the lines of that type say in the log of a session of ours."""
     same = and_(
         event.c.session_id == event_payload.c.session_id, event.c.seq == event_payload.c.seq
@@ -144,7 +144,7 @@ def logged(conn: Connection, session_id: str, kind: str) -> list[Any]:
     return [json.loads(body)["data"] for body in conn.execute(query).scalars() if body]
 
 
-def unescorted(
+def without_escrowed_key(
     conn: Connection, peer_id: str, between: str, but: Collection[str], most: int
 ) -> Sequence[str]:
     """Finished recordings whose report that committee has, but not their key as of today."""
@@ -174,7 +174,7 @@ def _recordings() -> Select[Any]:
     )
 
 
-def coming(conn: Connection, since: datetime, also: str) -> Sequence[RowMapping]:
+def upcoming_sessions(conn: Connection, since: datetime, also: str) -> Sequence[RowMapping]:
     """Convened sessions that have not opened, and that draft: their people and planned minutes."""
     people = select(func.count()).where(member.c.cell_id == session.c.cell_id, CURRENT)
     minutes = select(func.sum(agenda_item.c.minutes)).where(

@@ -2,13 +2,13 @@
 
 from sqlalchemy import JSON, Column, Integer, Table
 
-from server.store.columns import Word, at, text
+from server.store.columns import BoundedString, at, text
 from server.store.peer_tables import metadata
 
 kept_recording = Table(
     "kept_recording",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
     text("end_statement"),  # cell: the recorder's signed word that it has finished, as JSON
     text("escorted"),  # cell: its own and the committee's public key when that was given the key
     Column("uploaded", Integer, nullable=False, server_default="0"),  # lines of the manifest

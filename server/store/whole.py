@@ -9,7 +9,7 @@ from server.store.tables import session
 from voting.signing import statement_hash
 
 
-def damage(conn: Connection) -> str:
+def check_integrity(conn: Connection) -> str:
     """What is wrong in an SQLite database; empty if nothing is."""
     try:
         return _damage(conn)

@@ -2,17 +2,19 @@
 
 from sqlalchemy import JSON, Column, Integer, LargeBinary, Table
 
-from server.store.columns import Word, at
+from server.store.columns import BoundedString, at
 from server.store.peer_tables import metadata as metadata
 
 transcript = Table(
     "transcript",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
-    Column("peer_id", Word(40), nullable=False),  # at a committee, who handed it over; else empty
-    Column("cell_id", Word(40), nullable=False),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column(
+        "peer_id", BoundedString(40), nullable=False
+    ),  # at a committee, who handed it over; else empty
+    Column("cell_id", BoundedString(40), nullable=False),
     at("held_at"),
-    Column("stage", Word(10), nullable=False, index=True),  # open, made, logged; received
+    Column("stage", BoundedString(10), nullable=False, index=True),  # open, made, logged; received
     Column("version", Integer, nullable=False, server_default="0"),
     Column("places", JSON, nullable=False),  # by track: up to where it is recognised
     at("hand_at", nullable=True),  # when the committee is to be given it; null: nothing is owed
@@ -22,7 +24,7 @@ transcript = Table(
 caption = Table(  # the last few lines, from the scribe to every instance of the application
     "caption",
     metadata,
-    Column("session_id", Word(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
     at("wanted_until", nullable=True),
     at("heard_at", nullable=True),
     Column("sealed", LargeBinary),

@@ -10,8 +10,8 @@ from server.http.authorise import leads
 from server.http.call import Call
 from server.http.errors import BadInput, NotFound
 from server.http.model import Done
-from server.people.names import tidy_phone
-from server.recordings.accesses import shown as access_record
+from server.people.names import normalise_phone
+from server.recordings.accesses import build_access_log as access_record
 from server.recordings.files import build_recording, open_evidence, open_recording_file
 from server.recordings.models import (
     AccessLine,
@@ -25,7 +25,7 @@ from server.store import accesses, handovers, peer_keys
 from server.store import submission as store
 from server.store.database import Connection, RowMapping
 from server.submission import enrolment, inbox, rotation
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.submission.fingerprints import fingerprint
 from server.submission.models import (
     Countersignature,
@@ -38,7 +38,7 @@ from server.submission.models import (
     ReportReceipt,
     ReportStatus,
 )
-from server.submission.parcels import body_of
+from server.submission.parcels import read_upload
 from server.written import one_line
 from voting.signing import from_base64url
 
@@ -60,11 +60,11 @@ async def list_peers(call: Call) -> Peers:
     return Peers(ours=ours, peers=peers)
 
 
-async def make_code(call: Call) -> EnrolmentCode:
+async def create_enrolment_code(call: Call) -> EnrolmentCode:
     """A code for the other side's administrator; it ends the one made before."""
     services = call.services
     code = enrolment.new_code(secrets.token_bytes(enrolment.CODE_BYTES))
-    expires_at = call.now + enrolment.CODE_LIFE
+    expires_at = call.now + enrolment.CODE_TTL
     await services.database.write(store.put_code, enrolment.code_hash(code), expires_at)
     return EnrolmentCode(
         code=code,
@@ -74,11 +74,13 @@ async def make_code(call: Call) -> EnrolmentCode:
 
 
 async def enrol(call: Call) -> Peer:
-    peer_id = await enrolment.introduce(call.services, call.body.url, call.body.code, call.now)
+    peer_id = await enrolment.request_enrolment(
+        call.services, call.body.url, call.body.code, call.now
+    )
     return await _peer(call, peer_id)
 
 
-async def confirm(call: Call) -> Peer:
+async def confirm_peer_fingerprint(call: Call) -> Peer:
     """The administrator has compared the fingerprint with what the other side reads out."""
     peer_id, seen = call.path["peer_id"], call.body.fingerprint
     await call.services.database.write(enrolment.confirm, call.actor, peer_id, seen)
@@ -88,7 +90,7 @@ async def confirm(call: Call) -> Peer:
 async def change_address(call: Call) -> Peer:
     peer_id = call.path["peer_id"]
     await call.services.database.write(
-        enrolment.move, call.actor, peer_id, enrolment.checked_url(call.body.url)
+        enrolment.change_peer_url, call.actor, peer_id, enrolment.validate_peer_url(call.body.url)
     )
     return await _peer(call, peer_id)
 
@@ -99,17 +101,17 @@ async def remove_peer(call: Call) -> Peer:
     return await _peer(call, peer_id)
 
 
-async def name_contact(call: Call) -> Peer:
+async def set_peer_contact(call: Call) -> Peer:
     """Whom officers phone when a report of that installation is late."""
     name, phone = one_line(call.body.name), call.body.phone.strip()
-    number = tidy_phone(phone) or ""
+    number = normalise_phone(phone) or ""
     if phone and not number:
         raise BadInput("bad_phone", phone=phone)
     if bool(name) != bool(number):
         raise BadInput("contact_half")
 
     def write(conn: Connection) -> None:
-        if not store.name_contact(conn, call.path["peer_id"], name, number):
+        if not store.set_peer_contact(conn, call.path["peer_id"], name, number):
             raise NotFound
         call.actor.audit(conn, "peer.contact", name)
 
@@ -118,7 +120,7 @@ async def name_contact(call: Call) -> Peer:
 
 
 async def accept_enrolment(call: Call) -> PeerCard:
-    return await enrolment.welcome(call.services, call.body, call.now)
+    return await enrolment.answer_enrolment(call.services, call.body, call.now)
 
 
 async def _peer(call: Call, peer_id: str) -> Peer:
@@ -155,8 +157,8 @@ def _proposed(row: RowMapping | None) -> ProposedKey | None:
     )
 
 
-async def take_rotation(call: Call) -> Done:
-    await rotation.take_rotations(call.services, call.body, call.now)
+async def receive_key_rotation(call: Call) -> Done:
+    await rotation.apply_rotations(call.services, call.body, call.now)
     return Done()
 
 
@@ -175,18 +177,18 @@ async def refuse_key(call: Call) -> Peer:
     return await _peer(call, call.path["peer_id"])
 
 
-async def take_schedule(call: Call) -> Done:
-    await inbox.take_schedule(call.services, _sender(call), call.body, call.now)
+async def receive_schedule(call: Call) -> Done:
+    await inbox.store_schedule(call.services, _sender(call), call.body, call.now)
     return Done()
 
 
-async def take_running(call: Call) -> Countersignature:
-    return await inbox.take_running(call.services, _sender(call), call.body, call.now)
+async def receive_live_status(call: Call) -> Countersignature:
+    return await inbox.countersign_head(call.services, _sender(call), call.body, call.now)
 
 
-async def take_report(call: Call) -> ReportReceipt:
-    data = await body_of(call)
-    return await inbox.take_report(call.services, _sender(call), data, call.now)
+async def receive_report(call: Call) -> ReportReceipt:
+    data = await read_upload(call)
+    return await inbox.store_report(call.services, _sender(call), data, call.now)
 
 
 async def show_report_status(call: Call) -> ReportStatus:
@@ -198,11 +200,13 @@ def _sender(call: Call) -> str:
     return call.principal.peer_id
 
 
-async def take_note(call: Call) -> Done:
+async def receive_worker_event(call: Call) -> Done:
     """Append an event for the worker; only the application writes to a session's log."""
     note = call.body
     try:
-        await call.services.session.note_system(note.session_id, note.type, note.data, call.now)
+        await call.services.session.append_system_event(
+            note.session_id, note.type, note.data, call.now
+        )
     except (ValueError, KeyError):
         raise BadInput("bad_fields", fields="data") from None
     return Done()
@@ -230,7 +234,7 @@ RELEASED_ACTS = ("opened", "played", "accepted", "returned")
 
 async def peer_access(call: Call) -> AccessRecord:
     """Return the access log in the released version's format, with fewer kinds of access."""
-    record = await peer_readings(call)
+    record = await peer_access_log(call)
     lines = [
         AccessLine(at=line.at, name=line.name, act=line.act)
         for line in record.lines
@@ -239,12 +243,12 @@ async def peer_access(call: Call) -> AccessRecord:
     return AccessRecord(lines=lines, intact=record.intact)
 
 
-async def peer_readings(call: Call) -> ReadingRecord:
+async def peer_access_log(call: Call) -> ReadingRecord:
     """Return our access log for a session that the calling installation reported."""
     read, session_id = call.services.database.read, call.path["session_id"]
     if await read(store.inbox_row, _sender(call), session_id) is None:
         raise NotFound
-    return access_record(await read(accesses.lines, session_id))
+    return access_record(await read(accesses.list_entries, session_id))
 
 
 async def show_access(call: Call) -> SessionAccess:
@@ -254,10 +258,10 @@ async def show_access(call: Call) -> SessionAccess:
     recording's transfer.
     """
     services, session_id = call.services, call.path["session_id"]
-    ours = access_record(await services.database.read(accesses.lines, session_id))
+    ours = access_record(await services.database.read(accesses.list_entries, session_id))
     committee = await services.database.read(store.committee)
     theirs = await _committees_readings(call, committee) if committee else None
-    row = await services.database.read(handovers.of_session, session_id)
+    row = await services.database.read(handovers.get_handover, session_id)
     told = _handover(row) if row and leads(call.principal, call.principal.cell_id or "") else None
     return SessionAccess(cell=ours, committee=theirs, handover=told)
 
@@ -267,10 +271,10 @@ async def _committees_readings(call: Call, committee: RowMapping) -> ReadingReco
 
     The released version serves a shorter log under another path, which is tried second.
     """
-    to = To(committee["id"], committee["url"])
+    to = PeerAddress(committee["id"], committee["url"])
     async with PeerClient(call.services.keys, call.services.clock) as client:
         for name in ("readings", "access"):
-            with contextlib.suppress(PeerAway, PeerRefused):
+            with contextlib.suppress(PeerUnavailable, PeerRefused):
                 path = f"/api/peer/reports/{call.path['session_id']}/{name}"
                 return await client.get(to, path, ReadingRecord)
     return None

@@ -20,7 +20,7 @@ from server.submission.models import WorkerNote
 from signaling.client.localhost import tls_context
 
 
-class AppAway(Exception):
+class AppUnavailable(Exception):
     """The application did not accept the event; nothing was written."""
 
 
@@ -34,12 +34,12 @@ class AppClient:
             verify=tls_context(config.app_url),
         )
 
-    async def note(
+    async def append_event(
         self,
         session_id: str,
         event: HeadWitnessed | DocumentsNumbered | ReportSealed | ReportReceived | ReportReviewed,
     ) -> None:
-        """Appends the event; when this returns it is durable. Raises AppAway."""
+        """Appends the event; when this returns it is durable. Raises AppUnavailable."""
         body = WorkerNote(session_id=session_id, type=event.TYPE, data=to_data(event))
         try:
             answer = await self.http.post(
@@ -48,11 +48,11 @@ class AppClient:
                 headers={"content-type": "application/json"},
             )
         except httpx.HTTPError as error:
-            raise AppAway(type(error).__name__) from error
+            raise AppUnavailable(type(error).__name__) from error
         if not answer.is_success:
-            raise AppAway(f"status {answer.status_code}")
+            raise AppUnavailable(f"status {answer.status_code}")
 
-    async def answers(self) -> bool:
+    async def is_healthy(self) -> bool:
         """Return whether the application passes its health check."""
         try:
             return (await self.http.get("/healthz", timeout=5)).is_success

@@ -12,20 +12,20 @@ import structlog
 from server.blobs import BlobMissing
 from server.core import CoreServices
 from server.http.model import Done
-from server.issuing.kinds import LESSER
+from server.issuing.kinds import DISPOSABLE_DOCUMENTS
 from server.store import holdings as store
 from server.store import issuing, parcels, submission
 from server.store.database import RowMapping
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.submission.models import Holdings, OwnWords, ReportReceipt, ReportStatus
-from server.submission.pieces import send
+from server.submission.pieces import upload_resumable
 
-EVERY, SOON = timedelta(minutes=15), timedelta(seconds=30)
-KEPT = timedelta(days=7)  # pieces that were sent to us
+RECONCILE_INTERVAL, RETRY_DELAY = timedelta(minutes=15), timedelta(seconds=30)
+CHUNK_RETENTION = timedelta(days=7)  # pieces that were sent to us
 log = structlog.get_logger()
 
 
-class Comparing:
+class ReportReconciler:
     """Periodically reconciles the cell's reports and documents with the committee's copies.
 
     There is one per worker.
@@ -33,48 +33,50 @@ class Comparing:
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
-        self._due = services.clock() + SOON
+        self._due = services.clock() + RETRY_DELAY
 
-    async def when_due(self) -> None:
+    async def run_if_due(self) -> None:
         now = self.services.clock()
         if now < self._due:
             return
-        self._due = now + EVERY
-        await self.services.database.write(parcels.drop_older, now - KEPT)
+        self._due = now + RECONCILE_INTERVAL
+        await self.services.database.write(parcels.drop_older, now - CHUNK_RETENTION)
         try:
-            await self.compare()
-        except PeerAway:
-            self._due = now + SOON
+            await self.reconcile()
+        except PeerUnavailable:
+            self._due = now + RETRY_DELAY
         except PeerRefused:
             return  # an earlier version, or we are not let in
 
-    async def compare(self) -> None:
-        """Raises PeerAway, PeerRefused."""
+    async def reconcile(self) -> None:
+        """Raises PeerUnavailable, PeerRefused."""
         database = self.services.database
         if (committee := await database.read(submission.committee)) is None:
             return
-        to = To(committee["id"], committee["url"])
+        to = PeerAddress(committee["id"], committee["url"])
         # Ours first: what is acknowledged while we ask is not lost.
         reports = await database.read(store.acknowledged, to.installation)
         documents = await database.read(issuing.delivered, issuing.OURS)
         held = await self.client.get(to, "/api/peer/holdings", Holdings)
         for row in reports:
             try:
-                await self._make_good(to, row, held.reports.get(row["sha256"]))
+                await self._restore_report(to, row, held.reports.get(row["sha256"]))
             except (PeerRefused, BlobMissing) as error:
                 log.error("report_not_restored", session=row["session_id"], reason=str(error))
         there, again = set(held.documents), {"send_at": self.services.clock(), "received_at": None}
         for row in documents:
-            unwanted = row["name"] in LESSER and row["session_id"] in held.disposed
+            unwanted = row["name"] in DISPOSABLE_DOCUMENTS and row["session_id"] in held.disposed
             if row["sha256"] not in there and not unwanted:
                 await database.write(issuing.put, row, again)
 
-    async def _make_good(self, to: To, row: RowMapping, state: str | None) -> None:
+    async def _restore_report(self, to: PeerAddress, row: RowMapping, state: str | None) -> None:
         review = ReportStatus.model_validate_json(row["body"]) if row["body"] else None
         if state is None:
             log.warning("report_sent_again", session=row["session_id"])
             data = await self.services.blobs.get(row["blob"])
-            await send(self.client, to, "/api/peer/reports", data, ReportReceipt, again=True)
+            await upload_resumable(
+                self.client, to, "/api/peer/reports", data, ReportReceipt, again=True
+            )
         elif review is None or review.state in ("received", state) or state == "accepted":
             return
         words = OwnWords(receipt=ReportReceipt.model_validate_json(row["receipt"]), review=review)

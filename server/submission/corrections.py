@@ -5,40 +5,40 @@ from collections.abc import Mapping
 from typing import Any
 
 from server.http.errors import Conflict
-from server.reports.bundle import LOG, Package
+from server.reports.bundle import LOG, ReportPackage
 from server.submission.models import Correction
 from server.texts import say
 
-MOST_VERSIONS, MOST_PAGES = 1000, 100_000  # of numbers that are only shown
+MAX_VERSIONS, MAX_PAGES = 1000, 100_000  # of numbers that are only shown
 
 
 def version_of(manifest: Mapping[str, Any]) -> int:
     return int(manifest.get("version", 1))
 
 
-def require_showable(package: Package) -> None:
+def require_displayable(package: ReportPackage) -> None:
     """Check that officers will be able to open the report once it is accepted for storage.
 
     Raises ValueError, KeyError, TypeError or RecursionError for a malformed package.
     """
-    if not 1 <= version_of(package.manifest) <= MOST_VERSIONS:
+    if not 1 <= version_of(package.manifest) <= MAX_VERSIONS:
         raise ValueError("version")
     for file in package.manifest["files"]:
-        if not 0 <= int(file.get("pages", 0)) < MOST_PAGES or not isinstance(file["sha256"], str):
+        if not 0 <= int(file.get("pages", 0)) < MAX_PAGES or not isinstance(file["sha256"], str):
             raise ValueError("files")
     if not isinstance(json.loads(package.files.get("report.json", b"{}")), dict):
         raise ValueError("report.json")
     corrections_of(package)
 
 
-def corrections_of(package: Package) -> list[Correction]:
+def corrections_of(package: ReportPackage) -> list[Correction]:
     """The cell's addenda, the oldest first. Raises as above."""
     names = Correction.model_fields
     made = json.loads(package.files.get("addendum.json", b"[]"))
     return [Correction.model_validate({name: one[name] for name in names}) for one in made]
 
 
-def require_correction(old: Package, new: Package) -> None:
+def require_correction(old: ReportPackage, new: ReportPackage) -> None:
     """Check that `new` is the next version of `old` and that its log extends the old one.
 
     Raises Conflict: a correction may not rewrite the session's history.
@@ -51,7 +51,7 @@ def require_correction(old: Package, new: Package) -> None:
         raise Conflict("report_log_differs")
 
 
-def differences(old: Package, new: Package) -> list[str]:
+def describe_differences(old: ReportPackage, new: ReportPackage) -> list[str]:
     """Each difference between two versions, as a sentence."""
     before, after = (
         {file["name"]: file["sha256"] for file in one.manifest["files"]} for one in (old, new)

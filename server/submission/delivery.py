@@ -15,9 +15,16 @@ import structlog
 
 from server.core import CoreServices
 from server.http.model import Done
-from server.minutes.facts import Told, told_by, told_on
+from server.minutes.facts import FoldedLog, extend_folded_log, fold_ended_log
 from server.minutes.numbers import kinds_of, register_years
-from server.reports.bundle import FORMS, KINDS, Package, packed, seal, unpacked
+from server.reports.bundle import (
+    FORMS,
+    KINDS,
+    ReportPackage,
+    build_signed_report,
+    pack_report,
+    unpack_report,
+)
 from server.session.log.chain import Entry
 from server.session.log.events import DocumentsNumbered, ReportReceived, ReportSealed
 from server.session.log.state import State
@@ -30,14 +37,14 @@ from server.store.database import Connection, RowMapping
 from server.store.rulings import rules_on
 from server.submission import statements
 from server.submission.app_client import AppClient
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.submission.models import ReportReceipt
-from server.submission.pieces import send
+from server.submission.pieces import upload_resumable
 from server.texts import say
 from voting.signing import PublicKey
 
 FIRST_DELAY, LONGEST_DELAY = 1.0, 300.0  # seconds
-FINAL = ("minutes", "report")  # documents that a correction leaves as they were sealed
+FINAL_DOCUMENTS = ("minutes", "report")  # documents that a correction leaves as they were sealed
 log = structlog.get_logger()
 
 
@@ -45,7 +52,7 @@ class BadReceipt(Exception):
     """The answer is not that peer's signed receipt for what we sent."""
 
 
-def delay(attempts: int, random: float) -> float:
+def backoff_delay(attempts: int, random: float) -> float:
     """Return the backoff in seconds after `attempts` failures; `random` is from 0 to 1.
 
     It doubles from one second to five minutes. Jitter of a quarter either way keeps cells
@@ -68,7 +75,7 @@ def _file_blob(session_id: str, version: int, name: str) -> str:
     return f"report/{_named(session_id, version)}-{name}"
 
 
-class Deliverer:
+class ReportSender:
     """Renders and signs reports, queues them in the outbox, and sends due messages.
 
     There is one per worker, and only the leading worker uses it. `random` returns numbers
@@ -97,7 +104,7 @@ class Deliverer:
             files = await database.read(report_store.file_row, session_id, "minutes", "json")
             if files is None or files["blob"] != _file_blob(session_id, version, "minutes.json"):
                 await self._render(session_id, version)
-            await self._tell_sealed(session_id, blob)
+            await self._log_report_signed(session_id, blob)
             self._sealed.add((session_id, version))
         message = await database.read(store.report_message, session_id)
         if message is None or message["blob"] != blob:
@@ -105,7 +112,7 @@ class Deliverer:
                 await self._queue(session_id, blob)
                 return True
         elif message["state"] == "received":
-            await self._tell_received(message)
+            await self._log_receipt(message)
         return False
 
     async def send_due(self) -> int:
@@ -113,7 +120,7 @@ class Deliverer:
         rows = await self.services.database.read(store.due, self.services.clock())
         return sum([await self._send(row) for row in rows])
 
-    async def _number(self, session_id: str, state: State) -> None:
+    async def _assign_numbers(self, session_id: str, state: State) -> None:
         """Assign document numbers and log them before any document is rendered with them."""
         if state.numbers or state.report_sealed or state.ended_at is None:
             return
@@ -123,21 +130,23 @@ class Deliverer:
         numbers = await self.services.database.write(
             register.assign, session_id, cell_id, years, kinds_of(state)
         )
-        await self.app.note(session_id, DocumentsNumbered(years[0], numbers))
+        await self.app.append_event(session_id, DocumentsNumbered(years[0], numbers))
 
     async def _render(self, session_id: str, version: int) -> None:
         """Files first, then their rows: rows without files never exist."""
         services = self.services
         entries = await services.database.read(event_store.entries_after, session_id, 0)
-        told = await asyncio.to_thread(_told, session_id, entries)
-        await self._number(session_id, told.whole)
+        told = await asyncio.to_thread(_replay_log, session_id, entries)
+        await self._assign_numbers(session_id, told.whole)
         later = await services.database.read(event_store.entries_after, session_id, len(entries))
-        told, key = told_on(told, (entry.logged() for entry in later)), services.keys.seal
+        told, key = extend_folded_log(told, (entry.logged() for entry in later)), services.keys.seal
         written: dict[str, bytes] = {}
         if version > 1:
             former = await self._package(package_blob(session_id, version - 1))
-            written = {n: data for n, data in former.files.items() if n.startswith(FINAL)}
-        package = await asyncio.to_thread(seal, session_id, entries + later, key, written, told)
+            written = {n: data for n, data in former.files.items() if n.startswith(FINAL_DOCUMENTS)}
+        package = await asyncio.to_thread(
+            build_signed_report, session_id, entries + later, key, written, told
+        )
         rows = []
         for name, data in package.files.items():
             kind, _, form = name.partition(".")
@@ -155,28 +164,28 @@ class Deliverer:
                     "created_at": services.clock(),
                 }
             )
-        whole = packed(package, key.public.spki, services.keys.rotations)
+        whole = pack_report(package, key.public.spki, services.keys.rotations)
         await services.blobs.put(package_blob(session_id, version), whole)
         await services.database.write(report_store.put_files, session_id, rows)
         log.info("report_rendered", session=session_id)
 
-    async def _package(self, blob: str) -> Package:
-        return unpacked(await self.services.blobs.get(blob))
+    async def _package(self, blob: str) -> ReportPackage:
+        return unpack_report(await self.services.blobs.get(blob))
 
-    async def _has(
+    async def _is_logged(
         self, session_id: str, kind: type[ReportSealed | ReportReceived], sha256: str
     ) -> bool:
         """Return whether the log has an event of this kind for the report with that SHA-256."""
-        told = await self.services.database.read(vault.logged, session_id, kind.TYPE)
+        told = await self.services.database.read(vault.logged_payloads, session_id, kind.TYPE)
         return any(one["sha256"] == sha256 for one in told)
 
-    async def _tell_sealed(self, session_id: str, blob: str) -> None:
+    async def _log_report_signed(self, session_id: str, blob: str) -> None:
         package = await self._package(blob)
-        if await self._has(session_id, ReportSealed, package.sha256):
+        if await self._is_logged(session_id, ReportSealed, package.sha256):
             return
         files = tuple((file["name"], file["sha256"]) for file in package.manifest["files"])
         sealed = ReportSealed(package.sha256, files, package.key_id, package.signature)
-        await self.app.note(session_id, sealed)
+        await self.app.append_event(session_id, sealed)
 
     async def _queue(self, session_id: str, blob: str) -> None:
         """Puts the report into the outbox, once there is somebody to send it to."""
@@ -206,10 +215,10 @@ class Deliverer:
         services = self.services
         try:
             receipt = await self._exchange(row)
-        except (PeerAway, PeerRefused, BadReceipt) as error:
-            seconds = delay(row["attempts"], self.random())
+        except (PeerUnavailable, PeerRefused, BadReceipt) as error:
+            seconds = backoff_delay(row["attempts"], self.random())
             again = services.clock() + timedelta(seconds=seconds)
-            await services.database.write(store.put_off, row["id"], again, reason_vi(error))
+            await services.database.write(store.schedule_retry, row["id"], again, reason_vi(error))
             log.warning(
                 "delivery_failed", kind=row["kind"], reason=str(error), again_in=round(seconds, 1)
             )
@@ -222,11 +231,11 @@ class Deliverer:
         return True
 
     async def _exchange(self, row: RowMapping) -> ReportReceipt | None:
-        """Sends one message. Raises PeerAway, PeerRefused or BadReceipt."""
-        to = To(row["peer_id"], row["url"])
+        """Sends one message. Raises PeerUnavailable, PeerRefused or BadReceipt."""
+        to = PeerAddress(row["peer_id"], row["url"])
         if row["kind"] == "report":
             data = await self.services.blobs.get(row["blob"])
-            receipt = await send(
+            receipt = await upload_resumable(
                 self.client, to, "/api/peer/reports", data, ReportReceipt, again=row["attempts"] > 0
             )
             check_receipt(receipt, dict(row))
@@ -235,11 +244,11 @@ class Deliverer:
         await self.client.post(to, path, row["body"].encode(), "application/json", Done)
         return None
 
-    async def _tell_received(self, message: RowMapping) -> None:
+    async def _log_receipt(self, message: RowMapping) -> None:
         receipt = ReportReceipt.model_validate_json(message["receipt"])
         session_id = message["session_id"]
-        if not await self._has(session_id, ReportReceived, receipt.sha256):
-            await self.app.note(
+        if not await self._is_logged(session_id, ReportReceived, receipt.sha256):
+            await self.app.append_event(
                 session_id,
                 ReportReceived(
                     receipt.committee,
@@ -253,8 +262,8 @@ class Deliverer:
         await self.services.database.write(store.finish_message, message["id"])
 
 
-def _told(session_id: str, entries: Sequence[Entry]) -> Told:
-    return told_by(session_id, [entry.logged() for entry in entries])
+def _replay_log(session_id: str, entries: Sequence[Entry]) -> FoldedLog:
+    return fold_ended_log(session_id, [entry.logged() for entry in entries])
 
 
 def check_receipt(receipt: ReportReceipt, row: Mapping[str, Any]) -> None:
@@ -271,11 +280,11 @@ def check_receipt(receipt: ReportReceipt, row: Mapping[str, Any]) -> None:
 def reason_vi(error: Exception) -> str:
     """Why a delivery waits, as the chair reads it."""
     match error:
-        case PeerAway(code="disk_full"):
+        case PeerUnavailable(code="disk_full"):
             return say("submission.error.full")
         case PeerRefused(code="peer_removed"):
             return say("refused.peer_removed")
-        case PeerAway():
+        case PeerUnavailable():
             return say("submission.error.away")
         case PeerRefused(code="report_differs"):
             return say("submission.error.differs")

@@ -14,12 +14,12 @@ from typing import Any
 
 from server.submission.models import KeyPayload, RunningBody
 from server.texts import say
-from server.verify.chain import Line
+from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
 
 KEY_EVENTS = ("device-certified", "device-key-revoked")
 FINISHED = "recording-finished"
-TOLD_EVENTS = (*KEY_EVENTS, FINISHED)  # whose payload goes beside their header
+EVENTS_WITH_PAYLOAD = (*KEY_EVENTS, FINISHED)  # whose payload goes beside their header
 
 
 class BadKeys(Exception):
@@ -31,7 +31,7 @@ class BadKeys(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Told:
+class DeviceKeyEvent:
     """A device key that was certified or revoked in log entry `seq`."""
 
     seq: int
@@ -41,7 +41,7 @@ class Told:
     spki: str
 
 
-def keys_told(body: RunningBody) -> list[Told]:
+def reported_keys(body: RunningBody) -> list[DeviceKeyEvent]:
     """Return the key events of a live status message, each checked against its header.
 
     Raises BadKeys.
@@ -52,14 +52,14 @@ def keys_told(body: RunningBody) -> list[Told]:
         if header["type"] not in KEY_EVENTS:
             continue
         try:
-            data = _covered(header, payloads.get(header["seq"]))
-            told.append(_told(header["seq"], header["type"], data))
+            data = _verified_payload(header, payloads.get(header["seq"]))
+            told.append(_parse_key_event(header["seq"], header["type"], data))
         except (ValueError, KeyError, TypeError):
             raise BadKeys(header["seq"]) from None
     return told
 
 
-def recording_told(body: RunningBody) -> str | None:
+def reported_recording_head(body: RunningBody) -> str | None:
     """Return the final hash of the recording's manifest, if the message carries it.
 
     Raises BadKeys.
@@ -68,13 +68,13 @@ def recording_told(body: RunningBody) -> str | None:
     for header in body.headers:
         if header["type"] == FINISHED and header["seq"] in payloads:
             try:
-                return str(_covered(header, payloads[header["seq"]])["head"])[:64]
+                return str(_verified_payload(header, payloads[header["seq"]])["head"])[:64]
             except (ValueError, KeyError, TypeError):
                 raise BadKeys(header["seq"]) from None
     return None
 
 
-def _covered(header: Mapping[str, Any], payload: KeyPayload | None) -> Mapping[str, Any]:
+def _verified_payload(header: Mapping[str, Any], payload: KeyPayload | None) -> Mapping[str, Any]:
     """What the event says, once it is what its header covers. Raises ValueError and its like."""
     if payload is None:
         raise ValueError("missing")
@@ -85,16 +85,18 @@ def _covered(header: Mapping[str, Any], payload: KeyPayload | None) -> Mapping[s
     return data
 
 
-def _told(seq: int, kind: str, data: Mapping[str, Any]) -> Told:
+def _parse_key_event(seq: int, kind: str, data: Mapping[str, Any]) -> DeviceKeyEvent:
     person, key_id, spki = data["person"], data["key_id"], data.get("spki", "")
     if not all(isinstance(x, str) for x in (person, key_id, spki)):
         raise TypeError("text")
     if len(person) > 12 or len(key_id) > 40 or len(spki) > 400:
         raise ValueError("too long")
-    return Told(seq, kind, person, key_id, spki)
+    return DeviceKeyEvent(seq, kind, person, key_id, spki)
 
 
-def row_of(peer_id: str, session_id: str, told: Told, now: datetime) -> dict[str, Any]:
+def key_event_row(
+    peer_id: str, session_id: str, told: DeviceKeyEvent, now: datetime
+) -> dict[str, Any]:
     return {
         "peer_id": peer_id,
         "session_id": session_id,
@@ -107,9 +109,9 @@ def row_of(peer_id: str, session_id: str, told: Told, now: datetime) -> dict[str
     }
 
 
-def findings(
-    log: Sequence[Line],
-    told: Sequence[Told],
+def check_device_keys(
+    log: Sequence[VerifiedEntry],
+    told: Sequence[DeviceKeyEvent],
     elsewhere: frozenset[str],
     late: Collection[int] = (),
 ) -> list[Finding]:
@@ -119,7 +121,7 @@ def findings(
     that arrived late enough to have been rewritten.
     """
     held = [
-        _told(line.seq, line.type, line.data)
+        _parse_key_event(line.seq, line.type, line.data)
         for line in log
         if line.type in KEY_EVENTS and line.data is not None
     ]
@@ -144,7 +146,9 @@ def _say(key: str, /, **params: object) -> str:
     return say(f"portal.keys.{key}", **params)
 
 
-def _differences(held: Iterable[Told], told: Iterable[Told]) -> Iterable[Finding]:
+def _differences(
+    held: Iterable[DeviceKeyEvent], told: Iterable[DeviceKeyEvent]
+) -> Iterable[Finding]:
     by_seq = {key.seq: key for key in held}
     for key in told:
         if by_seq.get(key.seq) != key:
@@ -152,10 +156,10 @@ def _differences(held: Iterable[Told], told: Iterable[Told]) -> Iterable[Finding
 
 
 def _shared(
-    held: Iterable[Told], names: Mapping[str, str], elsewhere: frozenset[str]
+    held: Iterable[DeviceKeyEvent], names: Mapping[str, str], elsewhere: frozenset[str]
 ) -> Iterable[Finding]:
     """One key for two members, or a key that another session has seen: keys are made for one."""
-    owners: dict[str, Told] = {}
+    owners: dict[str, DeviceKeyEvent] = {}
     for key in held:
         first = owners.setdefault(key.key_id, key)
         name = names.get(key.person, key.person)
@@ -166,7 +170,7 @@ def _shared(
             yield Finding("broken", _say("seen_elsewhere", line=key.seq, name=name))
 
 
-def _several(held: Iterable[Told], names: Mapping[str, str]) -> Iterable[Finding]:
+def _several(held: Iterable[DeviceKeyEvent], names: Mapping[str, str]) -> Iterable[Finding]:
     """Members with more than one key: lawful, and what an operator who votes for them would do."""
     keys = defaultdict(list)
     for key in held:

@@ -25,13 +25,19 @@ from server.store import accounts
 from server.store import submission as store
 from server.store.database import Connection
 from server.submission import rotation, statements
-from server.submission.client import TIMEOUT, PeerAway, PeerRefused, checked, exchanged
-from server.submission.fingerprints import as_typed, fingerprint
+from server.submission.client import (
+    TIMEOUT,
+    PeerRefused,
+    PeerUnavailable,
+    parse_response,
+    send_bounded_request,
+)
+from server.submission.fingerprints import fingerprint, normalise_typed_code
 from server.submission.models import PeerCard, PeerHello
 from voting.errors import VotingError
 from voting.signing import PublicKey, from_base64url, to_base64url
 
-CODE_LIFE = timedelta(minutes=10)
+CODE_TTL = timedelta(minutes=10)
 CODE_BYTES = 10  # 80 bits: 16 letters and digits, in groups of four
 
 
@@ -42,10 +48,10 @@ def new_code(random: bytes) -> str:
 
 def code_hash(code: str) -> str:
     """Of the code as people may type it: spaces, hyphens and capitals make no difference."""
-    return hashlib.sha256(f"enrolment/{as_typed(code)}".encode()).hexdigest()
+    return hashlib.sha256(f"enrolment/{normalise_typed_code(code)}".encode()).hexdigest()
 
 
-def our_hello(services: Services, code: str) -> PeerHello:
+def build_hello(services: Services, code: str) -> PeerHello:
     """Who we are, signed with our key over the code."""
     config, keys = services.config, services.keys
     spki = to_base64url(keys.seal.public.spki)
@@ -68,13 +74,13 @@ def our_hello(services: Services, code: str) -> PeerHello:
     )
 
 
-def our_card(services: Services, code: str) -> PeerCard:
+def build_card(services: Services, code: str) -> PeerCard:
     """The answer to a hello: the same without the code, which is used up."""
-    hello = our_hello(services, code)
+    hello = build_hello(services, code)
     return PeerCard(**hello.model_dump(exclude={"code"}))
 
 
-def key_of(card: PeerHello | PeerCard, code: str, keys: Keyring, our_kind: str) -> PublicKey:
+def verify_card(card: PeerHello | PeerCard, code: str, keys: Keyring, our_kind: str) -> PublicKey:
     """The key that signed this card, over this code. Raises BadInput for anything odd."""
     try:
         key = PublicKey.from_text(card.spki)
@@ -87,11 +93,11 @@ def key_of(card: PeerHello | PeerCard, code: str, keys: Keyring, our_kind: str) 
         raise BadInput("peer_kind")
     if len(card.id) > 40 or not card.id.isalnum() or len(card.name) > 200:
         raise BadInput("peer_card")
-    checked_url(card.url)
+    validate_peer_url(card.url)
     return key
 
 
-def checked_url(url: str) -> str:
+def validate_peer_url(url: str) -> str:
     """An address without path, query or user, encrypted on every network. Raises BadInput."""
     url = url.strip().rstrip("/")
     try:
@@ -107,30 +113,30 @@ def checked_url(url: str) -> str:
     return url
 
 
-async def introduce(services: Services, url: str, code: str, now: datetime) -> str:
+async def request_enrolment(services: Services, url: str, code: str, now: datetime) -> str:
     """Enrol with the installation at `url` and store its answer as an unconfirmed peer.
 
     Returns the peer's id. Raises BadInput or Unavailable with advice for the user.
     """
-    address = checked_url(url) + "/api/peer/enrol"
-    hello = our_hello(services, code)
+    address = validate_peer_url(url) + "/api/peer/enrol"
+    hello = build_hello(services, code)
     trusted = ssl.create_default_context()
     try:
         async with httpx.AsyncClient(timeout=TIMEOUT, trust_env=False, verify=trusted) as http:
             kind = {"content-type": "application/json"}
             said = hello.model_dump_json().encode()
-            answer = await exchanged(http, "POST", address, kind, said)
-        card = checked(answer, PeerCard)
-    except PeerAway:
+            answer = await send_bounded_request(http, "POST", address, kind, said)
+        card = parse_response(answer, PeerCard)
+    except PeerUnavailable:
         raise Unavailable("peer_away") from None
     except PeerRefused as refusal:
         raise BadInput("peer_code" if refusal.code == "peer_code" else "peer_refused") from None
-    key = key_of(card, code, services.keys, services.config.installation_kind)
-    await keep(services, card, key, now)
+    key = verify_card(card, code, services.keys, services.config.installation_kind)
+    await store_peer(services, card, key, now)
     return card.id
 
 
-async def keep(
+async def store_peer(
     services: Services, card: PeerHello | PeerCard, key: PublicKey, now: datetime
 ) -> None:
     """Store a peer. A new key of a confirmed peer is proposed to the administrator.
@@ -147,16 +153,18 @@ async def keep(
         "key_id": key.key_id,
         "enrolled_at": now,
     }
-    await services.database.write(_keep, services, values, key)
+    await services.database.write(_store_peer, services, values, key)
 
 
-def _keep(conn: Connection, services: Services, values: dict[str, Any], key: PublicKey) -> None:
+def _store_peer(
+    conn: Connection, services: Services, values: dict[str, Any], key: PublicKey
+) -> None:
     if store.put_peer(conn, values):
         return
     known = store.peer_by_id(conn, values["id"])
     if known is None or (known["url"], known["kind"]) != (values["url"], values["kind"]):
         raise Conflict("peer_known_otherwise")
-    rotation.propose(conn, services, known, key, values["enrolled_at"])
+    rotation.propose_peer_key(conn, services, known, key, values["enrolled_at"])
 
 
 def confirm(conn: Connection, actor: Actor, peer_id: str, seen: str) -> None:
@@ -169,15 +177,15 @@ def confirm(conn: Connection, actor: Actor, peer_id: str, seen: str) -> None:
     if known is None:
         raise NotFound
     key = fingerprint(from_base64url(known["spki"]))
-    if as_typed(seen) != as_typed(key):
+    if normalise_typed_code(seen) != normalise_typed_code(key):
         raise Conflict("peer_changed")
     if known["confirmed_at"] is None:
         store.confirm_peer(conn, peer_id, actor.now)
-        ways.tell_administrators(conn, ways.PEER_KEY, actor, peer=known["name"], fingerprint=key)
+        ways.notify_administrators(conn, ways.PEER_KEY, actor, peer=known["name"], fingerprint=key)
         actor.audit(conn, "peer.confirm", f"{known['name']}: {key}")
 
 
-def move(conn: Connection, actor: Actor, peer_id: str, url: str) -> None:
+def change_peer_url(conn: Connection, actor: Actor, peer_id: str, url: str) -> None:
     """That installation has another address; its key stays, and so whoever answers there must
     hold it. What waits for it is sent there next. Raises NotFound, Conflict."""
     known = store.peer_by_id(conn, peer_id)
@@ -185,8 +193,8 @@ def move(conn: Connection, actor: Actor, peer_id: str, url: str) -> None:
         raise NotFound
     if known["confirmed_at"] is None:
         raise Conflict("peer_not_confirmed")
-    store.move_peer(conn, peer_id, url, actor.now)
-    ways.tell_administrators(conn, ways.PEER_ADDRESS, actor, peer=known["name"], url=url)
+    store.set_peer_url(conn, peer_id, url, actor.now)
+    ways.notify_administrators(conn, ways.PEER_ADDRESS, actor, peer=known["name"], url=url)
     actor.audit(conn, "peer.move", f"{known['name']}: {known['url']} → {url}")
 
 
@@ -208,14 +216,14 @@ def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
             "reason": reason,
         }
         others = set(accounts.administrator_ids(conn)) - {actor.account_id or ""}
-        ways.tell(conn, "others_peer_removed", others, said, actor.now)
+        ways.notify_accounts(conn, "others_peer_removed", others, said, actor.now)
         actor.audit(conn, "peer.remove", f"{known['name']}: {reason}")
 
 
-async def welcome(services: Services, hello: PeerHello, now: datetime) -> PeerCard:
+async def answer_enrolment(services: Services, hello: PeerHello, now: datetime) -> PeerCard:
     """Answer a peer's enrolment request. The code is used up even if the rest is invalid."""
     if not await services.database.write(store.use_code, code_hash(hello.code), now):
         raise Forbidden("peer_code")
-    key = key_of(hello, hello.code, services.keys, services.config.installation_kind)
-    await keep(services, hello, key, now)
-    return our_card(services, hello.code)
+    key = verify_card(hello, hello.code, services.keys, services.config.installation_kind)
+    await store_peer(services, hello, key, now)
+    return build_card(services, hello.code)

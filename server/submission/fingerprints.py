@@ -9,6 +9,6 @@ def fingerprint(spki: bytes) -> str:
     return " ".join(digits[i : i + 4] for i in range(0, len(digits), 4))
 
 
-def as_typed(text: str) -> str:
+def normalise_typed_code(text: str) -> str:
     """Normalise a typed fingerprint or code: ignore case, spaces and hyphens."""
     return "".join(c for c in text.upper() if c.isalnum())

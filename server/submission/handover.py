@@ -20,20 +20,22 @@ from server.http.errors import Conflict, NotFound
 from server.store import handovers as store
 from server.store import sessions, submission
 from server.store.database import RowMapping
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
-from server.submission.delivery import delay
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.submission.delivery import backoff_delay
 from server.submission.models import RecordingsWanted, WantedFiles
 from server.texts import say
-from server.vault.shelf import as_recorded
+from server.vault.shelf import read_raw
 
 PATH = "/api/peer/recordings"
-ASK = 60.0  # seconds between two questions whether an officer wants more
-OLD = timedelta(days=1)  # a committee that does not know these routes is asked again
-UNKNOWN = (404, 405)  # how it answers
+POLL_INTERVAL = 60.0  # seconds between two questions whether an officer wants more
+UNSUPPORTED_RETRY_DELAY = timedelta(
+    days=1
+)  # a committee that does not know these routes is asked again
+UNSUPPORTED_STATUSES = (404, 405)  # how it answers
 log = structlog.get_logger()
 
 
-class HandingOver:
+class RecordingSender:
     """Offers recordings to the committee and uploads the files that it requests.
 
     There is one per worker, and only the leading worker uses it. `random` returns numbers
@@ -50,44 +52,46 @@ class HandingOver:
         """Upload the next batch of files, unless a session is running."""
         if await self._in_session():
             return
-        await self._ask()
+        await self._poll_requests()
         row = await self.services.database.read(store.due, self.services.clock())
         if row is None:
             return
         try:
             await self._offer(row)
-        except (PeerAway, PeerRefused) as error:
-            await self._put_off(row, error)
+        except (PeerUnavailable, PeerRefused) as error:
+            await self._schedule_retry(row, error)
 
     async def _in_session(self) -> bool:
         return bool(await self.services.database.read(sessions.running))
 
-    async def _ask(self) -> None:
+    async def _poll_requests(self) -> None:
         """Whether the committee wants more of what was handed over, or of older recordings."""
         if time.monotonic() < self._ask_at:
             return
-        self._ask_at = time.monotonic() + ASK
+        self._ask_at = time.monotonic() + POLL_INTERVAL
         committee = await self.services.database.read(submission.committee)
         if committee is None:
             return
         try:
-            to = To(committee["id"], committee["url"])
+            to = PeerAddress(committee["id"], committee["url"])
             wanted = await self.client.get(to, PATH, RecordingsWanted)
-        except PeerAway:
+        except PeerUnavailable:
             return
         except PeerRefused:
-            self._ask_at = time.monotonic() + OLD.total_seconds()
+            self._ask_at = time.monotonic() + UNSUPPORTED_RETRY_DELAY.total_seconds()
             return
         now = self.services.clock()
-        await self.services.database.write(store.ask_for, wanted.sessions, now)
+        await self.services.database.write(store.mark_requested, wanted.sessions, now)
 
     async def _offer(self, row: RowMapping) -> None:
-        """Asks what is wanted next, and sends it. Raises PeerAway or PeerRefused."""
-        to, session_id = To(row["peer_id"], row["url"]), row["session_id"]
+        """Asks what is wanted next, and sends it. Raises PeerUnavailable or PeerRefused."""
+        to, session_id = PeerAddress(row["peer_id"], row["url"]), row["session_id"]
         path = f"{PATH}/{session_id}"
         wanted = await self.client.post(to, path, b"", "application/json", WantedFiles)
         left = wanted.files_left, wanted.bytes_left
-        await self.services.database.write(store.offered, session_id, *left, self.services.clock())
+        await self.services.database.write(
+            store.record_offer, session_id, *left, self.services.clock()
+        )
         for turn, name in enumerate(wanted.files):
             if await self._in_session():
                 return
@@ -99,18 +103,18 @@ class HandingOver:
                     raise
                 log.error("recording_file_altered", session=session_id, file=name)
             if turn == 0:
-                await self.services.database.write(store.went_on, session_id)
+                await self.services.database.write(store.record_progress, session_id)
         if not wanted.files:
             log.info("recording_handed_over", session=session_id)
 
-    async def _put_off(self, row: RowMapping, error: PeerAway | PeerRefused) -> None:
-        known = await self.services.database.read(store.of_session, row["session_id"]) or row
-        pause = timedelta(seconds=delay(known["attempts"], self.random()))
-        if isinstance(error, PeerRefused) and error.status in UNKNOWN:
-            pause = OLD
+    async def _schedule_retry(self, row: RowMapping, error: PeerUnavailable | PeerRefused) -> None:
+        known = await self.services.database.read(store.get_handover, row["session_id"]) or row
+        pause = timedelta(seconds=backoff_delay(known["attempts"], self.random()))
+        if isinstance(error, PeerRefused) and error.status in UNSUPPORTED_STATUSES:
+            pause = UNSUPPORTED_RETRY_DELAY
         again = self.services.clock() + pause
         await self.services.database.write(
-            store.put_off, row["session_id"], again, reason_vi(error)
+            store.schedule_retry, row["session_id"], again, reason_vi(error)
         )
         log.info("handover_waits", session=row["session_id"], reason=str(error), again_at=again)
 
@@ -118,18 +122,18 @@ class HandingOver:
 async def _read(services: CoreServices, session_id: str, name: str) -> bytes:
     """Read a file as recorded, with the manifest gzipped; empty if the file is gone."""
     try:
-        data = await as_recorded(services, session_id, name)
+        data = await read_raw(services, session_id, name)
     except (NotFound, Conflict):
         return b""
     return await asyncio.to_thread(gzip.compress, data, 6, mtime=0) if name == MANIFEST else data
 
 
-def reason_vi(error: PeerAway | PeerRefused) -> str:
+def reason_vi(error: PeerUnavailable | PeerRefused) -> str:
     """Why a recording waits, as leaders and administrator read it."""
     match error:
-        case PeerAway(code="committee_full" | "disk_full"):
+        case PeerUnavailable(code="committee_full" | "disk_full"):
             return say("submission.handover.full")
-        case PeerAway():
+        case PeerUnavailable():
             return say("submission.handover.away")
         case PeerRefused(status=404 | 405):
             return say("submission.handover.old")

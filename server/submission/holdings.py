@@ -20,14 +20,14 @@ async def show_holdings(call: Call) -> Holdings:
     read, peer_id = call.services.database.read, call.principal.peer_id or ""
     documents = [row["sha256"] for row in await read(issuing.delivered, peer_id)]
     return Holdings(
-        reports=await read(store.held, peer_id),
+        reports=await read(store.report_states, peer_id),
         documents=documents,
         on_hold=tuple(await read(disposals.on_hold, peer_id)),
         disposed=tuple(await read(disposals.without_documents, peer_id)),
     )
 
 
-async def take_own_words(call: Call) -> Done:
+async def restore_signed_statements(call: Call) -> Done:
     """Restore a receipt and review that carry our own signature.
 
     A later or final decision is never overwritten.
@@ -38,7 +38,7 @@ async def take_own_words(call: Call) -> Done:
     at = review.reviewed_at if review else None
 
     def require_ours(said: dict[str, Any], signature: str) -> None:
-        if not any(key.verify(said, signature) for key in call.services.keys.seals):
+        if not any(key.verify(said, signature) for key in call.services.keys.public_keys):
             raise BadInput("not_our_words")
 
     if any(

@@ -6,20 +6,31 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.blobs import BlobMissing
 from server.core import CoreServices
 from server.http.errors import BadInput, Conflict, NotFound, Unavailable
-from server.reports.bundle import Package, PackageUnusable, check, unpacked
+from server.reports.bundle import (
+    PackageUnusable,
+    ReportPackage,
+    unpack_report,
+    verify_report_package,
+)
 from server.session.log.times import from_text, to_millisecond, to_text
 from server.store import key_directory as directory
 from server.store import peer_keys, receipts
 from server.store import submission as store
 from server.store.database import Connection
 from server.submission import statements
-from server.submission.corrections import require_correction, require_showable
-from server.submission.directory import BadKeys, Told, keys_told, recording_told, row_of
-from server.submission.links import BadHeaders, check_links
+from server.submission.corrections import require_correction, require_displayable
+from server.submission.directory import (
+    BadKeys,
+    DeviceKeyEvent,
+    key_event_row,
+    reported_keys,
+    reported_recording_head,
+)
+from server.submission.links import BadHeaders, check_hash_chain
 from server.submission.models import (
     Countersignature,
     ReportReceipt,
@@ -30,10 +41,12 @@ from server.submission.models import (
 from voting.signing import PublicKey
 
 ENDED = ("closed", "adjourned", "abandoned")
-AHEAD = timedelta(days=400)  # a session further away than this is a mistake of the sender
+MAX_SCHEDULE_AHEAD = timedelta(
+    days=400
+)  # a session further away than this is a mistake of the sender
 
 
-async def take_schedule(
+async def store_schedule(
     services: CoreServices, peer_id: str, body: ScheduleBody, now: datetime
 ) -> None:
     """A session to come, or its new time, or that it is not held.
@@ -60,7 +73,7 @@ def _require_sensible(starts_at: datetime, now: datetime) -> None:
 
     Raises BadInput.
     """
-    if starts_at.tzinfo is None or starts_at > now + AHEAD:
+    if starts_at.tzinfo is None or starts_at > now + MAX_SCHEDULE_AHEAD:
         raise BadInput("peer_schedule")
 
 
@@ -70,7 +83,7 @@ def _require_own(conn: Connection, peer_id: str, session_id: str) -> None:
     Our signatures and the officers' dossiers identify a session by its id alone. Raises
     Conflict.
     """
-    if store.told_by_another(conn, peer_id, session_id):
+    if store.claimed_by_other_peer(conn, peer_id, session_id):
         raise Conflict("session_of_another")
 
 
@@ -90,7 +103,7 @@ def _followed(
     }
 
 
-async def take_running(
+async def countersign_head(
     services: CoreServices, peer_id: str, body: RunningBody, now: datetime
 ) -> Countersignature:
     """Countersigns a head that extends what we have witnessed.
@@ -99,7 +112,7 @@ async def take_running(
     with the seq to continue from when there is a hole; BadInput for headers that are none.
     """
     try:
-        await aside(check_links, body.session_id, body.headers)
+        await in_thread_pool(check_hash_chain, body.session_id, body.headers)
     except BadHeaders as error:
         raise BadInput("peer_headers", seq=error.seq) from None
     if not body.headers and body.seq == 0:
@@ -107,13 +120,13 @@ async def take_running(
     _require_sensible(body.starts_at, now)
     now = to_millisecond(now)
     try:
-        keys = await aside(keys_told, body)
-        recorded = await aside(recording_told, body)
+        keys = await in_thread_pool(reported_keys, body)
+        recorded = await in_thread_pool(reported_recording_head, body)
     except BadKeys as error:
         raise BadInput("peer_keys", seq=error.seq) from None
     try:
         await services.database.write(_extend, peer_id, body, keys, recorded, now)
-    except store.Taken:
+    except store.WriteConflict:
         raise Unavailable("peer_busy") from None  # the same message is being taken twice at once
     seal = services.keys.seal
     said = statements.countersignature(body.session_id, body.seq, body.head, now)
@@ -131,7 +144,7 @@ def _extend(
     conn: Connection,
     peer_id: str,
     body: RunningBody,
-    keys: Sequence[Told],
+    keys: Sequence[DeviceKeyEvent],
     recorded: str | None,
     now: datetime,
 ) -> None:
@@ -156,7 +169,7 @@ def _extend(
         raise Conflict("history_differs", seq=body.seq)
     new = [header for header in body.headers if header["seq"] > seq]
     store.put_headers(conn, [_header_row(peer_id, body.session_id, header, now) for header in new])
-    rows = [row_of(peer_id, body.session_id, key, now) for key in keys if key.seq > seq]
+    rows = [key_event_row(peer_id, body.session_id, key, now) for key in keys if key.seq > seq]
     if differs := directory.put_keys(conn, rows):
         raise Conflict("history_differs", seq=differs)
     if body.seq < seq:
@@ -191,7 +204,7 @@ def _header_row(
     }
 
 
-async def take_report(
+async def store_report(
     services: CoreServices, peer_id: str, data: bytes, now: datetime
 ) -> ReportReceipt:
     """Keeps a sealed report and signs for it; the same report again gets the same receipt.
@@ -201,16 +214,18 @@ async def take_report(
     """
     keys = await services.database.read(peer_keys.keys_of, peer_id)
     known = [PublicKey.from_text(key) for key in keys]
-    package = await aside(_opened, data, peer_id, known, now)
+    package = await in_thread_pool(_verify_package, data, peer_id, known, now)
     session_id, digest = package.manifest["session"], package.sha256
     await services.database.read(_require_own, peer_id, session_id)
     old = await services.database.read(store.inbox_row, peer_id, session_id)
     if old is not None and old["sha256"] == digest:
-        return _signed_now(services, ReportReceipt.model_validate_json(old["receipt"]))
+        return _sign_with_current_key(services, ReportReceipt.model_validate_json(old["receipt"]))
     if old is not None:
         if old["state"] != "returned":
             raise Conflict("report_differs")
-        await aside(require_correction, await received_package(services, old["blob"]), package)
+        await in_thread_pool(
+            require_correction, await load_received_package(services, old["blob"]), package
+        )
     blob = f"inbox/{peer_id}-{digest}"
     await services.blobs.put(blob, data)
     try:
@@ -223,24 +238,31 @@ async def take_report(
             None if old is None else str(old["sha256"]),
             to_millisecond(now),
         )
-    except store.Taken:
+    except store.WriteConflict:
         raise Unavailable("peer_busy") from None  # the same number at once: the sender comes again
 
 
-def _opened(data: bytes, peer_id: str, keys: Sequence[PublicKey], now: datetime) -> Package:
+def _verify_package(
+    data: bytes, peer_id: str, keys: Sequence[PublicKey], now: datetime
+) -> ReportPackage:
     """It may have been sealed with a key that the sender has changed since."""
     try:
-        package = unpacked(data)
-        check(package, keys)
+        package = unpack_report(data)
+        verify_report_package(package, keys)
         manifest = package.manifest
         shaped = manifest["installation"] == peer_id and _plain_id(manifest["session"])
         times = [from_text(manifest[key]) for key in ("starts_at", "opened_at", "ended_at")]
         names = [manifest[key] for key in ("cell_name", "title", "stage")]
         named = all(isinstance(name, str) and len(name) <= 500 for name in names)
         whole = named and _identifies(manifest["cell_id"]) and bool(times)
-        if not shaped or not whole or manifest["stage"] not in ENDED or times[0] > now + AHEAD:
+        if (
+            not shaped
+            or not whole
+            or manifest["stage"] not in ENDED
+            or times[0] > now + MAX_SCHEDULE_AHEAD
+        ):
             raise PackageUnusable("manifest")
-        require_showable(package)
+        require_displayable(package)
     except (KeyError, TypeError, ValueError, AttributeError, RecursionError):
         raise BadInput("report_unusable", reason="manifest") from None
     except PackageUnusable as error:
@@ -248,7 +270,7 @@ def _opened(data: bytes, peer_id: str, keys: Sequence[PublicKey], now: datetime)
     return package
 
 
-def _signed_now(services: CoreServices, receipt: ReportReceipt) -> ReportReceipt:
+def _sign_with_current_key(services: CoreServices, receipt: ReportReceipt) -> ReportReceipt:
     """Sign the receipt again with our current key, which is the one the sender knows."""
     seal = services.keys.seal
     if receipt.key_id == seal.key_id:
@@ -275,7 +297,7 @@ def _receive(
     conn: Connection,
     services: CoreServices,
     peer_id: str,
-    package: Package,
+    package: ReportPackage,
     blob: str,
     corrects: str | None,
     now: datetime,
@@ -286,13 +308,13 @@ def _receive(
     _require_own(conn, peer_id, manifest["session"])
     old = store.inbox_row(conn, peer_id, manifest["session"], lock=True)
     if old is not None and old["sha256"] == package.sha256:
-        return _signed_now(services, ReportReceipt.model_validate_json(old["receipt"]))
+        return _sign_with_current_key(services, ReportReceipt.model_validate_json(old["receipt"]))
     if old is not None and old["state"] != "returned":
         raise Conflict("report_differs")
     if (None if old is None else old["sha256"]) != corrects:
-        raise store.Taken
+        raise store.WriteConflict
     number = store.next_number(conn)
-    named, committee = receipts.named(conn, number), services.config.name
+    named, committee = receipts.format_receipt_number(conn, number), services.config.name
     said = statements.receipt(manifest["session"], package.sha256, named, committee, now)
     receipt = ReportReceipt(
         number=named,
@@ -319,13 +341,13 @@ def _receive(
     if old is None:
         store.put_received(conn, values)
     else:
-        store.keep_former(conn, old)
+        store.save_returned_report(conn, old)
         store.correct_received(conn, values)
     _end_following(conn, peer_id, package, now)
     return receipt
 
 
-def _end_following(conn: Connection, peer_id: str, package: Package, now: datetime) -> None:
+def _end_following(conn: Connection, peer_id: str, package: ReportPackage, now: datetime) -> None:
     """The report says how the session ended, even when its last running message was lost."""
     manifest = package.manifest
     old = store.followed_row(conn, peer_id, manifest["session"])
@@ -374,9 +396,9 @@ async def report_status(services: CoreServices, peer_id: str, session_id: str) -
     return status.model_copy(update=signed)
 
 
-async def received_package(services: CoreServices, blob: str) -> Package:
+async def load_received_package(services: CoreServices, blob: str) -> ReportPackage:
     """A report from the store as it was received. Raises Unavailable when the file is gone."""
     try:
-        return await aside(unpacked, await services.blobs.get(blob))
+        return await in_thread_pool(unpack_report, await services.blobs.get(blob))
     except (BlobMissing, PackageUnusable):
         raise Unavailable("report_damaged") from None

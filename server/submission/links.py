@@ -18,7 +18,7 @@ class BadHeaders(Exception):
         self.seq = seq
 
 
-def check_links(session: str, headers: Sequence[dict[str, Any]]) -> None:
+def check_hash_chain(session: str, headers: Sequence[dict[str, Any]]) -> None:
     """Each header has the hash it says, and each follows the one before. Raises BadHeaders."""
     before: dict[str, Any] | None = None
     for place, header in enumerate(headers):

@@ -12,7 +12,7 @@ from typing import Any
 
 import structlog
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.blobs import BlobMissing
 from server.convening.files import file_blob
 from server.core import CoreServices
@@ -22,18 +22,18 @@ from server.store import papers as store
 from server.store import sessions, submission
 from server.store.database import RowMapping
 from server.store.rulings import rules_on
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
-from server.submission.comparing import EVERY
-from server.submission.delivery import delay
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.submission.comparing import RECONCILE_INTERVAL
+from server.submission.delivery import backoff_delay
 from server.submission.models import PapersHeld
-from server.submission.pieces import send
+from server.submission.pieces import upload_resumable
 from voting.decision import DecisionKind
 
 PATH, RULE = "/api/peer/papers", "archive.papers_handed_over"
 log = structlog.get_logger()
 
 
-def may_leave(paper: Mapping[Any, Any]) -> bool:
+def may_forward(paper: Mapping[Any, Any]) -> bool:
     """Return whether an attachment may be sent to the committee.
 
     It may not if it concerns individuals, as declared for it or its agenda item or as
@@ -44,7 +44,7 @@ def may_leave(paper: Mapping[Any, Any]) -> bool:
     return general and not (paper["contents"] or paper["item_contents"] or paper["stays"])
 
 
-class Forwarding:
+class AttachmentSender:
     """Sends the attachments that the committee lacks. There is one per worker."""
 
     def __init__(
@@ -54,19 +54,19 @@ class Forwarding:
         self._due, self._reports, self._failed = services.clock(), 0, 0
         self._unfit: set[str] = set()  # the committee refused them: not again on its line
 
-    async def when_due(self) -> None:
+    async def run_if_due(self) -> None:
         """Forward after each new receipt and periodically, but not while a session runs."""
         read, clock = self.services.database.read, self.services.clock
-        reports = await read(store.reports)
+        reports = await read(store.count_reports)
         if reports == self._reports and clock() < self._due:
             return
         if await read(sessions.running):
             return
-        self._reports, self._due = reports, clock() + EVERY
+        self._reports, self._due = reports, clock() + RECONCILE_INTERVAL
         try:
             await self._forward()
-        except PeerAway as error:
-            self._due = clock() + timedelta(seconds=delay(self._failed, self.chance()))
+        except PeerUnavailable as error:
+            self._due = clock() + timedelta(seconds=backoff_delay(self._failed, self.chance()))
             self._failed += 1
             log.info("papers_wait", reason=str(error))
         except PeerRefused as error:  # an earlier version, or we are not let in
@@ -82,8 +82,8 @@ class Forwarding:
         )
         if committee is None or not rules.flag(RULE):
             return
-        to = To(committee["id"], committee["url"])
-        if not (ours := list(filter(may_leave, await read(store.reported, to.installation)))):
+        to = PeerAddress(committee["id"], committee["url"])
+        if not (ours := list(filter(may_forward, await read(store.reported, to.installation)))):
             return
         there = set((await self.client.get(to, PATH, PapersHeld)).papers)
         for paper in ours:
@@ -94,13 +94,13 @@ class Forwarding:
                 return
             await self._send(to, paper)
 
-    async def _send(self, to: To, paper: RowMapping) -> None:
+    async def _send(self, to: PeerAddress, paper: RowMapping) -> None:
         """Send one attachment. A lost or damaged one is skipped; the fixity check reports it."""
         try:
             data = await self.services.blobs.get(file_blob(paper["id"]))
-            if (await aside(hashlib.sha256, data)).hexdigest() == paper["sha256"]:
+            if (await in_thread_pool(hashlib.sha256, data)).hexdigest() == paper["sha256"]:
                 path = f"{PATH}/{paper['session_id']}"
-                await send(self.client, to, path, data, Done, again=self._failed > 0)
+                await upload_resumable(self.client, to, path, data, Done, again=self._failed > 0)
         except BlobMissing:
             return
         except PeerRefused as refusal:

@@ -15,7 +15,7 @@ from server.store import parcels as store
 from server.submission.models import PiecesHeld
 
 # Of a file, 50 MB as of a paper; twice as many are kept for one sender, the newest.
-MOST_PIECES = 800
+MAX_CHUNKS = 800
 
 
 def _parcel(call: Call, digest: str) -> tuple[str, str]:
@@ -24,22 +24,22 @@ def _parcel(call: Call, digest: str) -> tuple[str, str]:
     return call.principal.peer_id or "", digest
 
 
-async def list_pieces(call: Call) -> PiecesHeld:
+async def list_chunks(call: Call) -> PiecesHeld:
     parcel = _parcel(call, call.path["sha256"])
-    return PiecesHeld(places=await call.services.database.read(store.places, *parcel))
+    return PiecesHeld(places=await call.services.database.read(store.chunk_indexes, *parcel))
 
 
-async def take_piece(call: Call) -> Done:
+async def receive_chunk(call: Call) -> Done:
     assert isinstance(call.request, Request)
     (peer_id, digest), place = _parcel(call, call.path["sha256"]), call.path["place"]
-    if not re.fullmatch(r"[0-9]{1,3}", place) or int(place) >= MOST_PIECES:
+    if not re.fullmatch(r"[0-9]{1,3}", place) or int(place) >= MAX_CHUNKS:
         raise NotFound
     write, data = call.services.database.write, await call.request.body()
-    await write(store.put, peer_id, digest, int(place), data, call.now, 2 * MOST_PIECES)
+    await write(store.put, peer_id, digest, int(place), data, call.now, 2 * MAX_CHUNKS)
     return Done()
 
 
-async def body_of(call: Call) -> bytes:
+async def read_upload(call: Call) -> bytes:
     """Return the request body, or the joined chunks of the upload named by `?parcel=`.
 
     The chunks are kept, because the file may be refused only temporarily. Raises Conflict
@@ -49,7 +49,7 @@ async def body_of(call: Call) -> bytes:
     digest, database = call.request.query_params.get("parcel"), call.services.database
     if digest is None:
         return await call.request.body()
-    data = await database.read(store.joined, *_parcel(call, digest))
+    data = await database.read(store.assemble, *_parcel(call, digest))
     if hashlib.sha256(data).hexdigest() != digest or len(data) > call.route.max_body:
         await database.write(store.drop, *_parcel(call, digest))
         raise Conflict("parcel_broken")

@@ -6,15 +6,15 @@ chunks, skipping those that have already arrived.
 
 import hashlib
 
-from server.submission.client import M, PeerAway, PeerClient, PeerRefused, To
+from server.submission.client import M, PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.submission.models import PiecesHeld
 
-PIECE = 64 << 10  # bytes; eight seconds of the slowest line that a member may have
+CHUNK_BYTES = 64 << 10  # bytes; eight seconds of the slowest line that a member may have
 KIND = "application/octet-stream"
 
 
-async def send(
-    client: PeerClient, to: To, path: str, data: bytes, answer: type[M], again: bool
+async def upload_resumable(
+    client: PeerClient, to: PeerAddress, path: str, data: bytes, answer: type[M], again: bool
 ) -> M:
     """Upload `data` to `path`; in chunks if `again` marks this as a retry.
 
@@ -22,21 +22,21 @@ async def send(
     """
     digest = hashlib.sha256(data).hexdigest()
     parcel = f"/api/peer/parcels/{digest}"
-    held = await _held(client, to, parcel) if again and len(data) > PIECE else None
+    held = await _received_chunks(client, to, parcel) if again and len(data) > CHUNK_BYTES else None
     if held is None:
         return await client.post(to, path, data, KIND, answer)
-    for place, begin in enumerate(range(0, len(data), PIECE)):
+    for place, begin in enumerate(range(0, len(data), CHUNK_BYTES)):
         if place not in held:
-            await client.push(to, f"{parcel}/{place}", data[begin : begin + PIECE])
+            await client.push(to, f"{parcel}/{place}", data[begin : begin + CHUNK_BYTES])
     try:
         return await client.post(to, f"{path}?parcel={digest}", b"", KIND, answer)
     except PeerRefused as refusal:
         if refusal.code == "parcel_broken":
-            raise PeerAway(refusal.code) from None
+            raise PeerUnavailable(refusal.code) from None
         raise
 
 
-async def _held(client: PeerClient, to: To, parcel: str) -> set[int] | None:
+async def _received_chunks(client: PeerClient, to: PeerAddress, parcel: str) -> set[int] | None:
     """None: the other side runs a version that takes whole files only."""
     try:
         return set((await client.get(to, parcel, PiecesHeld)).places)

@@ -15,21 +15,23 @@ from server.store import accounts
 from server.store import reports as report_store
 from server.store.database import Connection, RowMapping
 from server.submission import statements
-from server.submission.app_client import AppAway, AppClient
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.app_client import AppClient, AppUnavailable
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.submission.models import ReportStatus
 from voting.signing import PublicKey
 
-ASKED_FOR = timedelta(days=90)  # a report that nobody reviewed by then is not asked about any more
+POLL_PERIOD = timedelta(
+    days=90
+)  # a report that nobody reviewed by then is not asked about any more
 log = structlog.get_logger()
 
 
-async def ask_reviews(services: CoreServices, client: PeerClient, app: AppClient) -> None:
+async def poll_reviews(services: CoreServices, client: PeerClient, app: AppClient) -> None:
     """One question for each session's newest report that is not accepted yet.
 
     Stops when the committee or the application is away; the next call asks again.
     """
-    since, asked = services.clock() - ASKED_FOR, set[str]()
+    since, asked = services.clock() - POLL_PERIOD, set[str]()
     for row in await services.database.read(report_store.under_review, since):
         if row["session_id"] in asked:
             continue
@@ -39,16 +41,16 @@ async def ask_reviews(services: CoreServices, client: PeerClient, app: AppClient
             continue
         try:
             path = f"/api/peer/reports/{row['session_id']}"
-            status = await client.get(To(row["peer_id"], row["url"]), path, ReportStatus)
+            status = await client.get(PeerAddress(row["peer_id"], row["url"]), path, ReportStatus)
             if status.sha256 != row["sha256"] or (before and _same(status, before)):
                 continue
-            if status.state != "received" and not await _note(app, row, status):
+            if status.state != "received" and not await _log_review(app, row, status):
                 continue
         except PeerRefused:
             continue
-        except (PeerAway, AppAway):
+        except (PeerUnavailable, AppUnavailable):
             return
-        await services.database.write(_tell, services, row, status, before)
+        await services.database.write(_store_and_notify, services, row, status, before)
 
 
 def _same(status: ReportStatus, before: ReportStatus) -> bool:
@@ -57,8 +59,8 @@ def _same(status: ReportStatus, before: ReportStatus) -> bool:
     return status.model_copy(update=unsigned) == before.model_copy(update=unsigned)
 
 
-async def _note(app: AppClient, row: RowMapping, status: ReportStatus) -> bool:
-    """Puts the review into the log; False when it is not the committee's. Raises AppAway."""
+async def _log_review(app: AppClient, row: RowMapping, status: ReportStatus) -> bool:
+    """Puts the review into the log; False when it is not the committee's. Raises AppUnavailable."""
     assert status.state != "received"
     key = PublicKey.from_text(row["spki"])
     at = status.reviewed_at
@@ -71,11 +73,11 @@ async def _note(app: AppClient, row: RowMapping, status: ReportStatus) -> bool:
     event = ReportReviewed(
         status.sha256, status.state, status.note, to_text(at), key.key_id, status.signature
     )
-    await app.note(row["session_id"], event)
+    await app.append_event(row["session_id"], event)
     return True
 
 
-def _tell(
+def _store_and_notify(
     conn: Connection,
     services: CoreServices,
     row: RowMapping,

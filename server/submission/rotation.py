@@ -20,18 +20,18 @@ from server.store import accounts, peer_keys, people
 from server.store import submission as store
 from server.store.database import Connection, RowMapping
 from server.submission import statements
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
-from server.submission.fingerprints import as_typed, fingerprint
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.submission.fingerprints import fingerprint, normalise_typed_code
 from server.submission.models import KeyRotations
 from voting.errors import BrokenSuccession
 from voting.signing import PublicKey, from_base64url, to_base64url
 from voting.succession import Rotation, successors
 
-MOST = 20  # changes in one message: whoever missed more must be enrolled anew
+MAX_ROTATIONS = 20  # changes in one message: whoever missed more must be enrolled anew
 log = structlog.get_logger()
 
 
-async def take_rotations(services: CoreServices, body: KeyRotations, now: datetime) -> None:
+async def apply_rotations(services: CoreServices, body: KeyRotations, now: datetime) -> None:
     """Apply a peer's signed key rotations, starting from the key we know. Idempotent.
 
     Raises NotSignedIn for an unknown peer, and BadInput if the chain does not start from
@@ -71,23 +71,23 @@ def _follow(
             conn, current, key.key_id, spki, "rotation", at, rotation=signed[spki].model_dump_json()
         ):
             raise Conflict("peer_busy")
-    _tell(conn, services, row, "peer_key_rotated", later[-1], now)
+    _notify_administrators(conn, services, row, "peer_key_rotated", later[-1], now)
     people.write_audit(conn, now, None, "peer.key.rotate", _change(row, later[-1]))
 
 
-def propose(
+def propose_peer_key(
     conn: Connection, services: CoreServices, row: RowMapping, key: PublicKey, now: datetime
 ) -> None:
     """Store a peer's new, unsigned key for an administrator to accept or refuse."""
     _require_unknown(conn, services.keys, key)
     peer_keys.propose(conn, row["id"], key.key_id, to_base64url(key.spki), now)
-    _tell(conn, services, row, "peer_key_proposed", key, now)
+    _notify_administrators(conn, services, row, "peer_key_proposed", key, now)
     people.write_audit(conn, now, None, "peer.key.propose", _change(row, key))
 
 
 def _require_unknown(conn: Connection, keys: Keyring, key: PublicKey) -> None:
     """No key counts for two installations, and none that was given up comes back."""
-    if key in keys.seals or peer_keys.known(conn, key.key_id):
+    if key in keys.public_keys or peer_keys.is_key_known(conn, key.key_id):
         raise BadInput("peer_rotation")
 
 
@@ -98,7 +98,9 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
     Raises NotFound, Conflict.
     """
     row, proposal = _proposed(conn, peer_id)
-    if as_typed(typed) != as_typed(fingerprint(from_base64url(proposal["spki"]))):
+    if normalise_typed_code(typed) != normalise_typed_code(
+        fingerprint(from_base64url(proposal["spki"]))
+    ):
         actor.audit(conn, "peer.key.mistyped", str(row["name"]))
         return False
     key = PublicKey.from_text(proposal["spki"])
@@ -119,7 +121,7 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
     ):
         raise Conflict("peer_busy")
     taken = fingerprint(key.spki)
-    ways.tell_administrators(conn, ways.PEER_NEXT_KEY, actor, peer=row["name"], fingerprint=taken)
+    ways.notify_administrators(conn, ways.PEER_NEXT_KEY, actor, peer=row["name"], fingerprint=taken)
     actor.audit(conn, "peer.key.accept", _change(row, key))
     return True
 
@@ -142,7 +144,7 @@ def _change(row: RowMapping, key: PublicKey) -> str:
     return f"{row['name']}: {old} → {fingerprint(key.spki)}"
 
 
-def _tell(
+def _notify_administrators(
     conn: Connection,
     services: CoreServices,
     row: RowMapping,
@@ -166,19 +168,19 @@ def _tell(
     )
 
 
-async def announce(services: CoreServices, client: PeerClient) -> None:
+async def announce_rotations(services: CoreServices, client: PeerClient) -> None:
     """Send our key rotations to every peer that does not know our current key yet."""
     keys, database = services.keys, services.database
     if not keys.rotations:
         return
-    told = [KeyRotation.model_validate(asdict(one)) for one in keys.rotations[-MOST:]]
+    told = [KeyRotation.model_validate(asdict(one)) for one in keys.rotations[-MAX_ROTATIONS:]]
     body = KeyRotations(installation=keys.installation_id, rotations=told)
-    for row in await database.read(peer_keys.untold, keys.seal.key_id):
+    for row in await database.read(peer_keys.peers_unaware_of_key, keys.seal.key_id):
         try:
-            await client.announce(To(row["id"], row["url"]), body)
-        except PeerAway:
+            await client.announce_key_rotation(PeerAddress(row["id"], row["url"]), body)
+        except PeerUnavailable:
             continue
         except PeerRefused as refusal:
             log.warning("key_rotation_not_taken", peer=row["id"], reason=str(refusal))
             continue
-        await database.write(peer_keys.told, row["id"], keys.seal.key_id)
+        await database.write(peer_keys.mark_key_delivered, row["id"], keys.seal.key_id)

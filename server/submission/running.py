@@ -10,11 +10,13 @@ from typing import Any
 from server.session.log.attendance import needed_now, quorum_now
 from server.session.log.chain import Entry
 from server.session.log.state import MotionStage, State
-from server.submission.directory import TOLD_EVENTS
+from server.submission.directory import EVENTS_WITH_PAYLOAD
 from server.submission.models import KeyPayload, RunningBody
 
 BATCH = 1500  # headers in one message; about 600 kB
-MOST_BYTES = 800_000  # of headers and keys in one message, of which the route takes a megabyte
+MAX_MESSAGE_BYTES = (
+    800_000  # of headers and keys in one message, of which the route takes a megabyte
+)
 
 
 def header_of(entry: Entry) -> dict[str, Any]:
@@ -22,12 +24,12 @@ def header_of(entry: Entry) -> dict[str, Any]:
     return {**entry.header(), "hash": entry.hash}
 
 
-def keys_of(entries: Iterable[Entry]) -> list[KeyPayload]:
+def event_payloads(entries: Iterable[Entry]) -> list[KeyPayload]:
     """The payloads that go beside their headers: device keys, and the end of the recording."""
     return [
         KeyPayload(seq=entry.seq, salt=entry.salt, body=entry.body)
         for entry in entries
-        if entry.type in TOLD_EVENTS
+        if entry.type in EVENTS_WITH_PAYLOAD
     ]
 
 
@@ -39,13 +41,13 @@ def _batch(headers: Sequence[dict[str, Any]], keys: Sequence[KeyPayload]) -> lis
     size = 0
     for header in headers:
         size += len(json.dumps(header)) + payloads.get(header["seq"], 0)
-        if told and size > MOST_BYTES:
+        if told and size > MAX_MESSAGE_BYTES:
             break
         told.append(header)
     return told
 
 
-def running_body(
+def build_live_status(
     state: State,
     headers: Sequence[dict[str, Any]],
     keys: Sequence[KeyPayload],

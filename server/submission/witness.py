@@ -8,7 +8,7 @@ import structlog
 
 from server.core import CoreServices
 from server.session.log.events import HeadWitnessed, RecordingFinished
-from server.session.log.fold import apply, begin
+from server.session.log.fold import apply, initial_state
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.session.log.times import to_text
@@ -16,13 +16,13 @@ from server.store import events as event_store
 from server.store import submission as store
 from server.submission import statements
 from server.submission.app_client import AppClient
-from server.submission.client import PeerClient, PeerRefused, To
+from server.submission.client import PeerAddress, PeerClient, PeerRefused
 from server.submission.models import Countersignature, KeyPayload
-from server.submission.running import header_of, keys_of, running_body
+from server.submission.running import build_live_status, event_payloads, header_of
 from voting.signing import PublicKey, from_base64url
 
-EVERY = timedelta(seconds=10)
-SOON = timedelta(seconds=1)  # after a failure; twice as long after each further one
+SEND_INTERVAL = timedelta(seconds=10)
+FIRST_RETRY_DELAY = timedelta(seconds=1)  # after a failure; twice as long after each further one
 log = structlog.get_logger()
 
 
@@ -31,7 +31,7 @@ class BadCountersignature(Exception):
 
 
 @dataclass(slots=True)
-class Follower:
+class WitnessProgress:
     """How far a session's log has been read, and how much of it the committee has."""
 
     session: str
@@ -45,20 +45,24 @@ class Follower:
     differs: bool = False  # the committee holds other lines of it
     finished: bool = False  # ended, and countersigned at or after both; nothing is kept then
 
-    def again(self, now: datetime, failed: bool) -> None:
+    def schedule_next(self, now: datetime, failed: bool) -> None:
         """Schedule the next send. Retries start quickly, since a restart is soon over."""
         self.failures = self.failures + 1 if failed else 0
-        pause = min(EVERY, SOON * 2 ** min(self.failures - 1, 8)) if failed else EVERY
+        pause = (
+            min(SEND_INTERVAL, FIRST_RETRY_DELAY * 2 ** min(self.failures - 1, 8))
+            if failed
+            else SEND_INTERVAL
+        )
         self.due_at = now + pause
 
-    async def read_on(self, services: CoreServices) -> None:
+    async def read_new_entries(self, services: CoreServices) -> None:
         after = len(self.headers)
         entries = await services.database.read(event_store.entries_after, self.session, after)
-        self.keys += keys_of(entries)
+        self.keys += event_payloads(entries)
         for entry in entries:
             logged = entry.logged()
             self.state = (
-                begin(self.session, logged) if not self.state else apply(self.state, logged)
+                initial_state(self.session, logged) if not self.state else apply(self.state, logged)
             )
             self.headers.append(header_of(entry))
             ended = self.state.stage in ENDED and not self.end
@@ -71,7 +75,7 @@ class Follower:
                 self.finished, self.state, self.headers, self.keys = True, None, [], []
 
     @property
-    def waits(self) -> bool:
+    def awaits_recording_end(self) -> bool:
         """The session has ended and that is countersigned; only its recording is still to end."""
         state = self.state
         return bool(
@@ -79,35 +83,37 @@ class Follower:
         )
 
 
-class Witness:
+class LogHeadSender:
     """Sends log headers for countersigning, with one WitnessProgress per session."""
 
     def __init__(self, services: CoreServices, app: AppClient, client: PeerClient) -> None:
         self.services, self.app, self.client = services, app, client
-        self.followers: dict[str, Follower] = {}
+        self.followers: dict[str, WitnessProgress] = {}
 
     async def send(self, session_id: str) -> None:
         """Tells the committee what is new, in as many messages as it takes.
 
-        Raises PeerAway, PeerRefused, BadCountersignature or AppAway; the next call resumes.
+        Raises PeerUnavailable, PeerRefused, BadCountersignature or AppUnavailable; the next call resumes.
         """
         committee = await self.services.database.read(store.committee)
         if committee is None:
             return
-        follower = self.followers.setdefault(session_id, Follower(session_id))
-        await follower.read_on(self.services)
-        if follower.state is None or follower.finished or follower.waits:
+        follower = self.followers.setdefault(session_id, WitnessProgress(session_id))
+        await follower.read_new_entries(self.services)
+        if follower.state is None or follower.finished or follower.awaits_recording_end:
             return
         while True:
-            answer = await self._tell(follower, To(committee["id"], committee["url"]))
+            answer = await self._post_status(
+                follower, PeerAddress(committee["id"], committee["url"])
+            )
             if answer is None:
                 continue  # it lacks earlier lines, and `told` has gone back to where it stands
             follower.told = answer.seq
             if answer.seq >= len(follower.headers):
                 break
-        await self._note(follower, answer, from_base64url(committee["spki"]))
+        await self._log_countersignature(follower, answer, from_base64url(committee["spki"]))
 
-    async def hurry(self, session_id: str) -> None:
+    async def expedite_recording_end(self, session_id: str) -> None:
         """Make the end of an ended session's recording due at once, ahead of the interval.
 
         Without it the officer, who has the report by then, cannot verify the last minute.
@@ -115,13 +121,15 @@ class Witness:
         follower = self.followers.get(session_id)
         state = follower.state if follower else None
         if follower and state and state.recorder.checkpoint_at and not state.recording_finished:
-            await follower.read_on(self.services)
+            await follower.read_new_entries(self.services)
             if follower.state and follower.state.recording_finished:
                 follower.due_at = None
 
-    async def _tell(self, follower: Follower, to: To) -> Countersignature | None:
+    async def _post_status(
+        self, follower: WitnessProgress, to: PeerAddress
+    ) -> Countersignature | None:
         assert follower.state is not None
-        body = running_body(follower.state, follower.headers, follower.keys, follower.told)
+        body = build_live_status(follower.state, follower.headers, follower.keys, follower.told)
         try:
             return await self.client.post_model(to, "/api/peer/running", body, Countersignature)
         except PeerRefused as refusal:
@@ -133,7 +141,9 @@ class Witness:
             follower.told = seq  # type: ignore[assignment]
             return None
 
-    async def _note(self, follower: Follower, answer: Countersignature, spki: bytes) -> None:
+    async def _log_countersignature(
+        self, follower: WitnessProgress, answer: Countersignature, spki: bytes
+    ) -> None:
         """Checks the countersignature; the application enters as many as the log needs."""
         key = PublicKey.from_spki(spki)
         head = follower.headers[-1]
@@ -146,7 +156,7 @@ class Witness:
             or not key.verify(said, answer.signature)
         ):
             raise BadCountersignature(follower.session)
-        await self.app.note(
+        await self.app.append_event(
             follower.session,
             HeadWitnessed(
                 answer.seq,

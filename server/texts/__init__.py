@@ -34,12 +34,12 @@ def say(code: str, /, **params: Any) -> str:
         raise UnknownText(f"{code}: {error}") from None
 
 
-def in_former_words() -> bool:
+def uses_former_wording() -> bool:
     return _formerly.get()
 
 
 @contextmanager
-def formerly() -> Iterator[None]:
+def former_wording() -> Iterator[None]:
     """Within it sentences are worded as the released version before did: `table.former.key`."""
     token = _formerly.set(True)
     try:

@@ -29,16 +29,16 @@ def identities(services: CoreServices) -> list[str]:
 
 def recipient(services: CoreServices) -> str:
     """The public half of today's key."""
-    return public(identities(services)[0])
+    return recipient_of_identity(identities(services)[0])
 
 
-def public(identity: str) -> str:
+def recipient_of_identity(identity: str) -> str:
     return str(x25519.Identity.from_str(identity).to_public())
 
 
-def renew(folder: Path, *also: str) -> None:
+def rotate_archive_key(folder: Path, *also: str) -> None:
     """Generate a new key. Former keys are kept, because backups are encrypted to them."""
-    former = named_in((folder / FILE).read_bytes()) if (folder / FILE).exists() else []
+    former = parse_identities((folder / FILE).read_bytes()) if (folder / FILE).exists() else []
     lines = [str(x25519.Identity.generate()), *former, *also]
     written = folder / f"{FILE}.new"
     written.unlink(missing_ok=True)
@@ -51,14 +51,14 @@ def renew(folder: Path, *also: str) -> None:
         os.close(descriptor)
 
 
-def salvage(folder: Path) -> None:
+def preserve_derived_key(folder: Path) -> None:
     """Save the key derived from `master.key` before lost key files force its replacement."""
     with suppress(FileNotFoundError, KeysUnusable):
         master = read_master(folder / "master.key")
-        renew(folder, _first(Keyring(PrivateKey.generate(), "", master)))
+        rotate_archive_key(folder, _first(Keyring(PrivateKey.generate(), "", master)))
 
 
-def named_in(text: bytes) -> list[str]:
+def parse_identities(text: bytes) -> list[str]:
     """The keys of an age identity file; a damaged line opens nothing and is left out."""
     found = []
     for line in text.decode("ascii", "replace").splitlines():
@@ -68,7 +68,7 @@ def named_in(text: bytes) -> list[str]:
     return found
 
 
-def identity_of(secret: bytes) -> str:
+def encode_identity(secret: bytes) -> str:
     """32 bytes as age writes a private key: in Bech32 (BIP 173), which is all that it reads."""
     padded = int.from_bytes(secret) << 4
     groups = [padded >> shift & 31 for shift in range(255, -1, -5)]
@@ -82,11 +82,11 @@ def identity_of(secret: bytes) -> str:
 
 
 def _first(keys: Keyring) -> str:
-    return identity_of(bytes.fromhex(keys.mac("archive", b"age")))
+    return encode_identity(bytes.fromhex(keys.mac("archive", b"age")))
 
 
 def _in_file(file: Path) -> list[str]:
     try:
-        return named_in(file.read_bytes())
+        return parse_identities(file.read_bytes())
     except OSError:  # whoever plays is told that no key here opens it
         return []

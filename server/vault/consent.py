@@ -11,35 +11,37 @@ from datetime import UTC, datetime
 from server.core import CoreServices
 from server.http.errors import BadInput, Conflict
 from server.http.peers import SKEW
-from server.portal.evidence import gathered
-from server.portal.opened import Opened, opened
-from server.portal.recorded import Received, holds
+from server.portal.evidence import load_recording_evidence
+from server.portal.opened import RecordingIndex, load_recording_index
+from server.portal.recorded import RecordingEvidence, has_replica
 from server.portal.selection import RULE
-from server.portal.taking import files_of
+from server.portal.taking import files_to_transfer
 from server.session.log.times import VIETNAM, to_text
 from server.store import handed_files, vault
 from server.store.database import Connection, RowMapping
 from server.store.rulings import rules_on
 from server.vault import keeping
-from server.vault.destroying import sealed
-from server.verify.destruction import Certificate, consent_statement, own_fault
+from server.vault.destroying import sign_with_key_history
+from server.verify.destruction import Certificate, consent_statement, signed_certificate_fault
 
-SAMPLE = 32  # files; were a tenth of all lost, 29 samples of 30 would show it
+SAMPLE_SIZE = 32  # files; were a tenth of all lost, 29 samples of 30 would show it
 EVER = datetime(2000, 1, 1, tzinfo=UTC)
 
 
-async def consent(
+async def countersign_destruction(
     services: CoreServices, row: RowMapping, asked: Certificate, now: datetime
 ) -> Certificate:
     """The certificate with our signature. `row` is the report's. Raises BadInput or Conflict."""
     session_id, today = row["session_id"], now.astimezone(VIETNAM).date()
-    received = await gathered(services, row, "unasked")
+    received = await load_recording_evidence(services, row, "unasked")
     _require_theirs(asked, row, received.last_head, now)
-    ours = await opened(services, row)
+    ours = await load_recording_index(services, row)
 
     def write(conn: Connection) -> Certificate | None:
-        kept = vault.locked(conn, session_id)
-        if obstacle := keeping.standing(conn, session_id, today)[0].obstacle(today):
+        kept = vault.lock_row(conn, session_id)
+        if obstacle := keeping.load_retention_state(conn, session_id, today)[0].destruction_blocker(
+            today
+        ):
             raise obstacle
         settled = kept["certificate"] or kept["cells_certificate"]
         if ours is None or (not settled and _wants_more(conn, services, row, ours, received)):
@@ -49,7 +51,9 @@ async def consent(
             before = json.loads(kept["cells_certificate"])
             lost |= {*before["statement"]["lost"], *before["consent"]["lost"]}
         given = {"time": to_text(now), "lost": sorted(lost)}
-        signed = sealed(services.keys, consent_statement({**asked, "consent": given}))
+        signed = sign_with_key_history(
+            services.keys, consent_statement({**asked, "consent": given})
+        )
         whole = {**asked, "consent": given | signed}
         vault.change(conn, session_id, {"cells_certificate": json.dumps(whole)})
         handed_files.forget(conn, session_id, kept_too=False)
@@ -62,7 +66,7 @@ async def consent(
 
 
 def _require_theirs(asked: Certificate, row: RowMapping, head: str, now: datetime) -> None:
-    if own_fault(asked):
+    if signed_certificate_fault(asked):
         raise BadInput("certificate_unusable")
     said = asked["statement"]
     told = said["session"], said["installation"], said["side"], said["head"], asked["seal"]["spki"]
@@ -72,29 +76,33 @@ def _require_theirs(asked: Certificate, row: RowMapping, head: str, now: datetim
 
 
 def _wants_more(
-    conn: Connection, services: CoreServices, row: RowMapping, ours: Opened, received: Received
+    conn: Connection,
+    services: CoreServices,
+    row: RowMapping,
+    ours: RecordingIndex,
+    received: RecordingEvidence,
 ) -> bool:
     """Request the files that the rules or the sample call for; True if any is outstanding.
 
     The sample is the same on every call, and the cell cannot predict it.
     """
     key = row["peer_id"], row["session_id"]
-    files = files_of(ours, everything=True)
+    files = files_to_transfer(ours, everything=True)
     files.sort(key=lambda file: services.keys.mac("sample", file.sha256.encode()))
     whole = rules_on(conn, services.clock().astimezone(VIETNAM).date()).flag(RULE)
-    wanted = {file.name: file for file in (*files[:SAMPLE], *files_of(ours, whole))}
-    handed_files.want(conn, *key, wanted.values())
+    wanted = {file.name: file for file in (*files[:SAMPLE_SIZE], *files_to_transfer(ours, whole))}
+    handed_files.mark_wanted(conn, *key, wanted.values())
     # By what had come when the losses were read, and not by what has come since.
     answered = {*received.held, *(name.rpartition("/")[2] for name in received.files)}
-    return bool(wanted.keys() - answered or handed_files.left(conn, *key, EVER).files)
+    return bool(wanted.keys() - answered or handed_files.count_remaining(conn, *key, EVER).files)
 
 
-def _lost(ours: Opened, received: Received) -> set[int]:
+def _lost(ours: RecordingIndex, received: RecordingEvidence) -> set[int]:
     """Lines of the manifest whose file the cell last gave otherwise, or not at all."""
     lost = set()
     for record in ours.records.values():
         came = received.files.get(record["file"], {})
         last = max(came, key=came.__getitem__, default=record["sha256"])
-        if last != record["sha256"] and not holds(received, record):
+        if last != record["sha256"] and not has_replica(received, record):
             lost.add(record["seq"])
     return lost

@@ -7,7 +7,7 @@ from typing import Any
 
 from recording.encryption import encryptor
 from recording.errors import BadConfig
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.blobs import BlobMissing
 from server.core import CoreServices
 from server.http.errors import BadInput
@@ -18,7 +18,7 @@ from server.vault.models import AuditKey, Deposit, Deposited
 from voting.errors import VotingError
 from voting.signing import PublicKey, canonical_bytes, from_base64url, to_base64url
 
-MOST_IDENTITIES = 8  # of one session; a second comes only after a loss
+MAX_IDENTITIES = 8  # of one session; a second comes only after a loss
 
 
 def audit_statement(recipient: str, nonce: str) -> dict[str, str]:
@@ -34,43 +34,43 @@ def audit_key(services: CoreServices, nonce: str) -> AuditKey:
     return AuditKey(recipient=ours, signature=services.keys.seal.sign(audit_statement(ours, nonce)))
 
 
-async def take(services: CoreServices, session_id: str, told: Deposit) -> Deposited:
+async def store_deposit(services: CoreServices, session_id: str, told: Deposit) -> Deposited:
     """Store a deposit. Keys are only ever added, so a cell cannot withdraw one.
 
     The answer carries the key, which restores it to a cell that lost it. Raises BadInput.
     """
     try:
         encryptor(told.recipient)
-        given = keys.unwrapped(services, session_id, from_base64url(told.key) if told.key else b"")
+        given = keys.unwrap_key(services, session_id, from_base64url(told.key) if told.key else b"")
         recorder = PublicKey.from_text(told.recorder) if told.recorder else None
     except (VotingError, BadConfig):
         raise BadInput("deposit_unusable") from None
     await _keep_statements(services, session_id, told, recorder)
-    had = await keys.of_segments(services, session_id)
-    key = joined(had, given)
+    had = await keys.segment_key(services, session_id)
+    key = merge_session_keys(had, given)
     if key and key != had:
-        await keys.keep(services, key, keys.HANDED)
-    row = await services.database.read(vault.row, session_id)
+        await keys.store_key(services, key, keys.ESCROWED_KEY_FILE)
+    row = await services.database.read(vault.get_row, session_id)
     gone = row and (row["certificate"] or row["cells_certificate"])
-    back = to_base64url(key.wrapped(told.recipient)) if key and not gone else ""
+    back = to_base64url(key.wrap_for(told.recipient)) if key and not gone else ""
     return Deposited(
         key=back, signature=services.keys.seal.sign(deposit_statement(session_id, back))
     )
 
 
-def joined(had: SessionKey | None, other: SessionKey | None) -> SessionKey | None:
+def merge_session_keys(had: SessionKey | None, other: SessionKey | None) -> SessionKey | None:
     if had is None or other is None:
         return had or other
     both = tuple(dict.fromkeys((*had.identities, *other.identities)))
-    return SessionKey(had.session_id, both[:MOST_IDENTITIES])
+    return SessionKey(had.session_id, both[:MAX_IDENTITIES])
 
 
-async def statements_of(
+async def load_recorder_statements(
     services: CoreServices, session_id: str
 ) -> tuple[bytes, dict[str, str] | None]:
     """`statements.jsonl` of an export, and the recorder's key for its `keys.json`."""
     with suppress(BlobMissing):
-        data = await aside(gzip.decompress, await services.blobs.get(_blob(session_id)))
+        data = await in_thread_pool(gzip.decompress, await services.blobs.get(_blob(session_id)))
         recorder, _, lines = data.partition(b"\n")
         return lines, json.loads(recorder)
     return b"", None
@@ -88,8 +88,10 @@ async def _keep_statements(
         return
     named = recorder and {"key_id": recorder.key_id, "spki": told.recorder}
     rows: list[Any] = [named, *(one.model_dump() for one in told.statements)]
-    data = await aside(lambda: gzip.compress(b"".join(canonical_bytes(r) + b"\n" for r in rows)))
-    await services.blobs.put_new(_blob(session_id), data)
+    data = await in_thread_pool(
+        lambda: gzip.compress(b"".join(canonical_bytes(r) + b"\n" for r in rows))
+    )
+    await services.blobs.put_if_absent(_blob(session_id), data)
 
 
 def _blob(session_id: str) -> str:

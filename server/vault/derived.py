@@ -15,16 +15,16 @@ from contextlib import suppress
 from pathlib import Path
 from typing import BinaryIO
 
-from server.blobs import BlobMissing, bounds
-from server.core import CoreServices, Piece
+from server.blobs import BlobMissing, clamp_range
+from server.core import BlobStream, CoreServices
 from server.http.errors import Conflict
 from server.store import films, transcripts
 from server.store.database import Connection
-from server.vault.keys import require_kept, session_key
+from server.vault.keys import require_not_destroyed, session_key
 
-PART = 4 * 1024 * 1024  # bytes
+CHUNK_BYTES = 4 * 1024 * 1024  # bytes
 # Rows that tell what was said. Each is called with the session in the transaction that destroys.
-FORGET: tuple[Callable[[Connection, str], object], ...] = (films.forget, transcripts.forget)
+ROW_DELETERS: tuple[Callable[[Connection, str], object], ...] = (films.forget, transcripts.forget)
 
 
 async def put(services: CoreServices, session_id: str, name: str, data: bytes) -> None:
@@ -43,20 +43,20 @@ async def get(services: CoreServices, session_id: str, name: str) -> bytes:
 
 async def read(
     services: CoreServices, session_id: str, name: str, first: int = 0, last: int | None = None
-) -> Piece:
+) -> BlobStream:
     """From `first` to `last`, both included."""
-    await require_kept(services, session_id)
+    await require_not_destroyed(services, session_id)
     base = f"{folder(session_id)}/{name}"
     listed = json.loads(await services.blobs.get(f"{base}/list"))
     key, step = await session_key(services, session_id), listed["part"]
-    start, end = bounds(listed["bytes"], first, last)
+    start, end = clamp_range(listed["bytes"], first, last)
 
     async def chunks() -> AsyncIterator[bytes]:
         for at in range(start - start % step, end, step):
             sealed = await services.blobs.get(f"{base}/{listed['edition']}/{at}.age")
-            yield (await asyncio.to_thread(key.open, sealed))[max(start - at, 0) : end - at]
+            yield (await asyncio.to_thread(key.decrypt, sealed))[max(start - at, 0) : end - at]
 
-    return Piece(listed["bytes"], chunks())
+    return BlobStream(listed["bytes"], chunks())
 
 
 async def delete(services: CoreServices, session_id: str, name: str) -> None:
@@ -71,17 +71,17 @@ def folder(session_id: str) -> str:
 async def _put(services: CoreServices, session_id: str, name: str, file: BinaryIO) -> None:
     key, blobs = await session_key(services, session_id), services.blobs
     base, edition, size, before = f"{folder(session_id)}/{name}", secrets.token_hex(8), 0, ""
-    while part := await asyncio.to_thread(file.read, PART):
-        await blobs.put(f"{base}/{edition}/{size}.age", await asyncio.to_thread(key.seal, part))
+    while part := await asyncio.to_thread(file.read, CHUNK_BYTES):
+        await blobs.put(f"{base}/{edition}/{size}.age", await asyncio.to_thread(key.encrypt, part))
         size += len(part)
     with suppress(BlobMissing):
         before = json.loads(await blobs.get(f"{base}/list"))["edition"]
-    listed = {"edition": edition, "bytes": size, "part": PART}
+    listed = {"edition": edition, "bytes": size, "part": CHUNK_BYTES}
     await blobs.put(f"{base}/list", json.dumps(listed).encode())
     if before:
         await blobs.clear(f"{base}/{before}")
     try:
-        await require_kept(services, session_id)
+        await require_not_destroyed(services, session_id)
     except Conflict:  # destroyed while this was written
         await blobs.clear(base)
         raise

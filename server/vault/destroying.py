@@ -16,34 +16,37 @@ from typing import Any
 
 import structlog
 
-from server.aside import aside
-from server.blobs import local_faults
+from server.aside import in_thread_pool
+from server.blobs import translate_os_errors
 from server.core import CoreServices
 from server.http.errors import Conflict, NotFound, Refused
 from server.keys import Keyring
 from server.portal import copies
 from server.portal.evidence import lines_of
-from server.portal.recorded import short_name
-from server.recordings.disk import directory_of
+from server.portal.recorded import segment_basename
+from server.recordings.disk import recording_directory
 from server.session.log.times import VIETNAM, to_text
 from server.store import handed_files, handovers, people, recordings, submission, vault
 from server.store.database import Connection
-from server.submission.client import PeerAway, PeerRefused, To
+from server.submission.client import PeerAddress, PeerRefused, PeerUnavailable
 from server.texts import say
 from server.vault import derived, keeping, keys, shelf
-from server.vault.escort import PATH, Escort
+from server.vault.escort import PATH, KeyEscrowSender
 from server.vault.exported import manifest_of
 from server.vault.models import DestructionCertificate
-from server.verify.destruction import PURPOSE, Certificate, fault_of
+from server.verify.destruction import PURPOSE, Certificate, certificate_fault
 from server.verify.recordings import Manifest, read_manifest
 from voting.signing import to_base64url
 
-SOON, SELDOM = 10.0, 3600.0  # seconds before the first and the later tries; each reads all files
+FIRST_RETRY_DELAY, MAX_RETRY_DELAY = (
+    10.0,
+    3600.0,
+)  # seconds before the first and the later tries; each reads all files
 _OF_COMMITTEE = ("recording_held", "recording_not_due", "recording_not_accepted", "files_wanted")
 log = structlog.get_logger()
 
 
-def sealed(ring: Keyring, statement: Any) -> dict[str, Any]:
+def sign_with_key_history(ring: Keyring, statement: Any) -> dict[str, Any]:
     """Sign a statement and attach our key rotations, which link it to our earlier keys."""
     return {
         "spki": to_base64url(ring.seal.public.spki),
@@ -52,10 +55,10 @@ def sealed(ring: Keyring, statement: Any) -> dict[str, Any]:
     }
 
 
-class Destroyer:
+class RecordingDestroyer:
     """Certifies and deletes approved recordings, with backoff. There is one per worker."""
 
-    def __init__(self, services: CoreServices, escort: Escort) -> None:
+    def __init__(self, services: CoreServices, escort: KeyEscrowSender) -> None:
         self.services, self.escort = services, escort
         self._tried: dict[tuple[str, str], tuple[float, float]] = {}  # when, and the pause after
 
@@ -66,14 +69,17 @@ class Destroyer:
             then, pause = self._tried.get(approval, (0.0, 0.0))
             if time.monotonic() < then + pause:
                 continue
-            self._tried[approval] = time.monotonic(), min(max(SOON, 2 * pause), SELDOM)
+            self._tried[approval] = (
+                time.monotonic(),
+                min(max(FIRST_RETRY_DELAY, 2 * pause), MAX_RETRY_DELAY),
+            )
             try:
                 if not row["certificate"]:
                     await self._certify(session_id)
                 await _wipe(self.services, session_id)
-            except (Refused, PeerAway, PeerRefused) as error:
+            except (Refused, PeerUnavailable, PeerRefused) as error:
                 log.info("destruction_waits", session=session_id, reason=str(error))
-                await self.services.database.write(vault.waits, session_id, _why(error))
+                await self.services.database.write(vault.set_wait_reason, session_id, _why(error))
 
     async def _certify(self, session_id: str) -> None:
         services, cell = self.services, keys.is_cell(self.services)
@@ -90,18 +96,18 @@ class Destroyer:
         }
         certificate: Certificate = {
             "statement": statement,
-            "seal": sealed(services.keys, statement),
+            "seal": sign_with_key_history(services.keys, statement),
         }
         if cell:
             certificate = await self._with_consent(session_id, certificate)
 
         def write(conn: Connection) -> None:
-            vault.locked(conn, session_id)
+            vault.lock_row(conn, session_id)
             if self._decided(conn, session_id) != decided:
                 raise Conflict("keeping_changed")
             vault.change(conn, session_id, {"certificate": json.dumps(certificate), "waits": ""})
             handed_files.forget(conn, session_id, kept_too=True)
-            for forget in derived.FORGET:
+            for forget in derived.ROW_DELETERS:
                 forget(conn, session_id)
             people.write_audit(conn, services.clock(), None, "recording.destroy", session_id)
 
@@ -110,8 +116,8 @@ class Destroyer:
     def _decided(self, conn: Connection, session_id: str) -> dict[str, Any]:
         """By whom and under which rule, if that still holds. Raises Conflict."""
         today = self.services.clock().astimezone(VIETNAM).date()
-        now, _ = keeping.standing(conn, session_id, today)
-        if obstacle := now.obstacle(today):
+        now, _ = keeping.load_retention_state(conn, session_id, today)
+        if obstacle := now.destruction_blocker(today):
             raise obstacle
         if not now.approved:
             raise Conflict("keeping_changed")
@@ -123,10 +129,13 @@ class Destroyer:
         database, escort = self.services.database, self.escort
         committee = await database.read(submission.committee)
         if committee is None:
-            raise PeerAway("no committee")
+            raise PeerUnavailable("no committee")
         # Its copy must not be left without a key.
-        await escort.deposit(committee, await escort.learn(committee), session_id)
-        to, path = To(committee["id"], committee["url"]), f"{PATH}/{session_id}/destruction"
+        await escort.deposit(committee, await escort.fetch_audit_key(committee), session_id)
+        to, path = (
+            PeerAddress(committee["id"], committee["url"]),
+            f"{PATH}/{session_id}/destruction",
+        )
         asked = DestructionCertificate(**certificate)
         try:
             answer = await escort.client.post_model(to, path, asked, DestructionCertificate)
@@ -135,8 +144,8 @@ class Destroyer:
                 await database.write(handovers.begin, session_id, self.services.clock())
             raise
         whole = {**certificate, "consent": answer.consent}
-        if fault_of(whole) or whole["consent"]["spki"] != committee["spki"]:
-            raise PeerAway("not signed by the committee")
+        if certificate_fault(whole) or whole["consent"]["spki"] != committee["spki"]:
+            raise PeerUnavailable("not signed by the committee")
         return whole
 
 
@@ -146,7 +155,7 @@ async def _at_cell(services: CoreServices, session_id: str) -> dict[str, Any]:
     row = await services.database.read(recordings.by_session, session_id)
     if row is None or row["head"] not in manifest.heads:
         raise Conflict("destruction_without_manifest")
-    found = await shelf.digests(services, session_id, manifest.segments)
+    found = await shelf.hash_stored_segments(services, session_id, manifest.segments)
     lost = [one["seq"] for one in manifest.segments if found.get(one["file"]) != one["sha256"]]
     return {"head": row["head"], "files": len(manifest.segments) - len(lost), "lost": lost}
 
@@ -157,18 +166,22 @@ async def _at_committee(services: CoreServices, session_id: str) -> dict[str, An
     row = await read(submission.received, session_id)
     if row is None:
         raise NotFound("no_recording")
-    wanted = {one["name"] for one in await read(handed_files.rows, row["peer_id"], session_id)}
-    ours = [one for one in manifest.segments if short_name(one) in wanted]
+    wanted = {
+        one["name"] for one in await read(handed_files.list_files, row["peer_id"], session_id)
+    }
+    ours = [one for one in manifest.segments if segment_basename(one) in wanted]
     lost = [
         one["seq"]
         for one in ours
-        if await copies.kept(services, row, short_name(one), one["sha256"]) is None
+        if await copies.read_replica(services, row, segment_basename(one), one["sha256"]) is None
     ]
     return {"head": list(manifest.heads)[-1], "files": len(ours) - len(lost), "lost": lost}
 
 
 async def _manifest(services: CoreServices, session_id: str) -> Manifest:
-    manifest = await aside(read_manifest, lines_of(await manifest_of(services, session_id)))
+    manifest = await in_thread_pool(
+        read_manifest, lines_of(await manifest_of(services, session_id))
+    )
     if isinstance(manifest, int) or not manifest.records:
         raise Conflict("destruction_without_manifest")
     return manifest
@@ -176,12 +189,12 @@ async def _manifest(services: CoreServices, session_id: str) -> Manifest:
 
 async def _wipe(services: CoreServices, session_id: str) -> None:
     """All but the manifest, which holds no picture or sound and shows what there was."""
-    await keys.destroy(services, session_id)
+    await keys.destroy_keys(services, session_id)
     if keys.is_cell(services):
-        with local_faults():
-            await asyncio.to_thread(_empty, directory_of(services, session_id))
-        if store := shelf.store_of(services):
-            await store.delete(f"{session_id}/{keys.OWN}")
+        with translate_os_errors():
+            await asyncio.to_thread(_empty, recording_directory(services, session_id))
+        if store := shelf.recording_store(services):
+            await store.delete(f"{session_id}/{keys.OWN_KEY_FILE}")
             await store.clear(f"{session_id}/segments")
     await services.blobs.clear(copies.folder(session_id))
     await services.blobs.clear(derived.folder(session_id))
@@ -194,15 +207,15 @@ def _empty(folder: Path) -> None:
     for name in ("segments", "open"):
         with suppress(FileNotFoundError):
             shutil.rmtree(folder / name)
-    for half_written in folder.glob(f".{keys.OWN}.*"):
+    for half_written in folder.glob(f".{keys.OWN_KEY_FILE}.*"):
         half_written.unlink()
 
 
-def _why(error: Refused | PeerAway | PeerRefused) -> str:
+def _why(error: Refused | PeerUnavailable | PeerRefused) -> str:
     match error:
         case Refused():
             return error.message
-        case PeerAway():
+        case PeerUnavailable():
             return say("vault.waits.away")
         case PeerRefused(status=404 | 405):
             return say("vault.waits.old")

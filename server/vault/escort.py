@@ -19,20 +19,22 @@ from server.core import CoreServices
 from server.recordings.statements import enrolled_key
 from server.store import handovers, sessions, submission, upkeep, vault
 from server.store.database import Connection, RowMapping
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.vault import archive, keys
-from server.vault.custody import audit_statement, deposit_statement, joined
+from server.vault.custody import audit_statement, deposit_statement, merge_session_keys
 from server.vault.models import AuditKey, Deposit, Deposited, RecorderStatement
 from voting.signing import PublicKey, from_base64url, to_base64url
 
 PATH = "/api/peer/vault"
-LEARN = 600.0  # seconds between two questions for the audit key, and before what was refused
-RETRY = 15.0  # seconds, while the committee is away, or nothing was to be done
-AT_ONCE = 5  # sessions in one step
+AUDIT_KEY_REFRESH = (
+    600.0  # seconds between two questions for the audit key, and before what was refused
+)
+RETRY_DELAY = 15.0  # seconds, while the committee is away, or nothing was to be done
+BATCH_SIZE = 5  # sessions in one step
 log = structlog.get_logger()
 
 
-class Escort:
+class KeyEscrowSender:
     """Deposits session keys with the upper committee. There is one per worker."""
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
@@ -48,16 +50,16 @@ class Escort:
             return
         try:
             if time.monotonic() >= self._learn_at:
-                self._audit, self._learn_at = "", time.monotonic() + LEARN
+                self._audit, self._learn_at = "", time.monotonic() + AUDIT_KEY_REFRESH
                 self._refused.clear()
-                self._audit = await self.learn(committee)
+                self._audit = await self.fetch_audit_key(committee)
             if self._audit:
                 await self._next(committee)
-        except PeerAway:
-            self._audit, self._learn_at = "", time.monotonic() + RETRY
+        except PeerUnavailable:
+            self._audit, self._learn_at = "", time.monotonic() + RETRY_DELAY
         except PeerRefused as refusal:
             if refusal.status not in (404, 405):  # else of a version that has no audit key
-                self._learn_at = time.monotonic() + RETRY
+                self._learn_at = time.monotonic() + RETRY_DELAY
 
     async def _next(self, committee: RowMapping) -> None:
         read = self.services.database.read
@@ -67,9 +69,9 @@ class Escort:
             handovers.due, self.services.clock()
         ):
             return
-        asked = committee["id"], self._between(self._audit), self._refused, AT_ONCE
-        found = await read(vault.unescorted, *asked)
-        self._look_at = 0.0 if found else time.monotonic() + RETRY
+        asked = committee["id"], self._recipient_pair(self._audit), self._refused, BATCH_SIZE
+        found = await read(vault.without_escrowed_key, *asked)
+        self._look_at = 0.0 if found else time.monotonic() + RETRY_DELAY
         for session_id in found:
             self._refused.add(session_id)  # whatever fails, the others go on
             try:
@@ -79,12 +81,12 @@ class Escort:
             else:
                 self._refused.discard(session_id)
 
-    async def learn(self, committee: RowMapping) -> str:
+    async def fetch_audit_key(self, committee: RowMapping) -> str:
         """Fetch, verify and store the committee's audit key, to which keys are then wrapped.
 
         Raises PeerUnavailable or PeerRefused.
         """
-        nonce, to = secrets.token_hex(16), To(committee["id"], committee["url"])
+        nonce, to = secrets.token_hex(16), PeerAddress(committee["id"], committee["url"])
         told = await self.client.get(to, f"{PATH}?nonce={nonce}", AuditKey)
         _require_signed(committee, audit_statement(told.recipient, nonce), told.signature)
         encryptor(told.recipient)  # one that is none must not keep sessions from getting their keys
@@ -97,10 +99,10 @@ class Escort:
 
         Raises PeerUnavailable, PeerRefused or Unavailable.
         """
-        services, between = self.services, self._between(audit)
-        ours = await keys.of_segments(services, session_id)
+        services, between = self.services, self._recipient_pair(audit)
+        ours = await keys.segment_key(services, session_id)
         # A file that we can open no more may still be wrapped to the committee.
-        file = ours.wrapped(audit) if ours else await keys.stored(services, session_id)
+        file = ours.wrap_for(audit) if ours else await keys.read_key_file(services, session_id)
         recorder = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
         told = Deposit(
             key=to_base64url(file),
@@ -108,15 +110,17 @@ class Escort:
             recorder=to_base64url(recorder.spki) if recorder else "",
             statements=await services.database.read(_statements, session_id),
         )
-        to = To(committee["id"], committee["url"])
+        to = PeerAddress(committee["id"], committee["url"])
         back = await self.client.post_model(to, f"{PATH}/{session_id}", told, Deposited)
         _require_signed(committee, deposit_statement(session_id, back.key), back.signature)
-        theirs = keys.unwrapped(services, session_id, from_base64url(back.key) if back.key else b"")
-        if key := joined(ours, theirs):
-            await keys.keep(services, key)
+        theirs = keys.unwrap_key(
+            services, session_id, from_base64url(back.key) if back.key else b""
+        )
+        if key := merge_session_keys(ours, theirs):
+            await keys.store_key(services, key)
         await services.database.write(vault.change, session_id, {"escorted": between})
 
-    def _between(self, audit: str) -> str:
+    def _recipient_pair(self, audit: str) -> str:
         return f"{archive.recipient(self.services)} {audit}"
 
 
@@ -126,7 +130,7 @@ def _require_signed(committee: RowMapping, statement: Mapping[str, str], signatu
     Responses are otherwise unsigned, so a man in the middle could substitute a key.
     """
     if not PublicKey.from_text(committee["spki"]).verify(statement, signature):
-        raise PeerAway("not signed by the committee")
+        raise PeerUnavailable("not signed by the committee")
 
 
 def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
@@ -134,14 +138,14 @@ def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
 
     The final ones vouch for the end of the manifest.
     """
-    named = {one["hash"] for one in vault.logged(conn, session_id, "checkpointed")}
+    named = {one["hash"] for one in vault.logged_payloads(conn, session_id, "checkpointed")}
     rows = sessions.checkpoints(conn, session_id)
     found = [
         RecorderStatement(body=row["body"], key_id=row["key_id"], signature=row["signature"])
         for row in rows
         if row is rows[-1] or hashlib.sha256(row["body"].encode()).hexdigest() in named
     ]
-    kept = vault.row(conn, session_id)
+    kept = vault.get_row(conn, session_id)
     if kept and kept["end_statement"]:
         found.append(RecorderStatement(**json.loads(kept["end_statement"])))
     return found

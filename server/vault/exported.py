@@ -9,21 +9,21 @@ from collections.abc import AsyncIterator
 from contextlib import suppress
 
 from recording.manifest import NAME
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.core import CoreServices
 from server.http.errors import Conflict, NotFound
 from server.portal import copies
-from server.portal.evidence import gathered, lines_of
-from server.portal.recorded import Record, believed, short_name
+from server.portal.evidence import lines_of, load_recording_evidence
+from server.portal.recorded import Record, segment_basename, trusted_manifest
 from server.reports.bundle import LOG
 from server.store import submission, vault
 from server.store.database import RowMapping
-from server.submission.inbox import received_package
+from server.submission.inbox import load_received_package
 from server.vault import keys, shelf
-from server.vault.reading import in_the_clear
+from server.vault.reading import verify_and_decrypt
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.recordings import DESTRUCTION, FOLDER, MANIFEST, clear_name, read_manifest
+from server.verify.recordings import DESTRUCTION, FOLDER, MANIFEST, decrypted_name, read_manifest
 from voting.signing import canonical_bytes
 
 
@@ -41,16 +41,16 @@ async def recording_files(
         yield DESTRUCTION, canonical_bytes(certificates)
     if not with_segments or await read(vault.destroyed, session_id):
         return
-    manifest = await aside(read_manifest, lines_of(lines))
-    key = await keys.of_segments(services, session_id)
+    manifest = await in_thread_pool(read_manifest, lines_of(lines))
+    key = await keys.segment_key(services, session_id)
     for record in () if isinstance(manifest, int) else manifest.segments:
         name, data = record["file"], await _segment(services, session_id, row, record)
         if data is None:
             continue
-        if key and clear_name(record):
+        if key and decrypted_name(record):
             with suppress(Conflict):  # it goes as it lies, and the verifier says what it is
-                data = await asyncio.to_thread(in_the_clear, record, data, key.identities)
-                name = clear_name(record)
+                data = await asyncio.to_thread(verify_and_decrypt, record, data, key.identities)
+                name = decrypted_name(record)
         yield FOLDER + name, data
 
 
@@ -65,11 +65,11 @@ async def manifest_of(services: CoreServices, session_id: str) -> bytes:
     row = await _report(services, session_id)
     if row is None:
         with suppress(NotFound):
-            return await shelf.as_recorded(services, session_id, NAME)
+            return await shelf.read_raw(services, session_id, NAME)
         return b""
-    package = await received_package(services, row["blob"])
-    log = await aside(read_log, lines_of(package.files[LOG]), Findings())
-    copy = believed(log, await gathered(services, row, "unasked"))
+    package = await load_received_package(services, row["blob"])
+    log = await in_thread_pool(read_log, lines_of(package.files[LOG]), Findings())
+    copy = trusted_manifest(log, await load_recording_evidence(services, row, "unasked"))
     return b"".join(line + b"\n" for line in copy.lines) if copy else b""
 
 
@@ -77,7 +77,7 @@ async def _segment(
     services: CoreServices, session_id: str, row: RowMapping | None, record: Record
 ) -> bytes | None:
     if row is not None:
-        return await copies.kept(services, row, short_name(record), record["sha256"])
+        return await copies.read_replica(services, row, segment_basename(record), record["sha256"])
     with suppress(NotFound):
-        return await shelf.as_recorded(services, session_id, short_name(record))
+        return await shelf.read_raw(services, session_id, segment_basename(record))
     return None

@@ -12,43 +12,62 @@ from server.store.database import Connection, RowMapping
 from server.store.rulings import rules_on
 from server.texts import say
 from server.vault.models import Keeping, KeepingBody, Keepings
-from server.vault.retention import Deed, Role, Standing, Term, decide, open_acts
-from server.verify.destruction import losses, months_after, told
+from server.vault.retention import (
+    ActionRecord,
+    RetentionPeriod,
+    RetentionRole,
+    RetentionState,
+    allowed_actions,
+    changes_for_action,
+)
+from server.verify.destruction import describe_certificate, loss_sentences, months_after
 from server.written import one_line
 
-MOST_DUE = 50  # listed at once
+MAX_DUE_LISTED = 50  # listed at once
 
 
-def standing(conn: Connection, session_id: str, today: date) -> tuple[Standing, RowMapping]:
+def load_retention_state(
+    conn: Connection, session_id: str, today: date
+) -> tuple[RetentionState, RowMapping]:
     """With its row of `vault.subject`. Raises NotFound."""
     row = vault.subject(conn, session_id)
     if row is None:
         raise NotFound("no_recording")
-    reviews = [one["state"] for one in vault.logged(conn, session_id, "report-reviewed")]
-    term, accepted = Term.of(rules_on(conn, today)), "accepted" in (row["review"], *reviews)
+    reviews = [one["state"] for one in vault.logged_payloads(conn, session_id, "report-reviewed")]
+    term, accepted = (
+        RetentionPeriod.from_rules(rules_on(conn, today)),
+        "accepted" in (row["review"], *reviews),
+    )
     done = row["hold"], row["asked"], row["approved"]
-    return Standing(term, row["since"], accepted, *done, bool(row["certificate"])), row
+    return RetentionState(term, row["since"], accepted, *done, bool(row["certificate"])), row
 
 
-def act(conn: Connection, session_id: str, body: KeepingBody, actor: Actor, admin: bool) -> Keeping:
+def apply_retention_action(
+    conn: Connection, session_id: str, body: KeepingBody, actor: Actor, admin: bool
+) -> Keeping:
     """Apply a retention action, audit it and notify the others involved. Raises Refused."""
-    standing(conn, session_id, actor.today)  # no row for what is no session
-    vault.locked(conn, session_id)
-    (now, row), account = standing(conn, session_id, actor.today), actor.account_id or ""
-    deed, role = deed_of(conn, actor, body), role_of(conn, row, account, admin)
-    vault.change(conn, session_id, decide(now, body.act, role, deed, actor.today))
-    announce(conn, actor, row, f"recording.{body.act}", f"{row['cell_name']}, {row['title']}", deed)
-    return shown(conn, session_id, actor, admin)
+    load_retention_state(conn, session_id, actor.today)  # no row for what is no session
+    vault.lock_row(conn, session_id)
+    (now, row), account = (
+        load_retention_state(conn, session_id, actor.today),
+        actor.account_id or "",
+    )
+    deed, role = build_action_record(conn, actor, body), retention_role(conn, row, account, admin)
+    vault.change(conn, session_id, changes_for_action(now, body.act, role, deed, actor.today))
+    audit_and_notify(
+        conn, actor, row, f"recording.{body.act}", f"{row['cell_name']}, {row['title']}", deed
+    )
+    return describe_retention(conn, session_id, actor, admin)
 
 
-def deed_of(conn: Connection, actor: Actor, body: KeepingBody) -> Deed:
+def build_action_record(conn: Connection, actor: Actor, body: KeepingBody) -> ActionRecord:
     account = actor.account_id or ""
     name, reason = accesses.name_of(conn, account), one_line(body.reason)
     return {"account": account, "name": name, "time": to_text(actor.now), "reason": reason}
 
 
-def announce(
-    conn: Connection, actor: Actor, row: RowMapping, what: str, subject: str, deed: Deed
+def audit_and_notify(
+    conn: Connection, actor: Actor, row: RowMapping, what: str, subject: str, deed: ActionRecord
 ) -> None:
     """Write to the audit log, and notify the administrators and others who may decide."""
     reason = deed["reason"]
@@ -63,13 +82,18 @@ def announce(
     )
 
 
-def shown(conn: Connection, session_id: str, actor: Actor, admin: bool) -> Keeping:
-    now, row = standing(conn, session_id, actor.today)
-    return in_words(conn, now, row, actor, admin, _sentences(now, row))
+def describe_retention(conn: Connection, session_id: str, actor: Actor, admin: bool) -> Keeping:
+    now, row = load_retention_state(conn, session_id, actor.today)
+    return build_retention_view(conn, now, row, actor, admin, _sentences(now, row))
 
 
-def in_words(
-    conn: Connection, now: Standing, row: RowMapping, actor: Actor, admin: bool, said: Iterator[str]
+def build_retention_view(
+    conn: Connection,
+    now: RetentionState,
+    row: RowMapping,
+    actor: Actor,
+    admin: bool,
+    said: Iterator[str],
 ) -> Keeping:
     account = actor.account_id or ""
     states = {
@@ -77,7 +101,7 @@ def in_words(
         "held": now.hold,
         "approved": now.approved,
         "asked": now.asked,
-        "due": now.obstacle(actor.today) is None,
+        "due": now.destruction_blocker(actor.today) is None,
     }
     return Keeping.model_validate(
         {
@@ -87,23 +111,28 @@ def in_words(
             "kept_until": now.until,
             "state": next((state for state, holds in states.items() if holds), "kept"),
             "sentences": list(said),
-            "acts": open_acts(now, role_of(conn, row, account, admin), account, actor.today),
+            "acts": allowed_actions(
+                now, retention_role(conn, row, account, admin), account, actor.today
+            ),
         }
     )
 
 
-def listed(conn: Connection, actor: Actor) -> Keepings:
-    term = Term.of(rules_on(conn, actor.today))
+def list_pending_and_due(conn: Connection, actor: Actor) -> Keepings:
+    term = RetentionPeriod.from_rules(rules_on(conn, actor.today))
     due = [
         row["id"]
-        for row in vault.oldest(conn, MOST_DUE)
+        for row in vault.oldest(conn, MAX_DUE_LISTED)
         if months_after(row["since"], term.months) <= actor.today
     ]
-    found = (shown(conn, one, actor, True) for one in dict.fromkeys((*vault.pending(conn), *due)))
+    found = (
+        describe_retention(conn, one, actor, True)
+        for one in dict.fromkeys((*vault.pending(conn), *due))
+    )
     return Keepings(rule=_rule(term), recordings=[one for one in found if one.state != "kept"])
 
 
-def role_of(conn: Connection, row: RowMapping, account: str, admin: bool) -> Role:
+def retention_role(conn: Connection, row: RowMapping, account: str, admin: bool) -> RetentionRole:
     return "keeper" if account in _keepers(conn, row) else "administrator" if admin else "reader"
 
 
@@ -115,29 +144,29 @@ def _keepers(conn: Connection, row: RowMapping) -> set[str]:
     return set(assigned or need_to_know.officers(conn))
 
 
-def _sentences(now: Standing, row: RowMapping) -> Iterator[str]:
+def _sentences(now: RetentionState, row: RowMapping) -> Iterator[str]:
     for text in (row["certificate"], row["cells_certificate"]):
         if text:
-            yield told(json.loads(text))
-            yield from losses(json.loads(text))
+            yield describe_certificate(json.loads(text))
+            yield from loss_sentences(json.loads(text))
     if now.destroyed:
         yield say("vault.backups" if row["wiped_at"] else "vault.wiping")
         return
     yield _rule(now.term)
     if now.until and now.term.months:
         yield say("vault.until", day=f"{now.until:%d/%m/%Y}")
-    yield from deeds(now)
+    yield from describe_actions(now)
     if row["waits"]:
         yield row["waits"]
 
 
-def _rule(term: Term) -> str:
+def _rule(term: RetentionPeriod) -> str:
     length = say("vault.months", n=term.months) if term.months else say("vault.no_months")
     source = say("vault.uncertain") if term.uncertain else say("vault.source", source=term.source)
     return f"{length} {source}"
 
 
-def deeds(now: Standing) -> Iterator[str]:
+def describe_actions(now: RetentionState) -> Iterator[str]:
     for what, deed in (("hold", now.hold), ("asked", now.asked), ("approved", now.approved)):
         if deed:
             yield say(f"vault.{what}", day=date_vi(from_text(deed["time"])), **deed)

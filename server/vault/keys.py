@@ -14,13 +14,13 @@ import structlog
 from pyrage import DecryptError, x25519
 
 from recording.encryption import decrypt, encryptor
-from server.blobs import BlobMissing, LocalBlobs, local_faults
+from server.blobs import BlobMissing, LocalBlobs, translate_os_errors
 from server.core import Blobs, CoreServices
 from server.http.errors import Conflict, Unavailable
 from server.store import upkeep, vault
 from server.vault import archive
 
-OWN, HANDED = "key.age", "handed.age"
+OWN_KEY_FILE, ESCROWED_KEY_FILE = "key.age", "handed.age"
 AUDIT = "audit_key"  # in the upkeep: the public key that our committee has signed for
 log = structlog.get_logger()
 
@@ -34,22 +34,22 @@ class SessionKey:
 
     @property
     def recipient(self) -> str:
-        return archive.public(self.identities[0])
+        return archive.recipient_of_identity(self.identities[0])
 
-    def seal(self, data: bytes) -> bytes:
+    def encrypt(self, data: bytes) -> bytes:
         return encryptor(self.recipient)(data)
 
-    def open(self, data: bytes) -> bytes:
+    def decrypt(self, data: bytes) -> bytes:
         """Raises Conflict."""
-        return opened(data, self.identities)
+        return decrypt_with(data, self.identities)
 
-    def wrapped(self, *recipients: str) -> bytes:
+    def wrap_for(self, *recipients: str) -> bytes:
         """Return an identity file for `age -i`, encrypted to `recipients`."""
         lines = "".join(f"{one}\n" for one in self.identities).encode()
         return encryptor(*recipients)(_heading(self.session_id) + lines)
 
 
-def opened(data: bytes, identities: Sequence[str]) -> bytes:
+def decrypt_with(data: bytes, identities: Sequence[str]) -> bytes:
     """Decrypt `data`. Raises Conflict if no identity fits or the data was altered."""
     try:
         return decrypt(data, *identities)
@@ -57,17 +57,17 @@ def opened(data: bytes, identities: Sequence[str]) -> bytes:
         raise Conflict("recording_wrong_key") from None
 
 
-def unwrapped(services: CoreServices, session_id: str, data: bytes) -> SessionKey | None:
+def unwrap_key(services: CoreServices, session_id: str, data: bytes) -> SessionKey | None:
     """Unwrap a key file; None unless our key decrypts it and it names this session.
 
     The name check stops a cell from having us unwrap another cell's key under a session of
     its own.
     """
     try:
-        text = opened(data, archive.identities(services))
+        text = decrypt_with(data, archive.identities(services))
     except Conflict:
         return None
-    found = tuple(archive.named_in(text)) if text.startswith(_heading(session_id)) else ()
+    found = tuple(archive.parse_identities(text)) if text.startswith(_heading(session_id)) else ()
     return SessionKey(session_id, found) if found else None
 
 
@@ -76,14 +76,14 @@ async def session_key(services: CoreServices, session_id: str) -> SessionKey:
 
     Raises Conflict if it was destroyed or our keys cannot unwrap it, or Unavailable.
     """
-    await require_kept(services, session_id)
-    data = await stored(services, session_id)
+    await require_not_destroyed(services, session_id)
+    data = await read_key_file(services, session_id)
     if not data:
         new = SessionKey(session_id, (str(x25519.Identity.generate()),))
-        store, name = _place(services, session_id, OWN)
-        await store.put_new(name, new.wrapped(*await _readers(services)))
+        store, name = _place(services, session_id, OWN_KEY_FILE)
+        await store.put_if_absent(name, new.wrap_for(*await _key_recipients(services)))
         data = await store.get(name)  # another process may have been first
-    key = unwrapped(services, session_id, data)
+    key = unwrap_key(services, session_id, data)
     if key is None:
         raise Conflict("recording_wrong_key")
     return key
@@ -108,28 +108,30 @@ def _warn(session_id: str, reason: str) -> None:
     log.warning("no_session_key", session=session_id, reason=reason)
 
 
-async def of_segments(services: CoreServices, session_id: str) -> SessionKey | None:
+async def segment_key(services: CoreServices, session_id: str) -> SessionKey | None:
     """The key that the recorder was given, if it is here and ours opens it."""
-    which = OWN if is_cell(services) else HANDED
-    return unwrapped(services, session_id, await stored(services, session_id, which))
+    which = OWN_KEY_FILE if is_cell(services) else ESCROWED_KEY_FILE
+    return unwrap_key(services, session_id, await read_key_file(services, session_id, which))
 
 
-async def is_here(services: CoreServices, session_id: str) -> bool:
+async def has_key(services: CoreServices, session_id: str) -> bool:
     """Return whether we have the session's key, or a configured key for all sessions."""
     given = services.config.recording_identity_file.is_file()
-    return given or await of_segments(services, session_id) is not None
+    return given or await segment_key(services, session_id) is not None
 
 
-async def openers(services: CoreServices, session_id: str) -> list[str]:
+async def decryption_identities(services: CoreServices, session_id: str) -> list[str]:
     """Return every identity that may decrypt the session's segments.
 
     Some segments were encrypted to a key shared by all sessions.
     """
-    key = await of_segments(services, session_id)
+    key = await segment_key(services, session_id)
     return [*(key.identities if key else ()), *archive.identities(services)]
 
 
-async def stored(services: CoreServices, session_id: str, which: str = OWN) -> bytes:
+async def read_key_file(
+    services: CoreServices, session_id: str, which: str = OWN_KEY_FILE
+) -> bytes:
     """Return the wrapped key file as stored; empty if there is none."""
     store, name = _place(services, session_id, which)
     with suppress(BlobMissing):
@@ -137,23 +139,23 @@ async def stored(services: CoreServices, session_id: str, which: str = OWN) -> b
     return b""
 
 
-async def keep(services: CoreServices, key: SessionKey, which: str = OWN) -> None:
+async def store_key(services: CoreServices, key: SessionKey, which: str = OWN_KEY_FILE) -> None:
     """Wrap the key to the current recipients and replace the stored file."""
     store, name = _place(services, key.session_id, which)
-    await store.put(name, key.wrapped(*await _readers(services)))
+    await store.put(name, key.wrap_for(*await _key_recipients(services)))
     if services.config.recording_url:  # its copy there is renewed too
         await services.database.write(vault.change, key.session_id, {"moved_at": None})
     if await services.database.read(vault.destroyed, key.session_id):  # meanwhile
-        await destroy(services, key.session_id)
+        await destroy_keys(services, key.session_id)
 
 
-async def destroy(services: CoreServices, session_id: str) -> None:
-    for which in (OWN, HANDED):
+async def destroy_keys(services: CoreServices, session_id: str) -> None:
+    for which in (OWN_KEY_FILE, ESCROWED_KEY_FILE):
         store, name = _place(services, session_id, which)
         await store.delete(name)
 
 
-async def require_kept(services: CoreServices, session_id: str) -> None:
+async def require_not_destroyed(services: CoreServices, session_id: str) -> None:
     """Raises Conflict once this installation has signed for its destruction."""
     if await services.database.read(vault.destroyed, session_id):
         raise Conflict("recording_destroyed")
@@ -163,7 +165,7 @@ def is_cell(services: CoreServices) -> bool:
     return services.config.installation_kind == "cell"
 
 
-async def _readers(services: CoreServices) -> list[str]:
+async def _key_recipients(services: CoreServices) -> list[str]:
     audit = await services.database.read(upkeep.get, AUDIT)
     return [archive.recipient(services), *([audit[0]["recipient"]] if audit else [])]
 
@@ -171,7 +173,7 @@ async def _readers(services: CoreServices) -> list[str]:
 def _place(services: CoreServices, session_id: str, which: str) -> tuple[Blobs, str]:
     if not is_cell(services):
         return services.blobs, f"key/{session_id}/{which}"
-    with local_faults():
+    with translate_os_errors():
         return LocalBlobs(services.config.recording_dir), f"{session_id}/{which}"
 
 

@@ -17,19 +17,21 @@ from recording.manifest import Record
 from server.blobs import BlobMissing, LocalBlobs
 from server.core import Blobs, CoreServices
 from server.http.errors import NotFound, Unavailable
-from server.recordings.disk import directory_of, file_in, listed_in
+from server.recordings.disk import load_manifest_index, recording_directory, resolve_recording_file
 from server.store import upkeep, vault
 from server.store.database import Connection, RowMapping
 from server.vault import keys, shelf
 
-AT_ONCE = 4  # files on the way
-TURN = 20.0  # seconds for one recording, and for all that have ended: running ones must not wait
-PATIENCE = 120.0  # seconds for one file, there and back
-LISTED = 60.0  # seconds between two uploads of a manifest that grows
+CONCURRENT_UPLOADS = 4  # files on the way
+TIME_SLICE = (
+    20.0  # seconds for one recording, and for all that have ended: running ones must not wait
+)
+UPLOAD_TIMEOUT = 120.0  # seconds for one file, there and back
+MANIFEST_UPLOAD_INTERVAL = 60.0  # seconds between two uploads of a manifest that grows
 log = structlog.get_logger()
 
 
-class Mover:
+class SegmentUploader:
     """Uploads segments; its progress is in the database and the folder. One per worker."""
 
     def __init__(self, services: CoreServices) -> None:
@@ -37,9 +39,9 @@ class Mover:
         self._listed_at: dict[str, float] = {}
 
     async def step(self) -> None:
-        database, until = self.services.database, time.monotonic() + TURN
+        database, until = self.services.database, time.monotonic() + TIME_SLICE
         try:
-            if store := shelf.store_of(self.services):
+            if store := shelf.recording_store(self.services):
                 for row in await database.read(vault.unmoved):
                     if row["finished_at"] and time.monotonic() > until:
                         break
@@ -57,18 +59,27 @@ class Mover:
 
     async def _turn(self, store: Blobs, row: RowMapping) -> None:
         session_id, write = row["session_id"], self.services.database.write
-        folder, ended = directory_of(self.services, session_id), row["finished_at"] is not None
+        folder, ended = (
+            recording_directory(self.services, session_id),
+            row["finished_at"] is not None,
+        )
         try:
-            left = await asyncio.to_thread(_lying, folder, 0 if ended else row["uploaded"] or 0)
+            left = await asyncio.to_thread(
+                _local_segments, folder, 0 if ended else row["uploaded"] or 0
+            )
         except NotFound:  # nothing yet, or a manifest that the verdict will speak of
             return
-        if ended or time.monotonic() - self._listed_at.get(session_id, -LISTED) >= LISTED:
-            for name in (keys.OWN, MANIFEST):
+        if (
+            ended
+            or time.monotonic() - self._listed_at.get(session_id, -MANIFEST_UPLOAD_INTERVAL)
+            >= MANIFEST_UPLOAD_INTERVAL
+        ):
+            for name in (keys.OWN_KEY_FILE, MANIFEST):
                 await _upload(store, f"{session_id}/{name}", folder / name)
             self._listed_at[session_id] = time.monotonic()
-        until = time.monotonic() + TURN
-        for at in range(0, len(left), AT_ONCE):
-            some = left[at : at + AT_ONCE]
+        until = time.monotonic() + TIME_SLICE
+        for at in range(0, len(left), CONCURRENT_UPLOADS):
+            some = left[at : at + CONCURRENT_UPLOADS]
             going = (_segment(store, session_id, *one, ended) for one in some)
             for outcome in await asyncio.gather(*going, return_exceptions=True):
                 if isinstance(outcome, BaseException):
@@ -82,20 +93,24 @@ class Mover:
             await write(vault.change, session_id, {"moved_at": self.services.clock()})
 
 
-def _lying(folder: Path, since: int) -> list[tuple[Path, Record]]:
+def _local_segments(folder: Path, since: int) -> list[tuple[Path, Record]]:
     """The segments from that line of the manifest on which are still in the folder."""
-    listed = listed_in(folder).files
-    paths = ((file_in(folder, name), one) for name, one in listed.items() if one["seq"] >= since)
+    listed = load_manifest_index(folder).files
+    paths = (
+        (resolve_recording_file(folder, name), one)
+        for name, one in listed.items()
+        if one["seq"] >= since
+    )
     return [(path, record) for path, record in paths if path.is_file()]
 
 
 async def _segment(store: Blobs, session_id: str, path: Path, record: Record, ended: bool) -> None:
     name = f"{session_id}/segments/{path.name}"
     if await _upload(store, name, path, record["sha256"]) and ended:
-        await asyncio.to_thread(_leave, store, name, path)
+        await asyncio.to_thread(_delete_local, store, name, path)
 
 
-def _leave(store: Blobs, name: str, path: Path) -> None:
+def _delete_local(store: Blobs, name: str, path: Path) -> None:
     """Delete the local file, unless the store is the same folder under another name."""
     if not (isinstance(store, LocalBlobs) and path.samefile(store.folder / name)):
         path.unlink()
@@ -110,14 +125,14 @@ async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool
         return False
     digest = hashlib.sha256(data).hexdigest()
     try:
-        async with asyncio.timeout(PATIENCE):
-            if await _there(store, name) == (sha256 or digest):
+        async with asyncio.timeout(UPLOAD_TIMEOUT):
+            if await _stored_digest(store, name) == (sha256 or digest):
                 return True
             if sha256 and digest != sha256:
                 log.error("recording_file_altered", file=name)
                 return False
             await store.put(name, data)
-            if await _there(store, name) == digest:
+            if await _stored_digest(store, name) == digest:
                 return True
     except TimeoutError:
         raise Unavailable("storage_away") from None
@@ -125,7 +140,7 @@ async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool
     raise Unavailable("storage_away")
 
 
-async def _there(store: Blobs, name: str) -> str:
+async def _stored_digest(store: Blobs, name: str) -> str:
     try:
         return hashlib.sha256(await store.get(name)).hexdigest()
     except BlobMissing:

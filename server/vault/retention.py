@@ -15,14 +15,14 @@ from voting.ruleset import RuleSet
 
 MONTHS, FOR_TERM = "recording.kept_months", "recording.kept_for_term"
 REASON_MIN = 5  # characters
-Deed = Mapping[str, str]  # account, name, time, reason
+ActionRecord = Mapping[str, str]  # account, name, time, reason
 # Keepers are the cell's leaders, or the officers who follow it. An administrator can be the second
 # person, for many cells have no deputy; a reader only looks.
-Role = Literal["keeper", "administrator", "reader"]
+RetentionRole = Literal["keeper", "administrator", "reader"]
 
 
 @dataclass(frozen=True, slots=True)
-class Term:
+class RetentionPeriod:
     """A retention period. Zero months means until the session's report is accepted."""
 
     months: int
@@ -30,22 +30,22 @@ class Term:
     uncertain: bool
 
     @classmethod
-    def of(cls, rules: RuleSet) -> Self:
+    def from_rules(cls, rules: RuleSet) -> Self:
         counted = rules.flag(FOR_TERM)
         rule = rules.rule(MONTHS if counted else FOR_TERM)
         return cls(rules.number(MONTHS) if counted else 0, rule.source, rule.to_be_confirmed)
 
 
 @dataclass(frozen=True, slots=True)
-class Standing:
+class RetentionState:
     """A recording's retention state. `since` starts the period; None until recording ends."""
 
-    term: Term
+    term: RetentionPeriod
     since: datetime | None
     accepted: bool
-    hold: Deed | None = None
-    asked: Deed | None = None
-    approved: Deed | None = None
+    hold: ActionRecord | None = None
+    asked: ActionRecord | None = None
+    approved: ActionRecord | None = None
     destroyed: bool = False
 
     @property
@@ -53,7 +53,7 @@ class Standing:
         """The first day on which it may be destroyed."""
         return months_after(self.since, self.term.months) if self.since else None
 
-    def obstacle(self, today: date) -> Conflict | None:
+    def destruction_blocker(self, today: date) -> Conflict | None:
         """Return why the rules forbid destruction today, or None if they allow it."""
         if self.hold:
             return Conflict("recording_held")
@@ -62,7 +62,9 @@ class Standing:
         return None if self.until and self.accepted else Conflict("recording_not_accepted")
 
 
-def refusal(now: Standing, act: Act, role: Role, account: str, today: date) -> Refused | None:
+def check_action(
+    now: RetentionState, act: Act, role: RetentionRole, account: str, today: date
+) -> Refused | None:
     if role == "reader" or (role == "administrator" and act not in ("approve", "withdraw")):
         return Forbidden("keeping_of_others")
     if now.destroyed:
@@ -78,16 +80,20 @@ def refusal(now: Standing, act: Act, role: Role, account: str, today: date) -> R
         return Conflict("keeping_changed")
     if act == "approve" and now.asked and now.asked["account"] == account:
         return Forbidden("destruction_by_two")
-    return now.obstacle(today) if act in ("ask", "approve") else None
+    return now.destruction_blocker(today) if act in ("ask", "approve") else None
 
 
-def open_acts(now: Standing, role: Role, account: str, today: date) -> list[Act]:
-    return [act for act in get_args(Act) if refusal(now, act, role, account, today) is None]
+def allowed_actions(
+    now: RetentionState, role: RetentionRole, account: str, today: date
+) -> list[Act]:
+    return [act for act in get_args(Act) if check_action(now, act, role, account, today) is None]
 
 
-def decide(now: Standing, act: Act, role: Role, deed: Deed, today: date) -> dict[str, Any]:
+def changes_for_action(
+    now: RetentionState, act: Act, role: RetentionRole, deed: ActionRecord, today: date
+) -> dict[str, Any]:
     """What changes. A hold ends a request: after it two people decide anew. Raises Refused."""
-    if refused := refusal(now, act, role, deed["account"], today):
+    if refused := check_action(now, act, role, deed["account"], today):
         raise refused
     if act in ("hold", "release", "ask") and len(deed["reason"]) < REASON_MIN:
         raise BadInput("keeping_without_reason")

@@ -15,14 +15,14 @@ from server.vault import archive, keys
 async def rotate(services: CoreServices) -> str:
     """What was done, and what is left to people."""
     database, folder = services.database, services.config.keys_dir
-    await asyncio.to_thread(archive.renew, folder)
+    await asyncio.to_thread(archive.rotate_archive_key, folder)
     await database.write(people.write_audit, services.clock(), None, "recording.rotate", "")
     done, closed = 0, list[str]()
     for session_id in await database.read(vault.all_sessions):
-        for which in (keys.OWN, keys.HANDED):
-            data = await keys.stored(services, session_id, which)
-            if key := keys.unwrapped(services, session_id, data):
-                await keys.keep(services, key, which)
+        for which in (keys.OWN_KEY_FILE, keys.ESCROWED_KEY_FILE):
+            data = await keys.read_key_file(services, session_id, which)
+            if key := keys.unwrap_key(services, session_id, data):
+                await keys.store_key(services, key, which)
                 done += 1
             elif data:
                 closed.append(session_id)

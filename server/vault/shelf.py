@@ -9,53 +9,55 @@ from pathlib import Path
 
 from recording.manifest import NAME as MANIFEST
 from recording.manifest import Record
-from server.blobs import NAME, BlobMissing, local_faults, open_blobs
+from server.blobs import NAME, BlobMissing, open_blobs, translate_os_errors
 from server.core import Blobs, CoreServices
 from server.http.errors import NotFound
-from server.recordings.disk import directory_of, file_in
-from server.vault.keys import require_kept
+from server.recordings.disk import recording_directory, resolve_recording_file
+from server.vault.keys import require_not_destroyed
 
-AT_ONCE = 8  # files being read
+CONCURRENT_READS = 8  # files being read
 _opened = lru_cache(maxsize=4)(open_blobs)
 
 
-def store_of(services: CoreServices) -> Blobs | None:
+def recording_store(services: CoreServices) -> Blobs | None:
     """None: recordings stay in the recorder's folder."""
     url = services.config.recording_url
-    with local_faults():
+    with translate_os_errors():
         return _opened(url) if url else None
 
 
-async def as_recorded(services: CoreServices, session_id: str, name: str) -> bytes:
+async def read_raw(services: CoreServices, session_id: str, name: str) -> bytes:
     """Read the manifest, or a segment by its base name, without decrypting it.
 
     Raises NotFound if the file is nowhere, Conflict if it was destroyed, and Unavailable
     while the store is down, which does not mean that it is lost.
     """
     if name != MANIFEST:
-        await require_kept(services, session_id)
-    path = await asyncio.to_thread(file_in, directory_of(services, session_id), name)
-    return await _wherever(services, session_id, path)
+        await require_not_destroyed(services, session_id)
+    path = await asyncio.to_thread(
+        resolve_recording_file, recording_directory(services, session_id), name
+    )
+    return await _read_local_or_remote(services, session_id, path)
 
 
-async def by_file(services: CoreServices, session_id: str, file: str) -> bytes:
+async def read_raw_by_path(services: CoreServices, session_id: str, file: str) -> bytes:
     """Read a segment by its path in the manifest, without parsing a growing manifest."""
-    await require_kept(services, session_id)
-    path = directory_of(services, session_id) / "segments" / Path(file).name
-    return await _wherever(services, session_id, path)
+    await require_not_destroyed(services, session_id)
+    path = recording_directory(services, session_id) / "segments" / Path(file).name
+    return await _read_local_or_remote(services, session_id, path)
 
 
-async def _wherever(services: CoreServices, session_id: str, path: Path) -> bytes:
+async def _read_local_or_remote(services: CoreServices, session_id: str, path: Path) -> bytes:
     with suppress(OSError):
         return await asyncio.to_thread(path.read_bytes)
-    store, there = store_of(services), f"{session_id}/segments/{path.name}"
+    store, there = recording_store(services), f"{session_id}/segments/{path.name}"
     if store is not None and NAME.fullmatch(there):
         with suppress(BlobMissing):
             return await store.get(there)
     raise NotFound("recording_damaged")
 
 
-async def digests(
+async def hash_stored_segments(
     services: CoreServices, session_id: str, records: Sequence[Record]
 ) -> dict[str, str]:
     """The SHA-256 of each of those files that is anywhere, by its name. Raises Unavailable."""
@@ -63,9 +65,9 @@ async def digests(
 
     async def read(file: str) -> None:
         with suppress(NotFound):
-            data = await as_recorded(services, session_id, file.rpartition("/")[2])
+            data = await read_raw(services, session_id, file.rpartition("/")[2])
             found[file] = (await asyncio.to_thread(hashlib.sha256, data)).hexdigest()
 
-    for at in range(0, len(records), AT_ONCE):
-        await asyncio.gather(*(read(one["file"]) for one in records[at : at + AT_ONCE]))
+    for at in range(0, len(records), CONCURRENT_READS):
+        await asyncio.gather(*(read(one["file"]) for one in records[at : at + CONCURRENT_READS]))
     return found

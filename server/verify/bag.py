@@ -7,7 +7,7 @@ from server.verify.source import DAMAGE, Source
 DECLARATION, INFO = "bagit.txt", "bag-info.txt"
 PAYLOAD_LIST, TAG_LIST, SEAL = "manifest-sha256.txt", "tagmanifest-sha256.txt", "seal.json"
 PAYLOAD = "data/"
-MOST_NAMED = 10
+MAX_NAMED = 10
 _LINE = re.compile(r"([0-9a-f]{64})  (.+)")
 # A folder's icon on a Mac is `Icon\r`, which other systems spell as they can.
 _OF_THE_SYSTEM = re.compile(
@@ -18,7 +18,7 @@ _OF_THE_SYSTEM = re.compile(
 )
 
 
-class Within:
+class SubfolderSource:
     """The files under one folder, without those that systems add when they unpack or pack it.
 
     Each is hashed once, for a recording may be gigabytes.
@@ -51,15 +51,15 @@ class Within:
         return self._digests[name]
 
 
-def bags_in(source: Source) -> list[str]:
+def find_bags(source: Source) -> list[str]:
     """The folders that are bags, by any of their tag files: taking one away hides none."""
-    paths = (name.rpartition("/") for name in Within(source, "").names())
+    paths = (name.rpartition("/") for name in SubfolderSource(source, "").names())
     marks = (DECLARATION, PAYLOAD_LIST, TAG_LIST, SEAL)
     folders = sorted({folder + slash for folder, slash, name in paths if name in marks})
     return [one for one in folders if one == folders[0] or not one.startswith(folders[0])]
 
 
-def bag_faults(bag: Within) -> list[str]:
+def bag_faults(bag: SubfolderSource) -> list[str]:
     there, listed, faults = set(bag.names()), dict[str, str](), list[str]()
     for name in (TAG_LIST, PAYLOAD_LIST):
         if name not in there or (name == PAYLOAD_LIST and name not in listed):
@@ -81,5 +81,5 @@ def bag_faults(bag: Within) -> list[str]:
     proper = {n for n in listed if n.startswith(PAYLOAD) or n in (DECLARATION, INFO, PAYLOAD_LIST)}
     added = [*sorted(there - proper - {TAG_LIST, SEAL}), *bag.beside]
     faults += [f"Có thêm tệp {name} ngoài bản kê của hồ sơ." for name in added]
-    more = len(faults) - MOST_NAMED
-    return faults[:MOST_NAMED] + ([f"Còn {more} tệp khác cũng sai."] if more > 0 else [])
+    more = len(faults) - MAX_NAMED
+    return faults[:MAX_NAMED] + ([f"Còn {more} tệp khác cũng sai."] if more > 0 else [])

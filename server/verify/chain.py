@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from server.verify.findings import Findings
-from server.verify.shape import LINE, PAYLOAD, misfit
+from server.verify.shape import LINE, PAYLOAD, shape_mismatch
 from voting.errors import MalformedStatement
 from voting.signing import canonical_bytes, statement_hash
 
@@ -20,7 +20,7 @@ _COVERED = ("session", "seq", "prev", "type", "time", "actor", "payload_hash")
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class VerifiedEntry:
     """A log entry whose chain link is valid. `data` is None if it was destroyed."""
 
     seq: int
@@ -32,9 +32,9 @@ class Line:
     data: dict[str, Any] | None
 
 
-def read_log(lines: Sequence[bytes], findings: Findings) -> list[Line]:
+def read_log(lines: Sequence[bytes], findings: Findings) -> list[VerifiedEntry]:
     """The entries before the first invalid one, which is reported in `findings`."""
-    log: list[Line] = []
+    log: list[VerifiedEntry] = []
     prev, destroyed = FIRST_PREV, 0
     for number, raw in enumerate(lines, 1):
         fault, line = _line(raw, number, prev, log[0].session if log else None)
@@ -56,10 +56,12 @@ def read_log(lines: Sequence[bytes], findings: Findings) -> list[Line]:
     return log
 
 
-def _line(raw: bytes, number: int, prev: str, session: str | None) -> tuple[str, Line | None]:
+def _line(
+    raw: bytes, number: int, prev: str, session: str | None
+) -> tuple[str, VerifiedEntry | None]:
     try:
         row = json.loads(raw)
-        if misfit(row, LINE) is not None:
+        if shape_mismatch(row, LINE) is not None:
             return "dòng không đúng dạng chuẩn", None
         header = {name: row[name] for name in _COVERED}
         time = datetime.strptime(row["time"], "%Y-%m-%dT%H:%M:%S.%f%z")
@@ -83,10 +85,10 @@ def _line(raw: bytes, number: int, prev: str, session: str | None) -> tuple[str,
         except (ValueError, RecursionError):
             return "nội dung không đọc được", None
         # Without data it would pass for destroyed.
-        if misfit(told, PAYLOAD) is not None:
+        if shape_mismatch(told, PAYLOAD) is not None:
             return "nội dung không đúng mẫu", None
         data = told["data"]
         if hashlib.sha256(payload).hexdigest() != row["payload_hash"]:
             return "nội dung không khớp với mã của nó", None
-    line = Line(number, row["type"], time, row["actor"], row["hash"], row["session"], data)
+    line = VerifiedEntry(number, row["type"], time, row["actor"], row["hash"], row["session"], data)
     return "", line

@@ -9,12 +9,12 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from server.verify.bag import DECLARATION, bags_in
-from server.verify.dossier import Means, Verdict, cannot_tell, check_dossier
-from server.verify.enclosed import Signatures
+from server.verify.bag import DECLARATION, find_bags
+from server.verify.dossier import DossierVerdict, Means, check_dossier, unknown_verdict
+from server.verify.enclosed import SignatureVerifier
 from server.verify.export import Judge, check_export
 from server.verify.findings import Findings
-from server.verify.source import DAMAGE, LOG, Unreadable, Zip, opened
+from server.verify.source import DAMAGE, LOG, Unreadable, ZipSource, open_source
 
 UNSIGNED = "nhật ký tự khớp, nhưng không kèm chữ ký nào trên dòng cuối."
 UNOPENED = "Không mở được tệp: có thể tải chưa xong. Mời đồng chí tải lại hồ sơ."
@@ -28,7 +28,7 @@ def verify(path: Path, judge: Judge | None = None) -> Findings:
     """
     findings = Findings()
     try:
-        with opened(path) as source:
+        with open_source(path) as source:
             check_export(source, findings)
             if judge is not None and not findings.first_break:
                 findings.found += judge(source.read(LOG))
@@ -39,19 +39,19 @@ def verify(path: Path, judge: Judge | None = None) -> Findings:
     return findings
 
 
-def verify_dossier(path: Path, means: Means) -> Verdict | None:
+def verify_dossier(path: Path, means: Means) -> DossierVerdict | None:
     """Of a ZIP file or a folder; None if it is no dossier."""
     why = UNOPENED
     try:
-        with opened(path) as source:
-            if bags_in(source):
-                obstacle = source.obstacle() if isinstance(source, Zip) else ""
-                return cannot_tell(obstacle) if obstacle else check_dossier(source, means)
+        with open_source(path) as source:
+            if find_bags(source):
+                obstacle = source.obstacle() if isinstance(source, ZipSource) else ""
+                return unknown_verdict(obstacle) if obstacle else check_dossier(source, means)
     except Unreadable as error:
         why = f"{error} Mời đồng chí xin lại hồ sơ ở nơi lập."
     except (OSError, ValueError, *DAMAGE):
         pass
-    return cannot_tell(why) if _begins_as_dossier(path) else None
+    return unknown_verdict(why) if _begins_as_dossier(path) else None
 
 
 def _begins_as_dossier(path: Path) -> bool:
@@ -65,7 +65,7 @@ def _begins_as_dossier(path: Path) -> bool:
 def main(
     arguments: Sequence[str] | None = None,
     judge: Judge | None = None,
-    signatures: Signatures | None = None,
+    signatures: SignatureVerifier | None = None,
 ) -> int:
     """Prints every check; 0 when all is intact, 1 when something is broken, 2 when nothing is but
     not all could be checked."""
@@ -86,7 +86,7 @@ def main(
     return 1 if 1 in found else max(found)
 
 
-def _conclude_dossier(verdict: Verdict) -> int:
+def _conclude_dossier(verdict: DossierVerdict) -> int:
     if verdict.about:
         _tell(verdict.about)
     _tell(f"Kết luận: {verdict.headline}.", *(f"- {one}" for one in verdict.reasons))
@@ -102,7 +102,7 @@ def _conclude(findings: Findings) -> int:
     if findings.intact:
         _tell(f"Kết luận: {UNSIGNED if findings.unsigned else 'nguyên vẹn.'}")
         return 0
-    _tell(f"Kết luận: {findings.lacking}; không thấy chỗ sai.")
+    _tell(f"Kết luận: {findings.incomplete_reason}; không thấy chỗ sai.")
     return 2
 
 

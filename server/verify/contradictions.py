@@ -10,10 +10,18 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Any
 
-from server.verify.chain import Line
+from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
-from server.verify.held import Held, Span, clock, length, merged, span_of, within
-from server.verify.recordings import clear_name, person_of
+from server.verify.held import (
+    SessionTimeline,
+    Span,
+    clip_spans,
+    format_clock,
+    merge_spans,
+    span_of,
+    total_seconds,
+)
+from server.verify.recordings import decrypted_name, person_of
 
 Record = Mapping[str, Any]
 SLACK = 30  # seconds that a line may still carry sound after the log has lost somebody
@@ -21,7 +29,7 @@ LONG = 60  # of picture or sound: no farewell, and no device that was left on fo
 OVERLAP = 2  # seconds by which two segments of one track may touch
 STILL = 2000  # bytes a second; silence takes a quarter of it
 SEAL = 400  # bytes that sealing adds to a small file, at most
-MOST_NAMED = 5
+MAX_NAMED = 5
 _AWAY = {
     "disconnected": "mất kết nối",
     "left": "đã rời buổi họp",
@@ -34,7 +42,9 @@ _BACK = ("connected", "checked-in")
 Away = tuple[float, float, str]
 
 
-def contradictions(log: Sequence[Line], held: Held, records: Iterable[Record]) -> Iterator[Finding]:
+def find_contradictions(
+    log: Sequence[VerifiedEntry], held: SessionTimeline, records: Iterable[Record]
+) -> Iterator[Finding]:
     segments = [one for one in records if one["type"] == "segment"]
     yield from _there_though_away(log, held, segments)
     yield from _tracks(held, segments)
@@ -47,7 +57,7 @@ def contradictions(log: Sequence[Line], held: Held, records: Iterable[Record]) -
                 "Bản ghi có hình, tiếng của người không có trong danh sách triệu tập, trong khi "
                 "nhật ký ghi là không có phòng họp chung.",
             )
-    long = length(held.working) > 5 * LONG
+    long = total_seconds(held.working) > 5 * LONG
     if segments and long and all(one["kind"] != "audio" for one in segments):
         yield Finding(
             "unchecked",
@@ -56,7 +66,7 @@ def contradictions(log: Sequence[Line], held: Held, records: Iterable[Record]) -
 
 
 def _there_though_away(
-    log: Sequence[Line], held: Held, segments: Iterable[Record]
+    log: Sequence[VerifiedEntry], held: SessionTimeline, segments: Iterable[Record]
 ) -> Iterator[Finding]:
     """It matters where something was decided meanwhile, or the session broken off for want of
     somebody; else it is a note."""
@@ -70,25 +80,25 @@ def _there_though_away(
     ]
     found = []
     for person, spans in _absences(log, held).items():
-        seen = merged(media.get(person, ()), SLACK)
+        seen = merge_spans(media.get(person, ()), SLACK)
         for begin, end, why in spans:
-            there = within(seen, begin + SLACK, end)
-            if length(there) >= LONG:
+            there = clip_spans(seen, begin + SLACK, end)
+            if total_seconds(there) >= LONG:
                 matters = any(begin <= at <= end for at in decided)
                 found.append((not matters, person, begin, end, why))
-    for minor, person, begin, end, why in sorted(found)[:MOST_NAMED]:
-        told = f"Nhật ký ghi {held.name(person)} {why} từ {clock(begin)} đến {clock(end)}"
+    for minor, person, begin, end, why in sorted(found)[:MAX_NAMED]:
+        told = f"Nhật ký ghi {held.name(person)} {why} từ {format_clock(begin)} đến {format_clock(end)}"
         yield Finding(
             "note" if minor else "unchecked",
             f"{told}, nhưng bản ghi có hình hoặc tiếng của đồng chí ấy lúc đó: hỏi lại đồng chí "
             "ấy.",
         )
-    if len(found) > MOST_NAMED:
-        more = f"Còn {len(found) - MOST_NAMED} chỗ khác như vậy."
+    if len(found) > MAX_NAMED:
+        more = f"Còn {len(found) - MAX_NAMED} chỗ khác như vậy."
         yield Finding("note" if all(one[0] for one in found) else "unchecked", more)
 
 
-def _absences(log: Sequence[Line], held: Held) -> Mapping[str, Sequence[Away]]:
+def _absences(log: Sequence[VerifiedEntry], held: SessionTimeline) -> Mapping[str, Sequence[Away]]:
     found, since = defaultdict[str, list[Away]](list), dict[str, tuple[float, str]]()
     for line in log:
         at, person = line.time.timestamp(), str((line.data or {}).get("person", ""))
@@ -111,7 +121,7 @@ def _absences(log: Sequence[Line], held: Held) -> Mapping[str, Sequence[Away]]:
     }
 
 
-def _tracks(held: Held, segments: Iterable[Record]) -> Iterator[Finding]:
+def _tracks(held: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
     tracks = defaultdict[str, list[Record]](list)
     for one in segments:
         tracks[one["track"]].append(one)
@@ -126,18 +136,18 @@ def _tracks(held: Held, segments: Iterable[Record]) -> Iterator[Finding]:
             yield Finding(
                 "broken",
                 f"Bản ghi của {held.name(people[0])} có {len(over)} chỗ hai đoạn mang cùng một "
-                f"giờ, đầu tiên lúc {clock(over[0])}.",
+                f"giờ, đầu tiên lúc {format_clock(over[0])}.",
             )
 
 
 def _content(record: Record) -> tuple[str, int]:
     """Hash and size of what a file holds: sealed twice, the same gives two different files."""
-    if clear_name(record):
+    if decrypted_name(record):
         return str(record["clear_sha256"]), record["bytes"] - SEAL
     return record["sha256"], record["bytes"]
 
 
-def _again(held: Held, segments: Iterable[Record]) -> Iterator[Finding]:
+def _again(held: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
     """No two stretches of real picture or sound are the same, to the last bit; of digital silence
     and of a covered camera they may be."""
     segments = [one for one in segments if _content(one)[1] * 1000 > STILL * one["duration_ms"]]

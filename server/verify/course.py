@@ -5,9 +5,9 @@ from typing import Any
 
 from server.verify import work
 from server.verify.authors import AUTHORS, CONVENER, ITSELF
-from server.verify.chain import Line
-from server.verify.people import Roll
-from server.verify.vacancy import BEFORE_OPENING, Vacancy, moment
+from server.verify.chain import VerifiedEntry
+from server.verify.people import AttendanceChecker
+from server.verify.vacancy import BEFORE_OPENING, ChairVacancyChecker, parse_log_time
 from voting.kinds import ONE_ROOM
 
 _RECESS_FROM = ("agenda", "items", "concluding", "minutes")
@@ -55,19 +55,19 @@ _FOLLOWED = frozenset(
 )
 
 
-class Course:
+class ProcedureChecker:
     """Checks the author and order of every entry, and collects faults as sentences.
 
     It stops reporting after an entry that it needs but whose content was destroyed.
     """
 
-    def __init__(self, first: Mapping[str, Any], roll: Roll) -> None:
+    def __init__(self, first: Mapping[str, Any], roll: AttendanceChecker) -> None:
         self.roll = roll
         self.faults: list[str] = []
         self.chair, self.deputy = str(first["chair"]), first["deputy"]
         self.convened_chair = self.chair
-        self.vacancy = Vacancy(first, roll)
-        self.work = work.Work(first, roll, self.vacancy)
+        self.vacancy = ChairVacancyChecker(first, roll)
+        self.work = work.WorkChecker(first, roll, self.vacancy)
         self.one_room = first["mode"] == ONE_ROOM
         self.leaders = {*roll.people, *([CONVENER] if first.get("kind") == "group" else [])}
         self.breaking_off = False  # somebody without the chair has begun to end the session
@@ -87,11 +87,13 @@ class Course:
         self.blind = False
         self.read_lines = 0
 
-    def lack(self, kind: str) -> None:
-        self.blind = self.blind or kind in _FOLLOWED or kind in _MOVES or kind in work.LINES
+    def note_erased(self, kind: str) -> None:
+        self.blind = (
+            self.blind or kind in _FOLLOWED or kind in _MOVES or kind in work.WORK_ENTRY_TYPES
+        )
         self.vouching_known = self.vouching_known and kind != "vouched"
 
-    def read(self, line: Line) -> None:
+    def read(self, line: VerifiedEntry) -> None:
         if self.blind:
             return
         self.read_lines += 1
@@ -108,10 +110,10 @@ class Course:
         self.work.follow(line, data)
         self.vacancy.read(line, data)
 
-    def _fault(self, line: Line, why: str) -> None:
+    def _fault(self, line: VerifiedEntry, why: str) -> None:
         self.faults.append(f"Dòng {line.seq} ({line.type}) {why}.")
 
-    def _written_by_the_right_one(self, line: Line, data: Mapping[str, Any]) -> bool:
+    def _written_by_the_right_one(self, line: VerifiedEntry, data: Mapping[str, Any]) -> bool:
         person = str(data.get("person") or data.get("ballot", {}).get("member", ""))
         for author in AUTHORS.get(line.type, ()):
             match author:
@@ -129,7 +131,7 @@ class Course:
                     early = self.stage in BEFORE_OPENING
                     allowed = early and line.actor in self.leaders
                 case "leaderless":
-                    allowed = self.vacancy.lets_end(line, self.stage, self.secretary)
+                    allowed = self.vacancy.may_end_session(line, self.stage, self.secretary)
                     self.breaking_off = self.breaking_off or allowed
                 case _:
                     allowed = author in ITSELF and line.actor == author
@@ -137,11 +139,11 @@ class Course:
                 return True
         return False
 
-    def _in_its_stage(self, line: Line) -> bool:
+    def _in_its_stage(self, line: VerifiedEntry) -> bool:
         stages = _STAGES.get(line.type) or _MOVES.get(line.type, ((self.stage,), ""))[0]
         return self.stage in stages
 
-    def _contradiction(self, line: Line, data: Mapping[str, Any]) -> str:
+    def _contradiction(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
         """What the line says against the lines before it; empty when nothing."""
         checks: Sequence[tuple[bool, str]] = ()
         item, person = str(data.get("item", "")), str(data.get("person", ""))
@@ -149,7 +151,7 @@ class Course:
         named = data.get("person") is not None  # a note may be of nobody
         if named and person not in self.roll.people and not room:
             return "nêu người không có trong danh sách"
-        if line.type in work.LINES:
+        if line.type in work.WORK_ENTRY_TYPES:
             return self.work.contradiction(line, data, self.current)
         match line.type:
             case "convened" | "rescheduled" if data.get("eligibility") and not self.one_room:
@@ -176,20 +178,23 @@ class Course:
                 gone = data["document"]["id"] not in self.documents
                 checks = [(gone, "thu hồi tài liệu không có trong nhật ký")]
             case "rescheduled":
-                past = moment(data["starts_at"]) <= line.time
+                past = parse_log_time(data["starts_at"]) <= line.time
                 checks = [(past, "dời buổi họp về quá khứ")]
             case "adjourned":
-                checks = [(moment(data["until"]) <= line.time, "hoãn đến một lúc đã qua")]
+                checks = [(parse_log_time(data["until"]) <= line.time, "hoãn đến một lúc đã qua")]
             case "abandoned":
-                since = self.vacancy.since(self.stage) if self.breaking_off else None
+                since = self.vacancy.leaderless_since(self.stage) if self.breaking_off else None
                 claimed = data.get("leaderless_since", "")
-                differs = (moment(claimed) if claimed else None) != since
+                differs = (parse_log_time(claimed) if claimed else None) != since
                 checks = [(differs, "nêu sai việc không còn ai được quyền chủ trì")]
             case "chair-taken":
                 stranger = person not in (self.deputy, self.convened_chair)
                 checks = [
                     (stranger, "thay chủ trì mà không phải bí thư, phó bí thư"),
-                    (not self.vacancy.free(line, self.stage), "thay chủ trì khi chủ trì còn đó"),
+                    (
+                        not self.vacancy.may_take_chair(line, self.stage),
+                        "thay chủ trì khi chủ trì còn đó",
+                    ),
                 ]
             case "chair-asked" | "chair-answered":
                 checks = [(person != self.chair, "nêu người không giữ quyền chủ trì")]
@@ -231,7 +236,7 @@ class Course:
                 checks = [(odd, "đánh số ghi chép không liên tục"), (astray, "ghi về mục không có")]
             case "vote-extended":
                 closed = self.votes.get(data["motion"]) != "open"
-                short = moment(data["closes_at"]) <= line.time
+                short = parse_log_time(data["closes_at"]) <= line.time
                 checks = [(closed or short, "gia hạn một lần biểu quyết không đang mở")]
             case "objection-raised":
                 late = self.votes.get(data["motion"]) not in ("open", "closed")
@@ -247,7 +252,7 @@ class Course:
                 pass
         return next((why for wrong, why in checks if wrong), "")
 
-    def _follow(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _follow(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         match line.type:
             case "resumed":
                 self.stage = self.resume_to

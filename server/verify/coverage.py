@@ -16,16 +16,16 @@ from typing import Any
 
 from server.verify.findings import Finding, Level
 from server.verify.held import (
-    Held,
+    SessionTimeline,
     Span,
-    around,
-    clock,
-    length,
-    merged,
-    minus,
-    moment,
+    clip_spans,
+    format_clock,
+    format_moment,
+    merge_spans,
+    span_containing,
     span_of,
-    within,
+    subtract_spans,
+    total_seconds,
 )
 from server.verify.recordings import person_of
 
@@ -39,16 +39,16 @@ SHORT = 5  # a hole that nobody needs to explain
 QUIET = 60  # without any picture or sound: everybody was muted for so long, or it is missing
 LONG_TURN = 180  # nobody holds the floor for so long without a microphone
 LEAST = 0.1  # of a turn that must be heard to need no word
-MOST_NAMED = 5  # of each kind
+MAX_NAMED = 5  # of each kind
 
 Record = Mapping[str, Any]
 
 
-def interruptions(held: Held, records: Sequence[Record]) -> Iterator[Finding]:
+def interruption_findings(held: SessionTimeline, records: Sequence[Record]) -> Iterator[Finding]:
     """Nothing only if the recording goes through the whole session, as far as its log can tell."""
     segments = [one for one in records if one["type"] == "segment"]
     gaps = [one for one in records if one["type"] == "gap"]
-    whole = merged(_span(one) for one in gaps if not one["track"])
+    whole = merge_spans(_span(one) for one in gaps if not one["track"])
     yield from _outside(held, segments)
     held = _while_people_were_there(held, segments)
     yield from _ended_early(held, records)
@@ -56,39 +56,39 @@ def interruptions(held: Held, records: Sequence[Record]) -> Iterator[Finding]:
     yield from _hidden_gaps(held, gaps, whole, {one["track"]: one for one in segments})
     yield from _votes_unrecorded(held, whole)
     yield from _empty(held, segments, whole)
-    for begin, end in minus(held.stops, whole)[:MOST_NAMED]:
+    for begin, end in subtract_spans(held.stops, whole)[:MAX_NAMED]:
         if end - begin > SLACK:
             yield Finding("note", f"Nhật ký không có tin của máy ghi {_from_to(begin, end)}.")
 
 
-def late_end(held: Held, came: datetime | None) -> Iterator[Finding]:
+def late_manifest_findings(held: SessionTimeline, came: datetime | None) -> Iterator[Finding]:
     """`came` is when somebody else than the cell's server had the end of the manifest."""
     if came is not None and came.timestamp() > held.ended + SOON:
         last = max((at for at in held.heads if at <= held.ended), default=held.opened)
         yield Finding(
             "unchecked",
-            f"Đoạn ghi từ {clock(last)} đến khi họp xong mãi lúc {moment(came.timestamp())} mới "
+            f"Đoạn ghi từ {format_clock(last)} đến khi họp xong mãi lúc {format_moment(came.timestamp())} mới "
             "được xác nhận: chưa kiểm được có bị làm lại.",
         )
 
 
-def silent_turns(held: Held, records: Iterable[Record]) -> Iterator[Finding]:
+def silent_turn_findings(held: SessionTimeline, records: Iterable[Record]) -> Iterator[Finding]:
     """Who had the floor and is not heard. Short turns are noted: not everybody finds the button."""
     heard = defaultdict[str, list[Span]](list)
     for one in records:
         if one["type"] == "segment" and one["kind"] == "audio":
             heard[person_of(one)].append(span_of(one))
-    voices = {person: merged(spans) for person, spans in heard.items()}
+    voices = {person: merge_spans(spans) for person, spans in heard.items()}
     silent = []
     for turn in held.turns:
-        recorded = length(minus([(turn.begin, turn.end)], held.stops))
+        recorded = total_seconds(subtract_spans([(turn.begin, turn.end)], held.stops))
         sources = [turn.person, "room"] if turn.in_room else [turn.person]
-        sound = (within(voices.get(one, ()), turn.begin, turn.end) for one in sources)
-        heard_for = length(merged(span for spans in sound for span in spans))
+        sound = (clip_spans(voices.get(one, ()), turn.begin, turn.end) for one in sources)
+        heard_for = total_seconds(merge_spans(span for spans in sound for span in spans))
         if recorded > SLACK and heard_for < recorded * LEAST:
             silent.append((turn, heard_for))
     silent.sort(key=lambda one: one[0].begin - one[0].end)
-    for turn, heard_for in silent[:MOST_NAMED]:
+    for turn, heard_for in silent[:MAX_NAMED]:
         name = held.name(turn.person).replace("đ", "Đ", 1)
         told = f"{name} được mời phát biểu {_from_to(turn.begin, turn.end)} mà bản ghi"
         if heard_for:
@@ -99,7 +99,7 @@ def silent_turns(held: Held, records: Iterable[Record]) -> Iterator[Finding]:
             yield Finding("unchecked", f"{told} không có tiếng: chưa kiểm được đã nói gì.")
 
 
-def _while_people_were_there(held: Held, segments: Sequence[Record]) -> Held:
+def _while_people_were_there(held: SessionTimeline, segments: Sequence[Record]) -> SessionTimeline:
     """After a power cut a session is broken off when nobody has been there for long."""
     if held.closed or not segments:
         return held
@@ -107,10 +107,10 @@ def _while_people_were_there(held: Held, segments: Sequence[Record]) -> Held:
     last = max(*acts, *(span_of(one)[1] for one in segments), held.opened)
     if last >= held.ended:
         return held
-    return replace(held, ended=last, working=within(held.working, held.opened, last))
+    return replace(held, ended=last, working=clip_spans(held.working, held.opened, last))
 
 
-def _outside(held: Held, segments: Iterable[Record]) -> Iterator[Finding]:
+def _outside(held: SessionTimeline, segments: Iterable[Record]) -> Iterator[Finding]:
     early, late = held.gathered - SOON, held.ended + SOON
     spans = [span_of(one) for one in segments]
     astray = [begin for begin, end in spans if end < early or begin > late]
@@ -118,11 +118,11 @@ def _outside(held: Held, segments: Iterable[Record]) -> Iterator[Finding]:
         yield Finding(
             "broken",
             f"{len(astray)} tệp hình, tiếng không phải của buổi họp này: mang thời gian ngoài "
-            f"buổi họp, sớm nhất {moment(min(astray))}.",
+            f"buổi họp, sớm nhất {format_moment(min(astray))}.",
         )
 
 
-def _ended_early(held: Held, records: Sequence[Record]) -> Iterator[Finding]:
+def _ended_early(held: SessionTimeline, records: Sequence[Record]) -> Iterator[Finding]:
     """By the log, or by the recorder's own clock."""
     closed = records[-1]["time_ms"] / 1000 if records and records[-1]["type"] == "end" else None
     early = [held.stopped_for_good] if held.stopped_for_good < held.ended - SLACK else []
@@ -130,12 +130,12 @@ def _ended_early(held: Held, records: Sequence[Record]) -> Iterator[Finding]:
     if early:
         yield Finding(
             "broken",
-            f"Việc ghi đã kết thúc lúc {clock(min(early))}, trong khi nhật ký ghi buổi họp còn đến "
-            f"{clock(held.ended)}.",
+            f"Việc ghi đã kết thúc lúc {format_clock(min(early))}, trong khi nhật ký ghi buổi họp còn đến "
+            f"{format_clock(held.ended)}.",
         )
 
 
-def _untold_heads(held: Held, whole: Sequence[Span]) -> Iterator[Finding]:
+def _untold_heads(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[Finding]:
     """Where the log went on and the recorder told nothing, though nobody says that it stopped."""
     until = min(held.ended, held.stopped_for_good)
     heads = sorted({held.opened, *(at for at in held.heads if at <= until + BACK_WITHIN)})
@@ -144,10 +144,10 @@ def _untold_heads(held: Held, whole: Sequence[Span]) -> Iterator[Finding]:
         place = bisect_right(heads, at)
         before, after = heads[place - 1], heads[place] if place < len(heads) else float("inf")
         late = at - before > HEADS_APART and after - at > BACK_WITHIN
-        if late and at <= until and not within(held.stops, at - 1, at + 1):
+        if late and at <= until and not clip_spans(held.stops, at - 1, at + 1):
             hidden.append((before, min(after, until)))
-    hidden = merged(hidden)
-    for begin, end in hidden[:MOST_NAMED]:
+    hidden = merge_spans(hidden)
+    for begin, end in hidden[:MAX_NAMED]:
         yield Finding(
             "broken",
             f"Máy ghi không báo vào nhật ký lần nào {_from_to(begin, end)}, dù nhật ký không ghi "
@@ -156,16 +156,19 @@ def _untold_heads(held: Held, whole: Sequence[Span]) -> Iterator[Finding]:
     # Where the log has no line either, the application itself was away.
     ends = [*(at for at in heads if at < until), until]
     away = [pair for pair in pairwise(ends) if pair[1] - pair[0] > HEADS_APART]
-    away = minus(minus(minus(away, hidden), held.stops), whole)
+    away = subtract_spans(subtract_spans(subtract_spans(away, hidden), held.stops), whole)
     away = [one for one in away if one[1] - one[0] > HEADS_APART]
-    for begin, end in away[:MOST_NAMED]:
+    for begin, end in away[:MAX_NAMED]:
         level: Level = "note" if end - begin <= A_WHILE else "unchecked"
         told = f"Nhật ký không có dòng nào {_from_to(begin, end)}"
         yield Finding(level, f"{told}: đoạn ghi lúc ấy về sau mới được xác nhận.")
 
 
 def _hidden_gaps(
-    held: Held, gaps: Sequence[Record], whole: Sequence[Span], tracks: Mapping[str, Record]
+    held: SessionTimeline,
+    gaps: Sequence[Record],
+    whole: Sequence[Span],
+    tracks: Mapping[str, Record],
 ) -> Iterator[Finding]:
     """Gaps of the recorder's own account that the log does not have: it tells each by number."""
     found = []
@@ -175,11 +178,11 @@ def _hidden_gaps(
         # Before the opening and after the end the log keeps none, and a recorder that dies before
         # it has told one forgets it.
         untellable = end <= held.opened + SLACK or end >= held.ended - SLACK
-        died = any(start <= end + SLACK for start, _ in within(whole, end, end + SLACK))
-        missing = minus([(max(begin, held.opened), end)], held.stops)
-        if not (same or untellable or (gap["track"] and died)) and length(missing) > SLACK:
+        died = any(start <= end + SLACK for start, _ in clip_spans(whole, end, end + SLACK))
+        missing = subtract_spans([(max(begin, held.opened), end)], held.stops)
+        if not (same or untellable or (gap["track"] and died)) and total_seconds(missing) > SLACK:
             found.append((begin, end, gap))
-    for begin, end, gap in sorted(found, key=lambda one: one[0] - one[1])[:MOST_NAMED]:
+    for begin, end, gap in sorted(found, key=lambda one: one[0] - one[1])[:MAX_NAMED]:
         what = "hình, tiếng"
         if gap["track"]:
             one = tracks.get(gap["track"], gap)
@@ -189,11 +192,11 @@ def _hidden_gaps(
         yield Finding("broken", told + ".")
 
 
-def _votes_unrecorded(held: Held, whole: Sequence[Span]) -> Iterator[Finding]:
+def _votes_unrecorded(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[Finding]:
     """The law announces no result while nothing is recorded. Where nobody sent anything a gap seems
     to begin early: then the recorder's own word tells that it was there."""
     for at in held.results:
-        gap = around(whole, at)
+        gap = span_containing(whole, at)
         if gap is None or not gap[0] + SLACK / 2 < at < gap[1] - SLACK / 2:
             continue
         since = max(gap[0], at - HEADS_APART)
@@ -201,19 +204,25 @@ def _votes_unrecorded(held: Held, whole: Sequence[Span]) -> Iterator[Finding]:
         if place == len(held.heads) or held.heads[place] > at + SLACK:
             yield Finding(
                 "broken",
-                f"Kết quả biểu quyết được công bố lúc {clock(at)}, khi bản ghi không ghi được gì "
+                f"Kết quả biểu quyết được công bố lúc {format_clock(at)}, khi bản ghi không ghi được gì "
                 f"({_from_to(*gap)}).",
             )
 
 
-def _empty(held: Held, segments: Iterable[Record], whole: Sequence[Span]) -> Iterator[Finding]:
+def _empty(
+    held: SessionTimeline, segments: Iterable[Record], whole: Sequence[Span]
+) -> Iterator[Finding]:
     """Stretches without any picture or sound. Of a session that is hardly recorded there is
     little to check."""
-    media = merged((span_of(one) for one in segments), SHORT)
-    missing = minus(held.working, media)
-    empty = [one for one in minus(minus(missing, whole), held.stops) if one[1] - one[0] >= QUIET]
-    total, lacking = length(held.working), length(missing)
-    spans = ", ".join(_from_to(*one) for one in empty[:MOST_NAMED])
+    media = merge_spans((span_of(one) for one in segments), SHORT)
+    missing = subtract_spans(held.working, media)
+    empty = [
+        one
+        for one in subtract_spans(subtract_spans(missing, whole), held.stops)
+        if one[1] - one[0] >= QUIET
+    ]
+    total, lacking = total_seconds(held.working), total_seconds(missing)
+    spans = ", ".join(_from_to(*one) for one in empty[:MAX_NAMED])
     if lacking > A_WHILE / 3 and lacking > total / 2:
         there, of = _duration(total - lacking), _duration(total)
         rest = f", không có gì {spans}" if spans else ""
@@ -224,10 +233,10 @@ def _empty(held: Held, segments: Iterable[Record], whole: Sequence[Span]) -> Ite
         yield Finding("note", f"Bản ghi không có hình, tiếng nào {spans}.")
     # Minutes are read out before the close, and not in silence.
     if media and empty and empty[-1][1] == held.ended and empty[-1][1] - empty[-1][0] > LONG_TURN:
-        last = f"Hình, tiếng cuối cùng của bản ghi là lúc {clock(empty[-1][0])}"
+        last = f"Hình, tiếng cuối cùng của bản ghi là lúc {format_clock(empty[-1][0])}"
         yield Finding(
             "unchecked",
-            f"{last}, còn nhật ký ghi họp đến {clock(held.ended)}: chưa kiểm được đoạn cuối.",
+            f"{last}, còn nhật ký ghi họp đến {format_clock(held.ended)}: chưa kiểm được đoạn cuối.",
         )
 
 
@@ -236,7 +245,7 @@ def _span(gap: Record) -> Span:
 
 
 def _from_to(begin: float, end: float) -> str:
-    return f"từ {clock(begin)} đến {clock(end)}"
+    return f"từ {format_clock(begin)} đến {format_clock(end)}"
 
 
 def _duration(seconds: float) -> str:

@@ -9,10 +9,10 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import date, datetime, timedelta, timezone
 from typing import Any
 
-from server.verify.chain import Line
+from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings, fingerprint
 from server.verify.session import ENDS
-from server.verify.shape import Shape, misfit
+from server.verify.shape import Shape, shape_mismatch
 from voting.errors import VotingError
 from voting.signing import PublicKey
 from voting.succession import Rotation, successors
@@ -56,9 +56,9 @@ def consent_statement(certificate: Certificate) -> dict[str, Any]:
     }
 
 
-def own_fault(certificate: Any) -> str:
+def signed_certificate_fault(certificate: Any) -> str:
     """What is wrong with it as its maker signed it; empty if nothing."""
-    if misfit(certificate, _CERTIFICATE) is not None:
+    if shape_mismatch(certificate, _CERTIFICATE) is not None:
         return "không đúng mẫu"
     said = certificate["statement"]
     fits = said["purpose"] == PURPOSE and said["side"] in _SIDES and said["rule"]["months"] >= 0
@@ -71,11 +71,13 @@ def own_fault(certificate: Any) -> str:
     return ""
 
 
-def fault_of(certificate: Any) -> str:
+def certificate_fault(certificate: Any) -> str:
     """The same, and of the consent that a cell's needs."""
-    if (fault := own_fault(certificate)) or certificate["statement"]["side"] != "cell":
+    if (fault := signed_certificate_fault(certificate)) or certificate["statement"][
+        "side"
+    ] != "cell":
         return fault
-    given = misfit(certificate, _CONSENT) is None
+    given = shape_mismatch(certificate, _CONSENT) is None
     if given and _signs(certificate["consent"], consent_statement(certificate)):
         return ""
     return "không có chữ ký đồng ý của cấp trên"
@@ -83,14 +85,14 @@ def fault_of(certificate: Any) -> str:
 
 def check_certificate(
     certificate: Any,
-    log: Sequence[Line],
+    log: Sequence[VerifiedEntry],
     heads: Collection[str],
     known: Collection[PublicKey],
     findings: Findings,
 ) -> bool:
     """Whether it accounts for files that are not there. `heads` are the manifest's; `known` are
     keys of the committee that did not come with the evidence."""
-    if fault := fault_of(certificate) or _not_of(certificate, log, heads):
+    if fault := certificate_fault(certificate) or _not_of(certificate, log, heads):
         findings.broken(f"Chứng nhận hủy bản ghi {fault}.")
         return False
     upper = certificate["consent" if certificate["statement"]["side"] == "cell" else "seal"]
@@ -98,16 +100,16 @@ def check_certificate(
     compare = f"Mã đối chiếu: {fingerprint(key)}."
     trusted = key in known or _witnessed_by(key, upper["rotations"], log)
     if trusted:
-        findings.erased(f"{told(certificate)} {compare}")
+        findings.erased(f"{describe_certificate(certificate)} {compare}")
     else:
         other = "Chứng nhận hủy bản ghi ký bằng khóa mà nhật ký không cho thấy là của cấp trên"
         findings.unchecked(f"{other}, nên chưa coi là đã hủy. {compare}")
-    for sentence in losses(certificate):
+    for sentence in loss_sentences(certificate):
         findings.broken(sentence)
     return trusted
 
 
-def told(certificate: Certificate) -> str:
+def describe_certificate(certificate: Certificate) -> str:
     said = certificate["statement"]
     months = said["rule"]["months"]
     term = f"lưu {months} tháng" if months else "lưu đến khi báo cáo được chấp nhận"
@@ -119,23 +121,23 @@ def told(certificate: Certificate) -> str:
     )
 
 
-def losses(certificate: Certificate) -> list[str]:
+def loss_sentences(certificate: Certificate) -> list[str]:
     """A sentence about what was not there to be destroyed, if anything."""
     said = certificate["statement"]
     seen = certificate["consent"]["lost"] if said["side"] == "cell" else ()
     lost = [str(seq + 1) for seq in sorted({*said["lost"], *seen})]
     sentence = (
         f"{len(lost)} tệp ở máy của {_SIDES[said['side']]} đã thiếu hoặc hỏng từ trước khi hủy, "
-        f"không phải hủy theo quy định (bản kê, dòng {some_of(lost)})."
+        f"không phải hủy theo quy định (bản kê, dòng {abbreviate_list(lost)})."
     )
     return [sentence] if lost else []
 
 
-def some_of(names: Sequence[str], most: int = 8) -> str:
+def abbreviate_list(names: Sequence[str], most: int = 8) -> str:
     return ", ".join(names[:most]) + (", …" if len(names) > most else "")
 
 
-def _not_of(certificate: Certificate, log: Sequence[Line], heads: Collection[str]) -> str:
+def _not_of(certificate: Certificate, log: Sequence[VerifiedEntry], heads: Collection[str]) -> str:
     said = certificate["statement"]
     if said["session"] != log[0].session or said["head"] not in heads:
         return "là của bản ghi khác"
@@ -145,7 +147,7 @@ def _not_of(certificate: Certificate, log: Sequence[Line], heads: Collection[str
     return ""
 
 
-def _witnessed_by(key: PublicKey, rotations: Sequence[Any], log: Sequence[Line]) -> bool:
+def _witnessed_by(key: PublicKey, rotations: Sequence[Any], log: Sequence[VerifiedEntry]) -> bool:
     """Whether it is the key that first signed for the committee in the log, or has followed it.
     Lines with other keys could have been added at the end."""
     first = next((x.data["key_id"] for x in log if x.type in _OF_COMMITTEE and x.data), None)

@@ -11,18 +11,18 @@ from collections.abc import Iterator, Sequence
 from html import unescape
 from typing import Any
 
-from server.verify.chain import Line
+from server.verify.chain import VerifiedEntry
 from server.verify.source import Source
 
 KINDS = {"minutes": "Biên bản", "report": "Báo cáo"}
 READ = "minutes-read.txt"
 CONCLUSION = "kết luận"
 OPINION = "ý kiến"
-MOST_QUOTED = 120  # characters
+MAX_QUOTED = 120  # characters
 _MARKUP = re.compile(r"<[^<>]*>")
 
 
-def word_faults(source: Source, log: Sequence[Line], minutes_hash: str) -> list[str]:
+def wording_faults(source: Source, log: Sequence[VerifiedEntry], minutes_hash: str) -> list[str]:
     """What of the log the documents lack. `source` is the report, whose files are as sealed."""
     there = source.names()
     missing = [f"{kind}.{form}" for kind in KINDS for form in ("json", "html")]
@@ -52,7 +52,7 @@ def word_faults(source: Source, log: Sequence[Line], minutes_hash: str) -> list[
     return list(faults.values())
 
 
-def agreed_minutes(log: Sequence[Line]) -> tuple[int, str] | None:
+def agreed_minutes(log: Sequence[VerifiedEntry]) -> tuple[int, str] | None:
     """Line and text of the reading whose words the sealed minutes hold.
 
     None where the session was broken off, or held by a version that sealed other words.
@@ -73,12 +73,12 @@ def _fault(title: str, seq: int, what: str, words: str) -> str:
 
 
 def quoted(words: str) -> str:
-    return words if len(words) <= MOST_QUOTED else words[:MOST_QUOTED] + "…"
+    return words if len(words) <= MAX_QUOTED else words[:MAX_QUOTED] + "…"
 
 
-def _data(log: Sequence[Line]) -> Iterator[tuple[int, str, str]]:
+def _data(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
     """What stands in the documents' data as a value of its own."""
-    yield from said(log)
+    yield from logged_remarks(log)
     for line in log:
         if line.data and line.type == "convened":
             for row in line.data["roster"]:
@@ -87,9 +87,9 @@ def _data(log: Sequence[Line]) -> Iterator[tuple[int, str, str]]:
             yield line.seq, "kết quả", line.data["sentence"]
 
 
-def _written(log: Sequence[Line], kind: str) -> Iterator[tuple[int, str, str]]:
+def _written(log: Sequence[VerifiedEntry], kind: str) -> Iterator[tuple[int, str, str]]:
     """What stands in the page, whatever is written around it."""
-    for seq, what, words in said(log):
+    for seq, what, words in logged_remarks(log):
         if what != OPINION or kind == "minutes":
             yield seq, what, words
     motions = {
@@ -106,7 +106,7 @@ def _written(log: Sequence[Line], kind: str) -> Iterator[tuple[int, str, str]]:
             yield line.seq, "kết quả", line.data["sentence"]
 
 
-def said(log: Sequence[Line]) -> Iterator[tuple[int, str, str]]:
+def logged_remarks(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, str, str]]:
     """Conclusions, opinions, tasks and petitions that stand: the line, which, and the words."""
     fields = {
         "item-finished": (CONCLUSION, "conclusion"),

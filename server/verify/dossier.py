@@ -9,19 +9,24 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any, Literal
 
-from server.verify.bag import PAYLOAD, SEAL, TAG_LIST, Within, bag_faults, bags_in
+from server.verify.bag import PAYLOAD, SEAL, TAG_LIST, SubfolderSource, bag_faults, find_bags
 from server.verify.enclosed import (
     CLOCKS_DIFFER,
     EVIDENCE,
     RECEIPTS,
-    Enclosed,
-    Signatures,
-    described,
+    EnclosureChecker,
+    SignatureVerifier,
+    metadata_from_log,
     upper_key_ids,
 )
 from server.verify.export import EXPORT, KEYS, OTHER_KEY, Evidence, Judge, check_export
 from server.verify.findings import Finding, Findings, fingerprint
-from server.verify.known import KEEPERS, compare, digits, with_successors
+from server.verify.known import (
+    KEY_OWNERS,
+    compare_fingerprints,
+    fingerprint_digits,
+    with_successors,
+)
 from server.verify.session import VIETNAM
 from server.verify.source import DAMAGE, LOG, Source, Unreadable, read_json
 from voting.errors import VotingError
@@ -29,15 +34,15 @@ from voting.signing import PublicKey
 from voting.succession import Rotation, successors
 
 FORMAT = "chibo-dossier/1"
-Word = Literal["complete", "gaps", "destroyed", "altered", "unknown"]
-WORDS: Mapping[Word, str] = {
+VerdictCode = Literal["complete", "gaps", "destroyed", "altered", "unknown"]
+VERDICT_HEADLINES: Mapping[VerdictCode, str] = {
     "complete": "Hồ sơ đầy đủ và nguyên vẹn",
     "gaps": "Hồ sơ nguyên vẹn, có phần còn thiếu đã nêu rõ",
     "destroyed": "Có nội dung đã hủy theo quy định; phần còn lại không thấy chỗ sai",
     "altered": "Hồ sơ đã bị sửa",
     "unknown": "Chưa kết luận được",
 }
-_IN_PART: Mapping[Word, str] = {
+_IN_PART: Mapping[VerdictCode, str] = {
     "complete": "Những phần đã kiểm đều đúng",
     "gaps": "Những phần đã kiểm đều đúng; hồ sơ có phần còn thiếu đã nêu rõ",
 }
@@ -66,26 +71,28 @@ class Means:
     """The verifier's resources besides the dossier. It reports what it cannot check."""
 
     judge: Judge | None = None
-    signatures: Signatures | None = None
+    signatures: SignatureVerifier | None = None
     known: Sequence[str] = ()  # fingerprints and hashes that the reader has from elsewhere
     now: datetime = field(default_factory=lambda: datetime.now(UTC))
 
 
 @dataclass(slots=True)
-class Verdict:
+class DossierVerdict:
     findings: Findings = field(default_factory=Findings)
     sealed_by: str = ""  # cell or committee, if the files are those that it sealed
     about: str = ""  # by its log: a sound dossier may be another month's
     skipped: list[str] = field(default_factory=list)
 
     @property
-    def word(self) -> Word:
+    def word(self) -> VerdictCode:
         return self._weighed()[0]
 
     @property
     def headline(self) -> str:
         """Nothing is called complete of which a part was not looked at."""
-        return (_IN_PART if self.skipped else WORDS).get(self.word, WORDS[self.word])
+        return (_IN_PART if self.skipped else VERDICT_HEADLINES).get(
+            self.word, VERDICT_HEADLINES[self.word]
+        )
 
     @property
     def reasons(self) -> list[str]:
@@ -97,7 +104,7 @@ class Verdict:
         """They stand beside the headline, for few open the list of checks."""
         return [] if self.word == "altered" else list(dict.fromkeys(self.findings.caveats))
 
-    def _weighed(self) -> tuple[Word, list[str]]:
+    def _weighed(self) -> tuple[VerdictCode, list[str]]:
         def of(level: str) -> list[str]:
             return [one.sentence for one in self.findings.found if one.level == level]
 
@@ -111,24 +118,26 @@ class Verdict:
         return "gaps" if gaps else "complete", gaps
 
 
-def cannot_tell(why: str) -> Verdict:
-    return Verdict(Findings([Finding("unchecked", why)]))
+def unknown_verdict(why: str) -> DossierVerdict:
+    return DossierVerdict(Findings([Finding("unchecked", why)]))
 
 
-def check_dossier(source: Source, means: Means) -> Verdict:
-    folders = bags_in(source)
+def check_dossier(source: Source, means: Means) -> DossierVerdict:
+    folders = find_bags(source)
     if len(folders) > 1:
-        return cannot_tell(f"Ở đây có {len(folders)} hồ sơ. Mời đồng chí kiểm từng hồ sơ một.")
-    bag, verdict = Within(source, folders[0]), Verdict()
+        return unknown_verdict(f"Ở đây có {len(folders)} hồ sơ. Mời đồng chí kiểm từng hồ sơ một.")
+    bag, verdict = SubfolderSource(source, folders[0]), DossierVerdict()
     findings, seal = verdict.findings, None
     with _as_the_format_says(findings):
-        findings.verdict(bag_faults(bag), f"{len(bag.names())} tệp của hồ sơ khớp với bản kê.")
+        findings.add_result(bag_faults(bag), f"{len(bag.names())} tệp của hồ sơ khớp với bản kê.")
         seal = _seal(bag, findings)
     if seal and seal["record"]["format"] != FORMAT:
         theirs = seal["record"]["format"]
-        return cannot_tell(f"Hồ sơ theo mẫu “{theirs}”; chương trình này chỉ biết mẫu {FORMAT}.")
+        return unknown_verdict(
+            f"Hồ sơ theo mẫu “{theirs}”; chương trình này chỉ biết mẫu {FORMAT}."
+        )
     with _as_the_format_says(findings):
-        _contents(Within(bag, PAYLOAD), seal, means, verdict)
+        _contents(SubfolderSource(bag, PAYLOAD), seal, means, verdict)
     return verdict
 
 
@@ -163,14 +172,16 @@ def _seal(bag: Source, findings: Findings) -> Mapping[str, Any] | None:
     return None
 
 
-def _contents(data: Source, seal: Mapping[str, Any] | None, means: Means, verdict: Verdict) -> None:
+def _contents(
+    data: Source, seal: Mapping[str, Any] | None, means: Means, verdict: DossierVerdict
+) -> None:
     """The export is read also under a broken seal: it tells in which line the change is."""
 
     def unlooked(*_: bytes) -> list[Finding]:
         verdict.skipped = list(dict.fromkeys([*verdict.skipped, _NO_SIGNATURES]))
         return []
 
-    findings, export = verdict.findings, Within(data, EVIDENCE)
+    findings, export = verdict.findings, SubfolderSource(data, EVIDENCE)
     as_sealed = findings.first_break is None
     evidence = check_export(export, findings)
     if evidence is None or seal is None or not as_sealed:
@@ -187,7 +198,7 @@ def _contents(data: Source, seal: Mapping[str, Any] | None, means: Means, verdic
     _made_for(seal["record"], evidence, findings)
     absent = {one["part"]: one for one in seal["record"]["absent"]}
     made = min(datetime.fromisoformat(seal["record"]["made_at"]), means.now)
-    enclosed = Enclosed(data, evidence, absent, made, findings)
+    enclosed = EnclosureChecker(data, evidence, absent, made, findings)
     enclosed.check(means.signatures or unlooked)
     emptied = any(line.data is None for line in evidence.log)
     if not enclosed.whole_log:
@@ -199,11 +210,11 @@ def _contents(data: Source, seal: Mapping[str, Any] | None, means: Means, verdic
     told = (*seal["rotations"], *(read_json(export, KEYS) or {}).get("committee_rotations", ()))
     changes = [Rotation(**one) for one in told]
     upper = [with_successors(one, changes) for one in _as_the_committee(data, seal, evidence)]
-    compare(known, cell, upper, [line.hash for line in evidence.log], findings)
+    compare_fingerprints(known, cell, upper, [line.hash for line in evidence.log], findings)
 
 
 def _about(evidence: Evidence) -> str:
-    told = described(evidence.log)
+    told = metadata_from_log(evidence.log)
     began = datetime.fromisoformat(told["date"].partition("/")[0]).astimezone(VIETNAM)
     return f"{told['creator']}, buổi họp ngày {began:%d/%m/%Y}: “{told['title']}”"
 
@@ -249,8 +260,10 @@ def _of_its_keeper(
     named = list(evidence.cell) if of_cell else _witnesses(evidence)
     changes = [Rotation(**one) for one in seal["rotations"]]
     named += [new for one in named for new in successors(one, record["installation"], changes)]
-    whose, printed = KEEPERS[keeper], f"Mã đối chiếu: {fingerprint(key)}."
-    if record["keeper"] == keeper and (key in named or (not of_cell and digits(key) in known)):
+    whose, printed = KEY_OWNERS[keeper], f"Mã đối chiếu: {fingerprint(key)}."
+    if record["keeper"] == keeper and (
+        key in named or (not of_cell and fingerprint_digits(key) in known)
+    ):
         findings.ok(f"Hồ sơ do máy chủ của {whose} niêm phong. {printed}")
         return True
     if record["keeper"] != keeper or (of_cell and named):

@@ -8,18 +8,18 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from server.verify.chain import Line, read_log
+from server.verify.chain import VerifiedEntry, read_log
 from server.verify.export import COVERED, EXPORT, Evidence
 from server.verify.findings import Finding, Findings
 from server.verify.recordings import FOLDER
 from server.verify.reports import MANIFEST, PACKAGE, check_report
 from server.verify.session import ENDS
 from server.verify.shape import ISSUED
-from server.verify.source import LOG, Source, Zip, read_json, read_lines
-from server.verify.terms import objection
+from server.verify.source import LOG, Source, ZipSource, read_json, read_lines
+from server.verify.terms import retention_violation
 from voting.signing import PublicKey, statement_hash
 
-EVIDENCE, DOCUMENTS, PAPERS, REPORT = "evidence/", "documents/", "papers/", "report/"
+EVIDENCE, DOCUMENTS, ATTACHMENTS, REPORT = "evidence/", "documents/", "papers/", "report/"
 METADATA, RECEIPTS = "metadata.json", "receipts.json"
 CLOCKS_DIFFER = timedelta(minutes=15)
 _TO_BE_SIGNED = {
@@ -43,28 +43,28 @@ _NOT_INDEPENDENT = (
 )
 
 # Of a record, its PDF, the log. Once all have signed, a note tells of one that is not independent.
-Signatures = Callable[[bytes, bytes, bytes], Iterable[Finding]]
+SignatureVerifier = Callable[[bytes, bytes, bytes], Iterable[Finding]]
 
 
-def said(log: Sequence[Line], kind: str) -> list[dict[str, Any]]:
+def payloads_of(log: Sequence[VerifiedEntry], kind: str) -> list[dict[str, Any]]:
     return [line.data for line in log if line.type == kind and line.data is not None]
 
 
-def upper_key_ids(log: Sequence[Line]) -> set[str]:
+def upper_key_ids(log: Sequence[VerifiedEntry]) -> set[str]:
     kinds = ("head-witnessed", "report-received", "report-reviewed")
-    return {one["key_id"] for kind in kinds for one in said(log, kind)}
+    return {one["key_id"] for kind in kinds for one in payloads_of(log, kind)}
 
 
-def papers_of(log: Sequence[Line]) -> dict[str, dict[str, Any]]:
+def attachments_of(log: Sequence[VerifiedEntry]) -> dict[str, dict[str, Any]]:
     """The papers that the session had before it, by their names in a dossier."""
-    papers = [one for first in said(log, "convened") for one in first["documents"]]
-    papers += [one["document"] for one in said(log, "document-added")]
-    withdrawn = {one["document"]["id"] for one in said(log, "document-withdrawn")}
+    papers = [one for first in payloads_of(log, "convened") for one in first["documents"]]
+    papers += [one["document"] for one in payloads_of(log, "document-added")]
+    withdrawn = {one["document"]["id"] for one in payloads_of(log, "document-withdrawn")}
     kept = [one for one in papers if one["id"] not in withdrawn]
-    return {f"{PAPERS}{number:02}.pdf": one for number, one in enumerate(kept, 1)}
+    return {f"{ATTACHMENTS}{number:02}.pdf": one for number, one in enumerate(kept, 1)}
 
 
-def sealed_reports(log: Sequence[Line]) -> dict[int, str]:
+def sealed_reports(log: Sequence[VerifiedEntry]) -> dict[int, str]:
     """The hash of each version of the report that the log says was sealed."""
     version, sealed = 1, {}
     for line in log:
@@ -78,7 +78,7 @@ def former_report(version: int) -> str:
     return f"{REPORT}returned-v{version}.zip"
 
 
-def described(log: Sequence[Line]) -> dict[str, str]:
+def metadata_from_log(log: Sequence[VerifiedEntry]) -> dict[str, str]:
     """That part of the metadata which follows from the log."""
     first = log[0].data or {}
     began = next((line for line in log if line.type == "opened"), log[0])
@@ -99,11 +99,11 @@ def readable_copies(report: Source) -> Iterator[tuple[str, str]]:
 
 
 def unzipped(data: bytes) -> Source:
-    return Zip(zipfile.ZipFile(io.BytesIO(data)))
+    return ZipSource(zipfile.ZipFile(io.BytesIO(data)))
 
 
 @dataclass
-class Enclosed:
+class EnclosureChecker:
     """Checks the parts of a dossier other than the export.
 
     `absent` holds, by part, what the signed record declared missing at the time `made`.
@@ -122,7 +122,7 @@ class Enclosed:
         self._left -= {EVIDENCE + name for name in COVERED}
         self.whole_log = b""  # what the documents were held against
 
-    def check(self, signatures: Signatures) -> None:
+    def check(self, signatures: SignatureVerifier) -> None:
         self._metadata()
         self._papers()
         sealed = EVIDENCE + PACKAGE
@@ -161,7 +161,9 @@ class Enclosed:
             return False
         claim, why = f"Nơi lập hồ sơ khai đã hủy {what} theo {told['rule']}", ""
         if not part.startswith("line/"):
-            why = objection(told, read_json(self.data, METADATA) or {}, self.log[0].time, self.made)
+            why = retention_violation(
+                told, read_json(self.data, METADATA) or {}, self.log[0].time, self.made
+            )
         if why:
             self.findings.unchecked(f"{claim}, nhưng {why}. Mời đồng chí hỏi lại nơi lập hồ sơ.")
         else:
@@ -177,12 +179,14 @@ class Enclosed:
     def _metadata(self) -> None:
         if self._has(METADATA, "phiếu thông tin"):
             told = read_json(self.data, METADATA)
-            wrong = [name for name, true in described(self.log).items() if told.get(name) != true]
+            wrong = [
+                name for name, true in metadata_from_log(self.log).items() if told.get(name) != true
+            ]
             faults = [f"Phiếu thông tin ghi mục “{name}” khác với nhật ký." for name in wrong]
-            self.findings.verdict(faults, "Phiếu thông tin của hồ sơ khớp với nhật ký.")
+            self.findings.add_result(faults, "Phiếu thông tin của hồ sơ khớp với nhật ký.")
 
     def _papers(self) -> None:
-        for part, paper in papers_of(self.log).items():
+        for part, paper in attachments_of(self.log).items():
             if not self._has(part, f"tài liệu “{paper['name']}”"):
                 continue
             if self.data.sha256(part) == paper["sha256"]:
@@ -200,7 +204,7 @@ class Enclosed:
         manifest = read_json(report, MANIFEST)
         if manifest.get("version", 1) < max(sealed_reports(self.log), default=1):
             self.findings.broken("Báo cáo trong hồ sơ là bản cũ, không phải bản đã bổ sung.")
-        for correction in said(self.log, "report-corrected"):
+        for correction in payloads_of(self.log, "report-corrected"):
             self._former(correction["version"] - 1, correction["corrects"])
         self._receipts(statement_hash(manifest))
 
@@ -220,7 +224,7 @@ class Enclosed:
     def _receipts(self, digest: str) -> None:
         """The committee's log ends before its receipt and decision, which stand beside it."""
         self._left.discard(RECEIPTS)
-        received = any(one["sha256"] == digest for one in said(self.log, "report-received"))
+        received = any(one["sha256"] == digest for one in payloads_of(self.log, "report-received"))
         for one in read_json(self.data, RECEIPTS) or ():
             told = one["record"]
             if not _sealed_by(self.evidence.committee, one):
@@ -245,7 +249,7 @@ class Enclosed:
         else:
             self.findings.unchecked(_STRANGE_KEY.format(what=what, whose="cấp trên"))
 
-    def _documents(self, report: Source | None, signatures: Signatures) -> None:
+    def _documents(self, report: Source | None, signatures: SignatureVerifier) -> None:
         newest: dict[str, Mapping[str, Any]] = {}
         for part in sorted(self._left):
             if part.startswith(DOCUMENTS) and part.endswith(".json"):
@@ -257,9 +261,11 @@ class Enclosed:
             if part.startswith(DOCUMENTS) and f"{part[:-3]}json" not in self._there:
                 self._destroyed(part, f"văn bản {part}")
         numbered = [
-            kind for one in said(self.log, "documents-numbered") for kind, _ in one["numbers"]
+            kind
+            for one in payloads_of(self.log, "documents-numbered")
+            for kind, _ in one["numbers"]
         ]
-        added = ["addendum"] if said(self.log, "report-corrected") else []
+        added = ["addendum"] if payloads_of(self.log, "report-corrected") else []
         for name, title in _TO_BE_SIGNED.items():
             if name not in newest and name in ("minutes", "report", *numbered, *added):
                 self.findings.gap(f"{title}: hồ sơ chưa có bản ký số.")
@@ -286,7 +292,7 @@ class Enclosed:
                     break
 
     def _document(
-        self, part: str, report: Source | None, signatures: Signatures
+        self, part: str, report: Source | None, signatures: SignatureVerifier
     ) -> Mapping[str, Any]:
         sealed, file = read_json(self.data, part, ISSUED), part.removesuffix("json") + "pdf"
         record: Mapping[str, Any] = sealed["record"]

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from posixpath import normpath
 from typing import Any
 
-from server.verify.chain import Line, read_log
+from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Finding, Findings, fingerprint
 from server.verify.recordings import FOLDER, STATEMENTS, check_recording, check_unlisted
 from server.verify.reports import PACKAGE, SIGNATURE, check_report, sealed_seq
-from server.verify.session import Account, check_witness, read_session
+from server.verify.session import RecomputedSession, check_witness, read_session
 from server.verify.shape import FORMAT
 from server.verify.source import LOG, Source, Unreadable, read_json, read_lines
 from voting.errors import BrokenSuccession, VotingError
@@ -28,8 +28,8 @@ Judge = Callable[[bytes], Iterable[Finding]]  # of a log's lines
 class Evidence:
     """What was read of an export, for checking what lies beside it."""
 
-    log: Sequence[Line]
-    account: Account | None
+    log: Sequence[VerifiedEntry]
+    account: RecomputedSession | None
     cell: Sequence[PublicKey]  # the key that the first line names, and those that followed it
     committee: Sequence[PublicKey]  # as the export lists them
 
@@ -84,7 +84,7 @@ def _check_names(source: Source, findings: Findings) -> None:
             findings.note(f"Tệp {name} không thuộc bản xuất nên không được kiểm.")
 
 
-def _signed(source: Source, log: Sequence[Line]) -> bool:
+def _signed(source: Source, log: Sequence[VerifiedEntry]) -> bool:
     """Whether something here, which is then checked, is signed over the log to its end: its head,
     or the seal of the report that this evidence is, or that was made from just this log."""
     names = source.names()
@@ -107,7 +107,7 @@ def _rotations(source: Source, keys: dict[str, Any]) -> Sequence[dict[str, str]]
 
 
 def _later_keys(
-    log: Sequence[Line], rotations: Sequence[dict[str, str]], findings: Findings
+    log: Sequence[VerifiedEntry], rotations: Sequence[dict[str, str]], findings: Findings
 ) -> tuple[PublicKey, ...]:
     """The keys that followed the one named by the first line, each signed for by the one before."""
     first = log[0].data
@@ -126,7 +126,7 @@ def _later_keys(
 
 def _check_head(
     source: Source,
-    log: Sequence[Line],
+    log: Sequence[VerifiedEntry],
     keys: dict[str, Any],
     later: Sequence[PublicKey],
     findings: Findings,

@@ -59,7 +59,7 @@ class Findings:
     def broken(self, sentence: str) -> None:
         self.found.append(Finding("broken", sentence))
 
-    def verdict(self, faults: list[str], fine: str) -> None:
+    def add_result(self, faults: list[str], fine: str) -> None:
         """Adds `fine` if there are no faults, else each fault as broken."""
         if not faults:
             self.ok(fine)
@@ -72,7 +72,7 @@ class Findings:
         return all(finding.level in ("ok", "note") for finding in self.found)
 
     @property
-    def lacking(self) -> str:
+    def incomplete_reason(self) -> str:
         """Why it is not intact although nothing is broken."""
         if any(finding.level == "unchecked" for finding in self.found):
             return "có phần chưa kiểm được"

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
-from server.verify.chain import Line
+from server.verify.chain import VerifiedEntry
 from server.verify.session import ENDS, VIETNAM
 
 Span = tuple[float, float]
@@ -18,7 +18,7 @@ _NOT_BY_PEOPLE = ("recorder", "upper")
 
 
 @dataclass(frozen=True, slots=True)
-class Turn:
+class FloorTurn:
     """Somebody had the floor."""
 
     person: str
@@ -28,7 +28,7 @@ class Turn:
 
 
 @dataclass(slots=True)
-class Held:
+class SessionTimeline:
     """The times of a session. Spans are sorted and disjoint."""
 
     gathered: float  # since when the recorder is there
@@ -40,7 +40,7 @@ class Held:
     heads: list[float] = field(default_factory=list)  # the recorder told the end of its manifest
     lines: list[float] = field(default_factory=list)  # what others wrote from the opening on
     gaps: dict[int, tuple[str, int, int]] = field(default_factory=dict)  # track, from, to in ms
-    turns: list[Turn] = field(default_factory=list)
+    turns: list[FloorTurn] = field(default_factory=list)
     results: list[float] = field(default_factory=list)  # announced
     stopped_for_good: float = float("inf")
     closed: bool = True  # and not broken off
@@ -50,7 +50,7 @@ class Held:
         return f"đồng chí {known}" if known else "phòng họp"
 
 
-def held(log: Sequence[Line]) -> Held | None:
+def session_timeline(log: Sequence[VerifiedEntry]) -> SessionTimeline | None:
     """None for a session that was never opened, or has no end yet."""
     opening = next((line for line in log if line.type == "opened"), None)
     end = next((line for line in log if line.type in ENDS), None)
@@ -58,7 +58,7 @@ def held(log: Sequence[Line]) -> Held | None:
         return None
     gathering = next((line for line in log if line.type == "waiting-opened"), opening)
     roster = (log[0].data or {}).get("roster", ())
-    found = Held(
+    found = SessionTimeline(
         gathering.time.timestamp(),
         opening.time.timestamp(),
         end.time.timestamp(),
@@ -75,11 +75,11 @@ def held(log: Sequence[Line]) -> Held | None:
             breaks.append((since, line.time.timestamp()))
             since = None
     breaks += [(since, found.ended)] if since is not None else []
-    found.working = minus([(found.opened, found.ended)], merged(breaks))
+    found.working = subtract_spans([(found.opened, found.ended)], merge_spans(breaks))
     return found
 
 
-def _record(found: Held, log: Sequence[Line]) -> None:
+def _record(found: SessionTimeline, log: Sequence[VerifiedEntry]) -> None:
     """What the log says of the recorder."""
     stops, since = list[Span](), None
     for line in log:
@@ -100,13 +100,13 @@ def _record(found: Held, log: Sequence[Line]) -> None:
         if found.opened < at <= found.ended and line.actor not in _NOT_BY_PEOPLE:
             found.lines.append(at)
     stops += [(since, found.ended)] if since is not None and since < found.ended else []
-    found.stops = merged(stops)
+    found.stops = merge_spans(stops)
 
 
 _OFF_THE_FLOOR = ("floor-ended", "left", "removed", "check-in-struck", "standing-noted")
 
 
-def _people(found: Held, log: Iterable[Line]) -> None:
+def _people(found: SessionTimeline, log: Iterable[VerifiedEntry]) -> None:
     """Who had the floor, and when results were announced."""
     in_room = set[str]()
     floor: tuple[str, float] | None = None
@@ -115,7 +115,7 @@ def _people(found: Held, log: Iterable[Line]) -> None:
         person = str(data.get("person", ""))
         gone = line.type in _OFF_THE_FLOOR and floor and floor[0] == person
         if floor and (gone or line.type in ("floor-given", *ENDS)):
-            found.turns.append(Turn(*floor, at, floor[0] in in_room))
+            found.turns.append(FloorTurn(*floor, at, floor[0] in in_room))
             floor = None
         if line.type == "checked-in":
             (in_room.add if data.get("place") == "in_room" else in_room.discard)(person)
@@ -131,7 +131,7 @@ def span_of(segment: Mapping[str, Any]) -> Span:
     return begin, begin + segment["duration_ms"] / 1000
 
 
-def merged(spans: Iterable[Span], join: float = 0) -> list[Span]:
+def merge_spans(spans: Iterable[Span], join: float = 0) -> list[Span]:
     """Sorted; those that overlap, or are no further apart than `join`, are one."""
     found = list[Span]()
     for begin, end in sorted(spans):
@@ -142,7 +142,7 @@ def merged(spans: Iterable[Span], join: float = 0) -> list[Span]:
     return found
 
 
-def minus(spans: Iterable[Span], cut: Sequence[Span]) -> list[Span]:
+def subtract_spans(spans: Iterable[Span], cut: Sequence[Span]) -> list[Span]:
     """What of `spans` is in none of `cut`. Both are as `merged` makes them."""
     found = list[Span]()
     for begin, end in spans:
@@ -155,25 +155,25 @@ def minus(spans: Iterable[Span], cut: Sequence[Span]) -> list[Span]:
     return found
 
 
-def within(spans: Sequence[Span], begin: float, end: float) -> list[Span]:
+def clip_spans(spans: Sequence[Span], begin: float, end: float) -> list[Span]:
     """The parts of `spans` between the two times."""
     return [(max(one[0], begin), min(one[1], end)) for one in _touching(spans, begin, end)]
 
 
-def around(spans: Sequence[Span], at: float) -> Span | None:
+def span_containing(spans: Sequence[Span], at: float) -> Span | None:
     """The one in which that time falls."""
     return next(iter(_touching(spans, at, at)), None)
 
 
-def length(spans: Iterable[Span]) -> float:
+def total_seconds(spans: Iterable[Span]) -> float:
     return sum(end - begin for begin, end in spans)
 
 
-def clock(at: float) -> str:
+def format_clock(at: float) -> str:
     return datetime.fromtimestamp(at, VIETNAM).strftime("%H:%M:%S")
 
 
-def moment(at: float) -> str:
+def format_moment(at: float) -> str:
     return datetime.fromtimestamp(at, VIETNAM).strftime("%H:%M %d/%m/%Y")
 
 

@@ -10,14 +10,14 @@ from server.verify.findings import Findings, fingerprint
 from voting.signing import PublicKey, to_base64url
 from voting.succession import Rotation, successors
 
-KEEPERS = {"cell": "chi bộ", "committee": "cấp trên"}
+KEY_OWNERS = {"cell": "chi bộ", "committee": "cấp trên"}
 _NOT_COMPARED = (
     "Chưa biết khóa có đúng là của {whose} không. Mời đồng chí hỏi {whose} mã đối chiếu; hồ sơ "
     "ghi: {prints}."
 )
 
 
-def digits(key: PublicKey) -> str:
+def fingerprint_digits(key: PublicKey) -> str:
     return fingerprint(key).replace(" ", "").lower()
 
 
@@ -27,7 +27,7 @@ def with_successors(key: PublicKey, changes: Sequence[Rotation]) -> tuple[Public
     return (key, *successors(key, of, changes))
 
 
-def compare(
+def compare_fingerprints(
     known: Sequence[str],
     cell: Sequence[PublicKey],
     upper: Sequence[Sequence[PublicKey]],
@@ -37,9 +37,9 @@ def compare(
     """`upper`: each key that signed as the committee, with its successors."""
     here = dict.fromkeys(hashes, "một dòng của nhật ký")
     for keeper, keys in (("committee", [key for line in upper for key in line]), ("cell", cell)):
-        whose = KEEPERS[keeper]
-        here |= {digits(key): f"khóa của {whose}" for key in keys}
-        if keys and not any(digits(key) in known for key in keys):
+        whose = KEY_OWNERS[keeper]
+        here |= {fingerprint_digits(key): f"khóa của {whose}" for key in keys}
+        if keys and not any(fingerprint_digits(key) in known for key in keys):
             prints = ", ".join(dict.fromkeys(map(fingerprint, keys)))
             findings.caveats.append(_NOT_COMPARED.format(whose=whose, prints=prints))
     for one in known:
@@ -63,7 +63,12 @@ def _one_committee(
 ) -> None:
     """The cell writes the list of the committee's keys: a true one vouches for no other in it,
     and the cell's own, which the reader knows too, for none."""
-    vouched = [key for line in upper if any(digits(one) in known for one in line) for key in line]
+    vouched = [
+        key
+        for line in upper
+        if any(fingerprint_digits(one) in known for one in line)
+        for key in line
+    ]
     for line in upper:
         signer = fingerprint(line[0])
         if any(key in cell for key in line):

@@ -10,7 +10,7 @@ from typing import Any
 CLASSES = ("excellent", "good", "fulfilled", "unfulfilled")
 
 
-def needed(threshold: str, base: int) -> int:
+def votes_needed(threshold: str, base: int) -> int:
     """Tries one vote, then two, until they are enough."""
     for votes in range(1, base + 1):
         share = Fraction(votes, base)
@@ -23,7 +23,7 @@ def needed(threshold: str, base: int) -> int:
     return 1
 
 
-def by_name(
+def count_by_name(
     base: Sequence[str],
     if_voting: Sequence[str],
     ballots: Mapping[str, str],
@@ -40,7 +40,7 @@ def by_name(
         elif member not in if_voting:
             piles["not_voted"] += 1
     size = sum(piles.values())
-    least = needed(threshold, size)
+    least = votes_needed(threshold, size)
     return {**piles, "base": size, "needed": least, "passed": piles["approve"] >= least}
 
 
@@ -56,7 +56,7 @@ def adds_up(slip: Mapping[str, Any], sheet: Mapping[str, Any], base: int) -> boo
     return len(rows) == len(slip["names"]) and not too_many
 
 
-def on_paper(
+def count_on_paper(
     slip: Mapping[str, Any],
     marks: Sequence[Sequence[int]],
     base: int,
@@ -64,7 +64,7 @@ def on_paper(
     rules: Mapping[str, Any],
 ) -> dict[str, Any]:
     """`rules` are values by key, as the log has them."""
-    least = needed(threshold, base)
+    least = votes_needed(threshold, base)
     if slip["runoff"] and rules.get("election.runoff_needs_majority") is False:
         least = 1
     if slip["form"] == "question":

@@ -10,23 +10,23 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from server.verify.chain import Line
-from server.verify.people import Roll
+from server.verify.chain import VerifiedEntry
+from server.verify.people import AttendanceChecker
 from voting.ballot import Motion
 from voting.methods import PaperBallot
 from voting.paper import CONFIRMATIONS, Sheet, mismatches
 
-LINES = ("count-entered", "sheet-photographed", "count-confirmed", "count-announced")
+PAPER_ENTRY_TYPES = ("count-entered", "sheet-photographed", "count-confirmed", "count-announced")
 
 
 @dataclass(slots=True)
-class Box:
+class PaperVoteChecker:
     """Checks one paper ballot from its opening. Each check returns a fault or ""."""
 
     method: PaperBallot
     motion: Motion
     board: Sequence[str]
-    roll: Roll
+    roll: AttendanceChecker
     heads: Sequence[str]
     voters: set[str] = field(default_factory=set)
     counting: bool = False
@@ -36,12 +36,12 @@ class Box:
     confirmed: dict[str, str] = field(default_factory=dict)  # key, by person
     result: str = ""
 
-    def look_round(self) -> None:
+    def note_voters_in_room(self) -> None:
         """Adds those now in the room to the voters who may have received a slip."""
         in_room = [name for name, person in self.roll.people.items() if person.in_room]
         self.voters.update(self.method.voters(self.motion.base, self.roll.present, in_room))
 
-    def read(self, line: Line, data: Mapping[str, Any]) -> str:
+    def read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
         if not self.counting:
             return "nằm ngoài lúc kiểm phiếu"
         if line.type == "count-announced":
@@ -58,7 +58,7 @@ class Box:
         wrong = any(mismatches(self.method.slip, _sheet(data["sheet"]), len(self.voters)))
         return "số phiếu cộng lại không khớp" if wrong else ""
 
-    def _confirmed(self, line: Line, data: Mapping[str, Any]) -> str:
+    def _confirmed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> str:
         said, seen = data["statement"], data["statement"]["seen_seq"]
         key = self.roll.people[line.actor].keys.get(said["device"])
         if key is None or not key.verify(said, data["signature"]):

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
-from server.verify.chain import Line
+from server.verify.chain import VerifiedEntry
 from voting.electorate import Category, MemberStanding
 from voting.errors import VotingError
 from voting.signing import PublicKey
@@ -33,7 +33,7 @@ class Person:
     unmarked: "Person | None" = None  # before the secretary entered them in the meeting room
 
 
-class Roll:
+class AttendanceChecker:
     """Checks every entry about attendance, and collects faults as sentences."""
 
     def __init__(self, first: Mapping[str, Any]) -> None:
@@ -59,7 +59,7 @@ class Roll:
         """Counted as here, and cut off or removed since."""
         return [n for n, p in self.people.items() if p.attended and (p.dropped or p.removed)]
 
-    def read(self, line: Line, heads: list[str]) -> None:
+    def read(self, line: VerifiedEntry, heads: list[str]) -> None:
         data = line.data or {}
         person = self.people.get(str(data.get("person", "")))
         match line.type:
@@ -105,7 +105,7 @@ class Roll:
             person.here = person.dropped = person.connected = False
             person.gone = True
 
-    def _certified(self, line: Line, person: Person, data: Mapping[str, Any]) -> None:
+    def _certified(self, line: VerifiedEntry, person: Person, data: Mapping[str, Any]) -> None:
         try:
             key = PublicKey.from_text(data["spki"])
         except VotingError:
@@ -120,7 +120,7 @@ class Roll:
         person.keys[key.key_id] = key
         self.certificates += 1
 
-    def _revoked(self, line: Line, person: Person, data: Mapping[str, Any]) -> None:
+    def _revoked(self, line: VerifiedEntry, person: Person, data: Mapping[str, Any]) -> None:
         by = data["person"] if data["by"] == "member" else "system"
         if line.actor != by or person.keys.pop(data["key_id"], None) is None:
             self.faults.append(f"Thu hồi khóa máy ở dòng {line.seq} không hợp lệ.")
@@ -129,7 +129,7 @@ class Roll:
         self.revocations += 1
 
     def _checked_in(
-        self, line: Line, person: Person, data: Mapping[str, Any], heads: list[str]
+        self, line: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]
     ) -> None:
         if person.barred:
             self.faults.append(f"Điểm danh ở dòng {line.seq}: đồng chí ấy không được dự họp.")
@@ -145,7 +145,7 @@ class Roll:
         person.dropped = person.gone = False
         person.in_room = data["place"] == "in_room"
 
-    def _struck(self, line: Line, person: Person) -> None:
+    def _struck(self, line: VerifiedEntry, person: Person) -> None:
         before = person.unmarked
         if before is None or not person.here:
             self.faults.append(f"Dòng {line.seq} xóa một điểm danh không do thư ký ghi.")
@@ -155,7 +155,9 @@ class Roll:
         person.in_room, person.attended = before.in_room, before.attended
         person.gone, person.unmarked = before.gone, None
 
-    def _signed(self, line: Line, person: Person, data: Mapping[str, Any], heads: list[str]) -> str:
+    def _signed(
+        self, line: VerifiedEntry, person: Person, data: Mapping[str, Any], heads: list[str]
+    ) -> str:
         said = data["statement"] or {}
         key = person.keys.get(said.get("device", ""))
         if said.get("device") in person.revoked:

@@ -7,11 +7,11 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from server.verify.chain import FIRST_PREV, Line
-from server.verify.destruction import check_certificate, some_of
+from server.verify.chain import FIRST_PREV, VerifiedEntry
+from server.verify.destruction import abbreviate_list, check_certificate
 from server.verify.findings import Findings
 from server.verify.session import ENDS
-from server.verify.shape import SAID, STATEMENT, misfit
+from server.verify.shape import SAID, STATEMENT, shape_mismatch
 from server.verify.source import Source, read_json, read_lines
 from voting.signing import PublicKey
 
@@ -36,7 +36,7 @@ class Manifest:
 
 
 @dataclass(frozen=True, slots=True)
-class Home:
+class LocalKnowledge:
     """What the cell's server knows when it checks itself, where no file may be left out."""
 
     committees: Collection[PublicKey]
@@ -48,19 +48,19 @@ def person_of(record: Mapping[str, Any]) -> str:
     return str(record["participant"]).partition(".")[0]
 
 
-def clear_name(record: Mapping[str, Any]) -> str:
+def decrypted_name(record: Mapping[str, Any]) -> str:
     """What a sealed segment is called once it is opened; empty if no hash of that was recorded."""
     name: str = record["file"]
     return name.removesuffix(".age") if name.endswith(".age") and "clear_sha256" in record else ""
 
 
-def forms(record: Mapping[str, Any]) -> dict[str, str]:
+def hashes_by_name(record: Mapping[str, Any]) -> dict[str, str]:
     """The hash of a segment by each name under which it may stand in an export."""
-    clear = {clear_name(record): record["clear_sha256"]} if clear_name(record) else {}
+    clear = {decrypted_name(record): record["clear_sha256"]} if decrypted_name(record) else {}
     return {record["file"]: record["sha256"], **clear}
 
 
-def goes_on(records: Sequence[Mapping[str, Any]]) -> bool:
+def recording_continues(records: Sequence[Mapping[str, Any]]) -> bool:
     """Whether they say that more was recorded."""
     return any(record["type"] not in _SILENT for record in records)
 
@@ -75,7 +75,7 @@ def read_manifest(lines: Sequence[bytes]) -> Manifest | int:
             record = json.loads(raw)
             linked = (record["seq"], record["prev"]) == (number, prev)
             if record["type"] == "segment":
-                linked = linked and misfit(record, {"file": str, "sha256": str}) is None
+                linked = linked and shape_mismatch(record, {"file": str, "sha256": str}) is None
         except (ValueError, KeyError, TypeError, RecursionError):
             return number + 1
         if not linked:
@@ -86,7 +86,7 @@ def read_manifest(lines: Sequence[bytes]) -> Manifest | int:
     return Manifest(records, heads)
 
 
-def logged_heads(log: Sequence[Line]) -> list[tuple[Line, str]]:
+def logged_heads(log: Sequence[VerifiedEntry]) -> list[tuple[VerifiedEntry, str]]:
     """The heads of the manifest that the log names, each with its line. A recorder that could not
     begin has none to tell."""
     told = [(line, line.data) for line in log if line.type in _NAMED and line.data is not None]
@@ -96,11 +96,11 @@ def logged_heads(log: Sequence[Line]) -> list[tuple[Line, str]]:
 
 def check_recording(
     source: Source,
-    log: Sequence[Line],
+    log: Sequence[VerifiedEntry],
     key: PublicKey | None,
     findings: Findings,
     part: bool = False,
-    home: Home | None = None,
+    home: LocalKnowledge | None = None,
 ) -> Manifest | None:
     """Statements against the log, manifest against both, files against the manifest, which is
     returned unless there is none or it is broken. `part`: files may be lacking, and are counted."""
@@ -138,7 +138,7 @@ def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings
     listed = {
         MANIFEST,
         DESTRUCTION,
-        *(FOLDER + name for one in manifest.segments for name in forms(one)),
+        *(FOLDER + name for one in manifest.segments for name in hashes_by_name(one)),
     }
     for name in source.names():
         if not name.startswith(FOLDER) or name in listed:
@@ -150,7 +150,7 @@ def check_unlisted(source: Source, manifest: Manifest | None, findings: Findings
 
 
 def _statements(
-    source: Source, log: Sequence[Line], key: PublicKey | None, findings: Findings
+    source: Source, log: Sequence[VerifiedEntry], key: PublicKey | None, findings: Findings
 ) -> list[tuple[int, str]]:
     """The heads that the recorder has signed, each with the number of its statement."""
     posted: dict[str, tuple[Any, ...]] = {}
@@ -203,15 +203,15 @@ def _read(raw: bytes) -> tuple[Any, Any]:
     """A statement, and what its body says; None for each that is not as it must be."""
     try:
         row = json.loads(raw)
-        if misfit(row, STATEMENT) is not None:
+        if shape_mismatch(row, STATEMENT) is not None:
             return None, None
         said = json.loads(row["body"])
     except (ValueError, RecursionError):
         return None, None
-    return row, said if misfit(said, SAID) is None else None
+    return row, said if shape_mismatch(said, SAID) is None else None
 
 
-def _no_manifest(source: Source, log: Sequence[Line], findings: Findings) -> None:
+def _no_manifest(source: Source, log: Sequence[VerifiedEntry], findings: Findings) -> None:
     named = next((line.seq for line in log if line.type in _NAMED), 0)
     if any(name.startswith(FOLDER) and name != MANIFEST for name in source.names()):
         findings.broken("Có tệp bản ghi mà không có bản kê của máy ghi.")
@@ -223,11 +223,11 @@ def _no_manifest(source: Source, log: Sequence[Line], findings: Findings) -> Non
 
 def _destroyed(
     source: Source,
-    log: Sequence[Line],
+    log: Sequence[VerifiedEntry],
     manifest: Manifest,
     findings: Findings,
     part: bool,
-    home: Home | None,
+    home: LocalKnowledge | None,
 ) -> bool:
     """Whether a certificate accounts for what is not there. The committee's excuses no cell."""
     known, gone = home.committees if home else (), False
@@ -243,7 +243,7 @@ def _files(
     vouched: int,
     findings: Findings,
     part: bool,
-    home: Home | None,
+    home: LocalKnowledge | None,
     gone: bool,
 ) -> None:
     """Of each file the first record counts: a later one of the same name is a forgery."""
@@ -257,7 +257,11 @@ def _files(
             findings.broken(f"Bản kê bản ghi nêu tệp {name} hai lần.")
             return
         seen.add(name)
-        found = {form: digest for form, digest in forms(record).items() if FOLDER + form in there}
+        found = {
+            form: digest
+            for form, digest in hashes_by_name(record).items()
+            if FOLDER + form in there
+        }
         if not found:
             missing += [] if home and name in home.unasked else [name]
             continue
@@ -276,7 +280,9 @@ def _files(
         findings.ok(f"{good} tệp bản ghi nguyên vẹn.")
         findings.gap(f"{len(missing)} tệp bản ghi không kèm theo bản xuất.", "unchecked")
     else:
-        findings.broken(f"Thiếu {len(missing)} tệp bản ghi mà bản kê có nêu: {some_of(missing)}.")
+        findings.broken(
+            f"Thiếu {len(missing)} tệp bản ghi mà bản kê có nêu: {abbreviate_list(missing)}."
+        )
 
 
 def _gaps(manifest: Manifest, findings: Findings) -> None:
@@ -288,16 +294,18 @@ def _gaps(manifest: Manifest, findings: Findings) -> None:
     gaps = [one for one in manifest.records if one["type"] == "gap" and not one["track"]]
     spans = [f"từ {clock(one['from_ms'])} đến {clock(one['to_ms'])}" for one in gaps]
     if spans:
-        findings.note(f"Việc ghi gián đoạn {len(spans)} lần: {some_of(spans)}.")
+        findings.note(f"Việc ghi gián đoạn {len(spans)} lần: {abbreviate_list(spans)}.")
 
 
-def _tail(manifest: Manifest, vouched: int, log: Sequence[Line], findings: Findings) -> None:
+def _tail(
+    manifest: Manifest, vouched: int, log: Sequence[VerifiedEntry], findings: Findings
+) -> None:
     """What follows the last head that the log or a signed statement names: anybody could have
     written it."""
     tail = manifest.records[vouched:]
     files = sum(record["type"] == "segment" for record in tail)
     if any(line.type == "recording-finished" and line.data for line in log):
-        if goes_on(tail):
+        if recording_continues(tail):
             findings.broken(
                 f"Bản kê bản ghi bị viết thêm từ dòng {vouched + 1}, sau khi máy ghi đã báo xong."
             )

@@ -13,9 +13,9 @@ from pathlib import Path
 from typing import Any
 
 from server.verify import naive
-from server.verify.chain import Line, read_log
+from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
-from server.verify.source import LOG, Unreadable, opened, read_lines
+from server.verify.source import LOG, Unreadable, open_source, read_lines
 
 _WORDS = {
     "passed": "thông qua",
@@ -40,7 +40,7 @@ _NEEDED = ("convened", "rescheduled", "ballot-cast", "hand-entered", *_KEPT, *_R
 
 
 @dataclass(slots=True)
-class Pile:
+class MotionEntries:
     """All that the log has said of one motion."""
 
     said: dict[str, Any] = field(default_factory=dict)
@@ -49,7 +49,7 @@ class Pile:
 
 
 @dataclass(frozen=True, slots=True)
-class Recounted:
+class RecountResult:
     seq: int
     text: str
     announced: str
@@ -58,8 +58,8 @@ class Recounted:
     photo: bytes
 
 
-def recount(log: Sequence[Line]) -> Iterator[Recounted]:
-    piles: defaultdict[str, Pile] = defaultdict(Pile)
+def recount(log: Sequence[VerifiedEntry]) -> Iterator[RecountResult]:
+    piles: defaultdict[str, MotionEntries] = defaultdict(MotionEntries)
     names = {row["id"]: row["name"] for row in (log[0].data or {})["roster"]}
     rules: dict[str, Any] = {}
     for line in log:
@@ -83,12 +83,12 @@ def recount(log: Sequence[Line]) -> Iterator[Recounted]:
                 found, told = _by_name(pile, threshold)
             agrees = bool(found) and all(data.get(key) == found[key] for key in found)
             photo = base64.b64decode(said.get("jpeg", ""))
-            yield Recounted(line.seq, str(said["text"]), data["sentence"], agrees, told, photo)
+            yield RecountResult(line.seq, str(said["text"]), data["sentence"], agrees, told, photo)
 
 
-def _by_name(pile: Pile, threshold: str) -> tuple[dict[str, Any], list[str]]:
+def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[str]]:
     base, if_voting = pile.said["base"], pile.said.get("if_voting", ())
-    found = naive.by_name(base, if_voting, pile.ballots, pile.hands, threshold)
+    found = naive.count_by_name(base, if_voting, pile.ballots, pile.hands, threshold)
     told = (
         "{approve} tán thành, {disapprove} không tán thành, {abstain} không có ý kiến, "
         "{not_voted} không biểu quyết; cần {needed}/{base}: "
@@ -104,7 +104,7 @@ def _on_paper(
     papers = papers.format(**sheet)
     if not naive.adds_up(slip, sheet, base):
         return {}, [papers, "số phiếu cộng lại không khớp"]
-    found = naive.on_paper(slip, sheet["marks"], base, threshold, rules)
+    found = naive.count_on_paper(slip, sheet["marks"], base, threshold, rules)
     heads = [names[one] for one in slip["names"]] or ["kết quả"]
     rows = (
         f"{head}: {'/'.join(map(str, marks))} phiếu, {_WORDS[verdict]}"
@@ -114,7 +114,7 @@ def _on_paper(
     return found, [f"{papers}; cần {found['needed']}/{base}{columns}", *rows]
 
 
-def recount_lines(lines: Sequence[bytes]) -> list[Recounted]:
+def recount_lines(lines: Sequence[bytes]) -> list[RecountResult]:
     """Raises Unreadable."""
     findings = Findings()
     if not lines:
@@ -138,7 +138,7 @@ def _say(words: str) -> None:
 def main(path: Path, sheets: Path | None = None) -> int:
     """0 when every result agrees, 1 when one does not, 2 when they could not be counted."""
     try:
-        with opened(path) as source:
+        with open_source(path) as source:
             results = recount_lines(read_lines(source, LOG))
         for one in results:
             _say(f"Dòng {one.seq}: {one.text}")

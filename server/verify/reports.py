@@ -5,11 +5,11 @@ import zipfile
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from server.verify.chain import Line
-from server.verify.documents import agreed_minutes, word_faults
+from server.verify.chain import VerifiedEntry
+from server.verify.documents import agreed_minutes, wording_faults
 from server.verify.findings import Findings
-from server.verify.session import ENDS, Account
-from server.verify.source import LOG, Source, Unreadable, Zip, read_json
+from server.verify.session import ENDS, RecomputedSession
+from server.verify.source import LOG, Source, Unreadable, ZipSource, read_json
 from voting.errors import VotingError
 from voting.signing import PublicKey, statement_hash
 
@@ -19,8 +19,8 @@ PACKAGE = "report.zip"
 
 def check_report(
     source: Source,
-    log: Sequence[Line],
-    account: Account | None,
+    log: Sequence[VerifiedEntry],
+    account: RecomputedSession | None,
     findings: Findings,
     later: Collection[str] = (),
     words: bool = False,
@@ -33,7 +33,7 @@ def check_report(
     if PACKAGE in source.names():
         try:
             with zipfile.ZipFile(io.BytesIO(source.read(PACKAGE))) as file:
-                _check(Zip(file), log, account, findings, later, words)
+                _check(ZipSource(file), log, account, findings, later, words)
         except (zipfile.BadZipFile, ValueError, KeyError):
             findings.broken("Báo cáo đã niêm phong bị hỏng, không mở được.")
     elif SIGNATURE in source.names():
@@ -48,7 +48,7 @@ def sealed_seq(source: Source) -> int:
     read, which is named where it is checked."""
     try:
         with zipfile.ZipFile(io.BytesIO(source.read(PACKAGE))) as file:
-            manifest = read_json(Zip(file), MANIFEST)
+            manifest = read_json(ZipSource(file), MANIFEST)
     except (zipfile.BadZipFile, ValueError, KeyError, Unreadable):
         return 0
     return int(manifest["head"]["seq"]) if manifest else 0
@@ -56,8 +56,8 @@ def sealed_seq(source: Source) -> int:
 
 def _check(
     source: Source,
-    log: Sequence[Line],
-    account: Account | None,
+    log: Sequence[VerifiedEntry],
+    account: RecomputedSession | None,
     findings: Findings,
     later: Collection[str],
     words: bool,
@@ -81,11 +81,11 @@ def _check(
             for fault in faults:
                 findings.erased(f"Nội dung dòng {account.erased} đã hủy: {fault}")
             return
-    findings.verdict(faults, "Báo cáo còn nguyên niêm phong, số liệu khớp với nhật ký.")
+    findings.add_result(faults, "Báo cáo còn nguyên niêm phong, số liệu khớp với nhật ký.")
     if words and account is not None and not faults:
         agreed = ", nguyên văn bản đã đọc và thông qua" if agreed_minutes(log) else ""
-        findings.verdict(
-            word_faults(source, log, account.minutes_hash),
+        findings.add_result(
+            wording_faults(source, log, account.minutes_hash),
             "Biên bản và báo cáo có đủ kết luận, ý kiến, kết quả và họ tên như nhật ký ghi"
             f"{agreed}; mục này không so lời văn của bản PDF.",
         )
@@ -94,7 +94,7 @@ def _check(
 def _seal_faults(
     manifest: Mapping[str, Any],
     seal: Mapping[str, Any],
-    account: Account | None,
+    account: RecomputedSession | None,
     later: Collection[str],
 ) -> list[str]:
     try:
@@ -120,7 +120,7 @@ def _file_faults(source: Source, manifest: Mapping[str, Any]) -> list[str]:
     ]
 
 
-def _log_faults(manifest: Mapping[str, Any], log: Sequence[Line]) -> list[str]:
+def _log_faults(manifest: Mapping[str, Any], log: Sequence[VerifiedEntry]) -> list[str]:
     seq, head = manifest["head"]["seq"], manifest["head"]["hash"]
     if not 1 <= seq <= len(log) or log[seq - 1].hash != head:
         return ["Báo cáo lập từ một nhật ký khác với nhật ký này."]
@@ -144,7 +144,7 @@ def _log_faults(manifest: Mapping[str, Any], log: Sequence[Line]) -> list[str]:
     return []
 
 
-def _figure_faults(manifest: Mapping[str, Any], account: Account) -> list[str]:
+def _figure_faults(manifest: Mapping[str, Any], account: RecomputedSession) -> list[str]:
     faults = [
         f"Báo cáo ghi {name} là {number}, tính lại từ nhật ký là {account.counts[name]}."
         for name, number in manifest["counts"].items()

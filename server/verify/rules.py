@@ -4,12 +4,12 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from datetime import date
 
-from server.verify.chain import Line
+from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings
 from voting.rules import UNSAID, Confidence, RuleSet, RuleValue, rules_at
 
 
-def tell_rules(rules: RuleSet, day: date, findings: Findings) -> None:
+def note_rule_differences(rules: RuleSet, day: date, findings: Findings) -> None:
     """Only notes: whether a document says so is for people to look up, and a log may know newer
     documents than this program."""
     decided = [rule for rule in rules.entries if rule.confidence is Confidence.DECIDED]
@@ -34,7 +34,9 @@ def tell_rules(rules: RuleSet, day: date, findings: Findings) -> None:
         findings.note(f"{who}: {ours.note_vi}{_compared(rule.value, ours.value)}")
 
 
-def tell_decisions(log: Iterable[Line], rules: RuleSet, findings: Findings) -> None:
+def note_decision_mismatches(
+    log: Iterable[VerifiedEntry], rules: RuleSet, findings: Findings
+) -> None:
     """An item that was convened for one kind of decision, and decided by the rule of another: half
     may be enough then where two thirds are needed."""
     told = [line.data or {} for line in log if line.type in ("convened", "motion-proposed")]

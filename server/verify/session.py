@@ -7,12 +7,12 @@ from datetime import date
 from typing import Any
 
 from server.verify import work
-from server.verify.chain import Line
-from server.verify.course import Course
+from server.verify.chain import VerifiedEntry
+from server.verify.course import ProcedureChecker
 from server.verify.findings import Finding, Findings, Level, fingerprint
-from server.verify.people import Roll
-from server.verify.rules import tell_decisions, tell_rules
-from server.verify.votes import Count
+from server.verify.people import AttendanceChecker
+from server.verify.rules import note_decision_mismatches, note_rule_differences
+from server.verify.votes import VoteChecker
 from server.verify.work import VIETNAM as VIETNAM
 from voting.electorate import quorum, voting_base
 from voting.errors import VotingError
@@ -21,7 +21,7 @@ from voting.rules import RuleSet, rules_of_log
 from voting.signing import PublicKey
 
 # Their content decides nothing that is recomputed here.
-UNCOUNTED = work.LINES | frozenset(
+UNCOUNTED = work.WORK_ENTRY_TYPES | frozenset(
     """document-added document-withdrawn waiting-opened secretary-named vouched
     agenda-approved item-started item-finished item-postponed floor-asked floor-withdrawn
     floor-given floor-ended muted note-added vote-extended objection-raised chat-allowed
@@ -43,20 +43,20 @@ AFTER_END = (
 
 
 @dataclass(frozen=True, slots=True)
-class Account:
+class RecomputedSession:
     """The session as recomputed from the log, to compare reports and recordings with."""
 
     session: str
     installation: str
     seal_key: str
-    end: Line | None
+    end: VerifiedEntry | None
     counts: Mapping[str, int]
     sentences: Mapping[str, str]  # of announced motions, by id
     minutes_hash: str
     erased: int  # the first line whose destroyed content these figures lack, or 0
 
 
-def read_session(log: Sequence[Line], findings: Findings) -> Account | None:
+def read_session(log: Sequence[VerifiedEntry], findings: Findings) -> RecomputedSession | None:
     """Recounts everything. None when the log's beginning was destroyed or cannot be used."""
     first = log[0].data
     if first is None:
@@ -66,34 +66,34 @@ def read_session(log: Sequence[Line], findings: Findings) -> Account | None:
     if rules.version != first["rule_version"]:
         findings.broken("Bộ quy định ghi ở dòng 1 không đúng phiên bản mà nó nêu.")
         return None
-    reader = Reader(log, rules)
+    reader = SessionChecker(log, rules)
     for line in log:
         if line.data is not None:
             reader.read(line)
             continue
-        reader.course.lack(line.type)
+        reader.course.note_erased(line.type)
         if line.type not in UNCOUNTED:
-            reader.lack(line)
+            reader.note_erased(line)
     reader.count.end()
-    return reader.tell(findings)
+    return reader.report_findings(findings)
 
 
-class Reader:
+class SessionChecker:
     """One pass over the log."""
 
-    def __init__(self, log: Sequence[Line], rules: RuleSet) -> None:
+    def __init__(self, log: Sequence[VerifiedEntry], rules: RuleSet) -> None:
         first = log[0].data or {}
         self.log = log
         self.kind, self.mode = first.get("kind", "monthly"), first["mode"]
         self.written_rules = rules
         self.rules = rules = held_under(rules, self.kind, self.mode)
         self.heads = [line.hash for line in log]
-        self.roll = Roll(first)
-        self.count = Count(rules, self.roll, log[0].session, self.heads)
-        self.course = Course(first, self.roll)
+        self.roll = AttendanceChecker(first)
+        self.count = VoteChecker(rules, self.roll, log[0].session, self.heads)
+        self.course = ProcedureChecker(first, self.roll)
         self.minutes_hash = ""
         self.minutes_agreed = False
-        self.end: Line | None = None
+        self.end: VerifiedEntry | None = None
         self.faults: list[str] = []
         self.gaps = 0
         self.noted: list[str] = []  # of standings, since the convening
@@ -104,7 +104,7 @@ class Reader:
         self.erased: list[int] = []  # lines that count, and whose content was destroyed
         self.faults_before: dict[int, int] = {}  # how many of each list are no doing of theirs
 
-    def read(self, line: Line) -> None:
+    def read(self, line: VerifiedEntry) -> None:
         data = line.data or {}
         if self.end is not None and line.type not in AFTER_END:
             self.faults.append(f"Dòng {line.seq} ghi thêm sau khi buổi họp đã kết thúc.")
@@ -116,7 +116,7 @@ class Reader:
         except (KeyError, TypeError, ValueError, VotingError):
             self.faults.append(f"Nội dung dòng {line.seq} không đúng mẫu.")
 
-    def lack(self, line: Line) -> None:
+    def note_erased(self, line: VerifiedEntry) -> None:
         """The content of a line that counts was destroyed: what disagrees from here on may do so
         for that reason alone."""
         if not self.erased:
@@ -137,7 +137,7 @@ class Reader:
         if not faults:
             findings.ok(fine)
 
-    def _read(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         match line.type:
             case "rescheduled" if data.get("rules") is not None:
                 self._ruled(line, data)
@@ -183,7 +183,7 @@ class Reader:
             case _:
                 pass
 
-    def _noted(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _noted(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         """Whether the document says so is for people to look up."""
         person, document = data["person"], data["document"]
         name = self.roll.people[person].name
@@ -199,7 +199,7 @@ class Reader:
             f"văn bản.{before}"
         )
 
-    def _ruled(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _ruled(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         """From here on the session is measured by the rules of its new day."""
         rules = rules_of_log(data["rules"])
         if rules.version != data["rule_version"]:
@@ -207,7 +207,7 @@ class Reader:
         self.written_rules, rules = rules, held_under(rules, self.kind, self.mode)
         self.rules = self.count.rules = self.course.vacancy.rules = rules
 
-    def _corrected(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _corrected(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         """An addendum answers a return, of the newest report, and counts on."""
         self.corrections += 1
         newest = self.sealed[-1] if self.sealed else ""
@@ -216,11 +216,11 @@ class Reader:
         if not self.returned or not data["corrects"] == self.returned == newest:
             self.faults.append(f"Phần bổ sung ở dòng {line.seq} không trả lời lần trả lại nào.")
 
-    def _must_record(self, line: Line, act: str) -> None:
+    def _must_record(self, line: VerifiedEntry, act: str) -> None:
         if self.rules.flag("recording.required") and not self.recording:
             self.faults.append(f"{act} ở dòng {line.seq} khi máy ghi đang dừng.")
 
-    def _roll_finished(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _roll_finished(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         standings = [person.standing for person in self.roll.people.values()]
         here = self.roll.present
         base = voting_base(standings, here, self.rules, came=self.roll.came)
@@ -234,7 +234,7 @@ class Reader:
                 f"tính lại từ nhật ký là {found}."
             )
 
-    def _closed(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _closed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         found = self._counts()
         for name, number in found.items():
             if data[name] != number:
@@ -270,7 +270,7 @@ class Reader:
             "tạm thời, không biểu quyết"
         )
 
-    def tell(self, findings: Findings) -> Account:
+    def report_findings(self, findings: Findings) -> RecomputedSession:
         roll, count = self.roll, self.count
         if self.erased:
             lines = ", ".join(map(str, self.erased))
@@ -295,7 +295,7 @@ class Reader:
         if self.course.blind:
             findings.note("Các dòng sau chỗ đã hủy nội dung không kiểm được người ghi và trình tự.")
         day = self.course.vacancy.starts_at.astimezone(VIETNAM).date()
-        tell_rules(self.written_rules, day, findings)
+        note_rule_differences(self.written_rules, day, findings)
         if self.mode == ONE_ROOM:
             findings.note(
                 "Buổi họp tập trung, không ghi âm, ghi hình: ai có mặt chỉ dựa vào điểm danh."
@@ -307,14 +307,14 @@ class Reader:
                 f"Đây là buổi họp của {part}, không phải của cả chi bộ: đa số chỉ tính trong "
                 f"{len(roll.people)} đồng chí được triệu tập."
             )
-        tell_decisions(self.log, self.rules, findings)
+        note_decision_mismatches(self.log, self.rules, findings)
         for told in (*self.noted, *count.notes):
             findings.note(told)
         if self.gaps:
             findings.gap(f"Máy ghi đã dừng {self.gaps} lần trong buổi họp.")
         if self.end is None:
             findings.gap("Buổi họp chưa kết thúc trong nhật ký này.")
-        return Account(
+        return RecomputedSession(
             self.log[0].session,
             roll.installation,
             str(first["seal_key"]),
@@ -340,7 +340,10 @@ _NAMES = {
 
 
 def check_witness(
-    log: Sequence[Line], keys: Sequence[PublicKey], findings: Findings, unknown: Level = "note"
+    log: Sequence[VerifiedEntry],
+    keys: Sequence[PublicKey],
+    findings: Findings,
+    unknown: Level = "note",
 ) -> None:
     """The upper committee's countersignatures and receipt, with those keys.
 
@@ -387,7 +390,7 @@ def check_witness(
         findings.gap("Nhật ký chưa được cấp trên ký xác nhận.")
 
 
-def _upper_statement(line: Line) -> dict[str, Any] | None:
+def _upper_statement(line: VerifiedEntry) -> dict[str, Any] | None:
     """What the upper committee signed, if this line holds a signature of it."""
     names = {
         "head-witnessed": ("countersignature", ("seq", "head", "received_at")),

@@ -64,12 +64,12 @@ FILES: Mapping[str, Shape] = {
 }
 
 
-def misfit(value: Any, shape: Shape, at: str = "") -> str | None:
+def shape_mismatch(value: Any, shape: Shape, at: str = "") -> str | None:
     """Where the value is not of that shape, as `head.seq`; None if it is."""
     if isinstance(shape, type):
         return None if type(value) is shape else at
     if isinstance(shape, tuple):
-        return None if any(misfit(value, one) is None for one in shape) else at
+        return None if any(shape_mismatch(value, one) is None for one in shape) else at
     parts: list[tuple[str, Any, Shape]]
     if isinstance(shape, list):
         if not isinstance(value, list):
@@ -80,5 +80,5 @@ def misfit(value: Any, shape: Shape, at: str = "") -> str | None:
             return at
         wanted = [(name.removesuffix("?"), name, one) for name, one in shape.items()]
         parts = [(n, value.get(n), one) for n, key, one in wanted if n in value or n == key]
-    found = (misfit(one, inner, f"{at}.{name}".lstrip(".")) for name, one, inner in parts)
+    found = (shape_mismatch(one, inner, f"{at}.{name}".lstrip(".")) for name, one, inner in parts)
     return next((fault for fault in found if fault is not None), None)

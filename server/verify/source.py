@@ -9,11 +9,11 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, Protocol
 
-from server.verify.shape import FILES, Shape, misfit
+from server.verify.shape import FILES, Shape, shape_mismatch
 
 LOG = "log.jsonl"
-MOST_READ = 256 * 1024 * 1024  # bytes unpacked; a log of ten hours has a tenth of it
-MOST_PACKED = 100  # times; hashes and media, of which evidence is made, hardly shrink
+MAX_READ_BYTES = 256 * 1024 * 1024  # bytes unpacked; a log of ten hours has a tenth of it
+MAX_COMPRESSION_RATIO = 100  # times; hashes and media, of which evidence is made, hardly shrink
 DAMAGE = (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError)  # as a ZIP file shows it
 _BLOCK = 1024 * 1024
 
@@ -28,7 +28,7 @@ class Source(Protocol):
     def sha256(self, name: str) -> str: ...
 
 
-class Folder:
+class FolderSource:
     def __init__(self, path: Path) -> None:
         self.path = path.resolve()
 
@@ -45,7 +45,7 @@ class Folder:
             return hashlib.file_digest(file, "sha256").hexdigest()
 
 
-class Zip:
+class ZipSource:
     """Raises Unreadable for two files of one name: which of them is meant differs by program."""
 
     def __init__(self, file: zipfile.ZipFile) -> None:
@@ -61,7 +61,10 @@ class Zip:
         files, plain = self.file.infolist(), (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
         if any(one.flag_bits & 1 or one.compress_type not in plain for one in files):
             return "Tệp có mật khẩu hoặc nén theo kiểu lạ. Mời đồng chí giải nén rồi nén lại."
-        if sum(one.file_size for one in files) > MOST_READ + MOST_PACKED * self.file.start_dir:
+        if (
+            sum(one.file_size for one in files)
+            > MAX_READ_BYTES + MAX_COMPRESSION_RATIO * self.file.start_dir
+        ):
             return "Tệp giải nén ra lớn bất thường. Mời đồng chí xin lại hồ sơ ở nơi lập."
         return ""
 
@@ -70,7 +73,7 @@ class Zip:
 
     def read(self, name: str) -> bytes:
         # zipfile stops at the declared size, so that it bounds what is unpacked.
-        if self.file.getinfo(name).file_size > MOST_READ:
+        if self.file.getinfo(name).file_size > MAX_READ_BYTES:
             raise Unreadable(f"Tệp {name} lớn bất thường.")
         return self.file.read(name)
 
@@ -82,7 +85,7 @@ class Zip:
         return digest.hexdigest()
 
 
-class BareLog:
+class BareLogSource:
     def __init__(self, path: Path) -> None:
         self.path = path
 
@@ -97,16 +100,16 @@ class BareLog:
 
 
 @contextmanager
-def opened(path: Path) -> Iterator[Source]:
+def open_source(path: Path) -> Iterator[Source]:
     """The evidence at that path. Raises Unreadable."""
     try:
         if path.is_dir():
-            yield Folder(path)
+            yield FolderSource(path)
         elif zipfile.is_zipfile(path):
             with zipfile.ZipFile(path) as file:
-                yield Zip(file)
+                yield ZipSource(file)
         elif path.is_file():
-            yield BareLog(path)
+            yield BareLogSource(path)
         else:
             raise Unreadable(f"Không có tệp hoặc thư mục {path}.")
     except zipfile.BadZipFile as error:
@@ -122,7 +125,7 @@ def read_json(source: Source, name: str, shape: Shape | None = None) -> Any:
         value = json.loads(source.read(name))
     except (ValueError, RecursionError):
         raise Unreadable(f"Tệp {name} không đọc được.") from None
-    at = misfit(value, shape or FILES[name])
+    at = shape_mismatch(value, shape or FILES[name])
     if at is not None:
         where = f" ở phần “{at}”" if at else ""
         raise Unreadable(f"Tệp {name} không đúng mẫu{where}.")

@@ -17,7 +17,7 @@ _KINDS = {
 }
 
 
-def objection(
+def retention_violation(
     absent: Mapping[str, str], metadata: Mapping[str, Any], convened: datetime, by: datetime
 ) -> str:
     """Why the file could not lawfully be destroyed by the time `by`; empty if it could."""

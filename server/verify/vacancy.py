@@ -8,33 +8,33 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from server.verify.authors import SYSTEM
-from server.verify.chain import Line
-from server.verify.people import Roll
+from server.verify.chain import VerifiedEntry
+from server.verify.people import AttendanceChecker
 from voting.errors import RuleMissing
 from voting.rules import rules_of_log
 
 BEFORE_OPENING = ("convened", "waiting")
 
 
-class Vacancy:
+class ChairVacancyChecker:
     """Tracks who presides; `AttendanceChecker` tracks who is connected."""
 
-    def __init__(self, first: Mapping[str, Any], roll: Roll) -> None:
+    def __init__(self, first: Mapping[str, Any], roll: AttendanceChecker) -> None:
         self.roll = roll
         self.rules = rules_of_log(first["rules"])
         self.chair, self.convened, self.deputy = first["chair"], first["chair"], first["deputy"]
-        self.starts_at = moment(first["starts_at"])
+        self.starts_at = parse_log_time(first["starts_at"])
         self.waiting_at: datetime | None = None
         self.passed_at: datetime | None = None  # the chair, to another
         self.asked_at: datetime | None = None  # the chair, who has done nothing since
         self.heard: set[str] = set()  # who else has
 
-    def read(self, line: Line, data: Mapping[str, Any]) -> None:
+    def read(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         match line.type:
             case "waiting-opened":
                 self.waiting_at = line.time
             case "rescheduled":
-                self.starts_at = moment(data["starts_at"])
+                self.starts_at = parse_log_time(data["starts_at"])
             case "chair-taken" | "chair-handed":
                 self.chair, self.passed_at = data["person"], line.time
                 self.asked_at = None
@@ -61,14 +61,14 @@ class Vacancy:
         times = [time for time in (chair.cut_off, self.passed_at) if time is not None]
         return max(times or (self.waiting_at, self.starts_at))
 
-    def free(self, line: Line, stage: str) -> bool:
+    def may_take_chair(self, line: VerifiedEntry, stage: str) -> bool:
         """Whether somebody else might take the chair here."""
         away, unanswered = self._away(), self._unanswered(stage)
         takeover = timedelta(seconds=self.rules.number("chair.takeover_seconds"))
         times = (away and away + takeover, unanswered)
         return any(time is not None and time <= line.time for time in times)
 
-    def since(self, stage: str) -> datetime | None:
+    def leaderless_since(self, stage: str) -> datetime | None:
         """Since when nobody entitled is here; None while somebody is."""
         names = {self.chair, self.convened, self.deputy} - {None}
         people = {n: p for n in names if not ((p := self.roll.people[n]).removed or p.barred)}
@@ -82,9 +82,9 @@ class Vacancy:
         times = [away, hour, unanswered if idle else None, *cut_off]
         return max(time for time in times if time is not None)
 
-    def lets_end(self, line: Line, stage: str, secretary: str | None) -> bool:
+    def may_end_session(self, line: VerifiedEntry, stage: str, secretary: str | None) -> bool:
         """Whether the session secretary, or the application, might end the session here."""
-        since = self.since(stage)
+        since = self.leaderless_since(stage)
         if since is None:
             return False
         pause = "recess_" if stage == "recess" else ""
@@ -102,5 +102,5 @@ class Vacancy:
         return line.time - since >= timedelta(minutes=minutes)
 
 
-def moment(text: str) -> datetime:
+def parse_log_time(text: str) -> datetime:
     return datetime.strptime(text, "%Y-%m-%dT%H:%M:%S.%f%z")

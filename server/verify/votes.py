@@ -5,9 +5,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from server.verify.chain import Line
-from server.verify.paper import LINES, Box
-from server.verify.people import Roll
+from server.verify.chain import VerifiedEntry
+from server.verify.paper import PAPER_ENTRY_TYPES, PaperVoteChecker
+from server.verify.people import AttendanceChecker
 from voting.ballot import Accepted, Ballot, Choice, DeviceKey, Motion, SignedBallot, accept
 from voting.chain import chain_breaks
 from voting.decision import BallotForm, DecisionKind, bars_in, decision_rule
@@ -20,13 +20,13 @@ from voting.tally import Origin, Tally, Vote, device_vote, tally
 
 
 @dataclass(slots=True)
-class Put:
+class MotionState:
     """The state of a motion after the entries read so far."""
 
     text_hash: str
     decision: str
     matter: Mapping[str, Any]
-    box: Box | None = None  # of a vote on paper
+    box: PaperVoteChecker | None = None  # of a vote on paper
     opened: Motion | None = None
     open: bool = False
     hands: dict[str, Vote] = field(default_factory=dict)
@@ -34,7 +34,7 @@ class Put:
 
 
 @dataclass(slots=True)
-class Ledger:
+class RecountLedger:
     """What `voting.ballot.accept` asks; filled line by line."""
 
     heads: list[str]
@@ -55,15 +55,17 @@ class Ledger:
         return self.heads[seq - 1] if 1 <= seq <= len(self.heads) else None
 
 
-class Count:
+class VoteChecker:
     """Checks every entry about votes, and collects faults as sentences."""
 
-    def __init__(self, rules: RuleSet, roll: Roll, session: str, heads: list[str]) -> None:
+    def __init__(
+        self, rules: RuleSet, roll: AttendanceChecker, session: str, heads: list[str]
+    ) -> None:
         self.rules = rules
         self.roll = roll
         self.session = session
-        self.ledger = Ledger(heads)
-        self.motions: dict[str, Put] = {}
+        self.ledger = RecountLedger(heads)
+        self.motions: dict[str, MotionState] = {}
         self.faults: list[str] = []
         self.ballots = 0
         self.announced = 0
@@ -71,7 +73,7 @@ class Count:
         self.board: list[str] = []  # as elected last
         self.notes: list[str] = []
 
-    def read(self, line: Line) -> None:
+    def read(self, line: VerifiedEntry) -> None:
         data = line.data or {}
         match line.type:
             case "convened":
@@ -86,7 +88,7 @@ class Count:
                 self._hand(line, data)
             case "vote-closed" | "vote-voided":
                 self._closed(self.motions[data["motion"]], line.type == "vote-closed")
-            case kind if kind in LINES:
+            case kind if kind in PAPER_ENTRY_TYPES:
                 self._counted(line, data)
             case "vote-announced":
                 self._announced(line, data)
@@ -103,12 +105,14 @@ class Count:
             name = self.roll.people[found.member].name
             self.faults.append(f"Chuỗi phiếu của đồng chí {name} bị đứt tại phiếu {found.at[:16]}.")
 
-    def _proposed(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _proposed(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         if hashlib.sha256(data["text"].encode()).hexdigest() != data["hash"]:
             self.faults.append(f"Nội dung biểu quyết ở dòng {line.seq} không khớp với mã của nó.")
-        self.motions[data["motion"]] = Put(data["hash"], data["decision"], data.get("matter") or {})
+        self.motions[data["motion"]] = MotionState(
+            data["hash"], data["decision"], data.get("matter") or {}
+        )
 
-    def _opened(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _opened(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
         kind = DecisionKind(put.decision)
         rule = decision_rule(kind, self.rules)
@@ -142,21 +146,21 @@ class Count:
         )
         if slip := data.get("slip"):
             method = PaperBallot(Slip(**{**slip, "names": tuple(slip["names"])}), self.rules)
-            put.box = Box(method, put.opened, data["board"], roll, self.ledger.heads)
-            put.box.look_round()
+            put.box = PaperVoteChecker(method, put.opened, data["board"], roll, self.ledger.heads)
+            put.box.note_voters_in_room()
             if len(put.box.voters) < needed:
                 self.faults.append(f"Phát phiếu ở dòng {line.seq} khi phòng họp chưa đủ người.")
             if not set(data["board"]) <= set(self.board):
                 self.faults.append(f"Ban kiểm phiếu ở dòng {line.seq} không do chi bộ bầu.")
         put.open = put.box is None
 
-    def _closed(self, put: Put, to_count: bool) -> None:
+    def _closed(self, put: MotionState, to_count: bool) -> None:
         put.open = False
         if put.box:
-            put.box.look_round()
+            put.box.note_voters_in_room()
             put.box.counting = to_count
 
-    def _counted(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _counted(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions[data["motion"]]
         if fault := put.box.read(line, data) if put.box else "không phải phiếu giấy":
             self.faults.append(f"Kiểm phiếu ở dòng {line.seq}: {fault}.")
@@ -168,7 +172,7 @@ class Count:
                 "phiếu giấy và ảnh biên bản kiểm phiếu phải do người đối chiếu."
             )
 
-    def _cast(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _cast(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         try:
             ballot = Ballot.from_statement(data["ballot"])
         except VotingError:
@@ -205,7 +209,7 @@ class Count:
         self.ledger.last[ballot.member] = ballot
         self.ledger.counting[ballot.motion, ballot.member] = ballot
 
-    def _hand(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _hand(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         put = self.motions.get(data["motion"])
         person = self.roll.people.get(data["person"])
         if put is None or not put.open or person is None or not (person.here and person.in_room):
@@ -214,7 +218,7 @@ class Count:
         vote = Vote(data["person"], Choice(data["choice"]), Origin.HAND, line.seq)
         put.hands[data["person"]] = vote
 
-    def _announced(self, line: Line, data: Mapping[str, Any]) -> None:
+    def _announced(self, line: VerifiedEntry, data: Mapping[str, Any]) -> None:
         motion = data["motion"]
         put = self.motions.get(motion)
         if put is None or put.opened is None or put.open or put.box:
@@ -242,7 +246,7 @@ class Count:
             self.board = put.matter["names"]
         self.announced += 1
 
-    def _tally(self, motion: str, put: Put, opened: Motion) -> Tally:
+    def _tally(self, motion: str, put: MotionState, opened: Motion) -> Tally:
         cast = [
             device_vote(ballot) for (of, _), ballot in self.ledger.counting.items() if of == motion
         ]

@@ -6,15 +6,15 @@ from dataclasses import asdict
 from datetime import date, timedelta, timezone
 from typing import Any
 
-from server.verify.chain import Line
-from server.verify.people import Roll
-from server.verify.vacancy import Vacancy, moment
+from server.verify.chain import VerifiedEntry
+from server.verify.people import AttendanceChecker
+from server.verify.vacancy import ChairVacancyChecker, parse_log_time
 from voting.electorate import not_expected
 from voting.kinds import least_minutes
 from voting.score import Measure, grade, score_lines
 
 VIETNAM = timezone(timedelta(hours=7))
-LINES = frozenset(
+WORK_ENTRY_TYPES = frozenset(
     """task-given task-withdrawn task-reviewed petition-made petition-withdrawn score-claimed
     score-agreed step-begun note-corrected""".split()  # noqa: SIM905
 )
@@ -22,10 +22,10 @@ _LETTERS = {"task-given": "t", "petition-made": "k"}
 Data = Mapping[str, Any]
 
 
-class Work:
+class WorkChecker:
     """Follows every line. `vacancy` has the hour and the rules as last appointed."""
 
-    def __init__(self, first: Data, roll: Roll, vacancy: Vacancy) -> None:
+    def __init__(self, first: Data, roll: AttendanceChecker, vacancy: ChairVacancyChecker) -> None:
         self.roll, self.vacancy = roll, vacancy
         self.kind = first.get("kind", "monthly")
         self.brought = {row["id"]: row["due"] for row in first.get("tasks", ())}
@@ -38,8 +38,8 @@ class Work:
         self.worked, self.since = timedelta(), vacancy.starts_at
         self.total: int | None = None
 
-    def contradiction(self, line: Line, data: Data, current: str | None) -> str:
-        """What one of `LINES` says against the lines before it; empty when nothing."""
+    def contradiction(self, line: VerifiedEntry, data: Data, current: str | None) -> str:
+        """What one of `WORK_ENTRY_TYPES` says against the lines before it; empty when nothing."""
         letter = _LETTERS.get(line.type)
         if letter and data["id"] != f"{letter}{self.entered[line.type] + 1}":
             return "đánh số không liên tục"
@@ -61,7 +61,7 @@ class Work:
             case _:
                 return ""
 
-    def _adds_up(self, line: Line, data: Data) -> bool:
+    def _adds_up(self, line: VerifiedEntry, data: Data) -> bool:
         rules, claimed = self.vacancy.rules, {row["key"]: row["points"] for row in data["lines"]}
         lines = list(score_lines(rules, self._measures(line), claimed))
         total = sum(one.points for one in lines)
@@ -72,7 +72,7 @@ class Work:
             and (data["total"], data["grade"]) == (total, grade(total, rules))
         )
 
-    def _measures(self, line: Line) -> dict[str, Measure]:
+    def _measures(self, line: VerifiedEntry) -> dict[str, Measure]:
         rules, starts_at, people = self.vacancy.rules, self.vacancy.starts_at, self.roll.people
         expected = [one for one in people.values() if not not_expected(one.standing)]
         away = [one for one in expected if not one.attended]
@@ -83,7 +83,7 @@ class Work:
         done = [task for task, outcome in self.outcomes.items() if outcome == "done"]
         owed = [task for task, due in self.brought.items() if due <= day or task in done]
         minutes = int((self.worked + (line.time - self.since)).total_seconds() // 60)
-        timely = sum(moment(at) <= latest for at in self.papers.values())
+        timely = sum(parse_log_time(at) <= latest for at in self.papers.values())
         return {
             "length": Measure(max(0, minutes), least_minutes(self.kind, rules)),
             "present": Measure(len(expected) - len(away), len(expected), unexcused),
@@ -92,7 +92,7 @@ class Work:
             "tasks": Measure(len(done), len(owed)),
         }
 
-    def follow(self, line: Line, data: Data) -> None:
+    def follow(self, line: VerifiedEntry, data: Data) -> None:
         match line.type:
             case "opened" | "resumed":
                 self.since = line.time
@@ -125,10 +125,10 @@ class Work:
                 pass
 
 
-def _about(line: Line, data: Data) -> str:
+def _about(line: VerifiedEntry, data: Data) -> str:
     """The id of what is taken back or corrected: the field `task` of `task-withdrawn`."""
     return str(data[line.type.partition("-")[0]])
 
 
-def _past(due: str | None, line: Line) -> bool:
+def _past(due: str | None, line: VerifiedEntry) -> bool:
     return due is not None and date.fromisoformat(due) < line.time.astimezone(VIETNAM).date()

@@ -20,20 +20,24 @@ from server.store.people import Line
 from server.texts import say
 from server.words import guards, keeping, own_network
 from server.words.models import Advice, AdviceBody, SpokenLine, Suggestion, Transcript
-from server.words.settings import Server, Unusable
-from server.words.transcript import lines
+from server.words.settings import ModelServer, ModelUnavailable
+from server.words.transcript import display_lines
 
-PATIENCE = timedelta(minutes=10)  # for all parts of one question
-PART = 2500  # characters asked about at once: what overflows a context loses its instructions
-MOST_TOKENS, MOST_ANSWERS = 1200, 60  # of one part
-AT_ONCE = 2  # questions of this process
+LLM_TIMEOUT = timedelta(minutes=10)  # for all parts of one question
+MAX_PROMPT_CHARS = (
+    2500  # characters asked about at once: what overflows a context loses its instructions
+)
+MAX_TOKENS, MAX_ANSWERS = 1200, 60  # of one part
+MAX_CONCURRENT_REQUESTS = 2  # questions of this process
 MONTHS = 12  # sessions that are compared
-Question = tuple[str, Callable[[object], Suggestion | None]]  # the material, and its guard
+Prompt = tuple[str, Callable[[object], Suggestion | None]]  # the material, and its guard
 log = structlog.get_logger()
 _asking: set[asyncio.Task[None]] = set()
 
 
-async def ask(services: CoreServices, session_id: str, body: AdviceBody, now: datetime) -> None:
+async def request_suggestions(
+    services: CoreServices, session_id: str, body: AdviceBody, now: datetime
+) -> None:
     """Start the request in the background and return at once.
 
     Raises Conflict if no model is configured or there is no material, and TooMany if too
@@ -45,7 +49,7 @@ async def ask(services: CoreServices, session_id: str, body: AdviceBody, now: da
     questions = await _questions(services, session_id, body)
     if not questions:
         raise Conflict(f"nothing_for_{body.about}")
-    if len(_asking) >= AT_ONCE:
+    if len(_asking) >= MAX_CONCURRENT_REQUESTS:
         raise TooMany("language_model_busy", retry_after=30)
     item = body.item if body.about == "summary" else None
     asked = Advice(
@@ -55,7 +59,7 @@ async def ask(services: CoreServices, session_id: str, body: AdviceBody, now: da
 
     async def wait() -> None:
         try:
-            await _keep(services, session_id, await answered(server, asked, questions))
+            await _keep(services, session_id, await query_language_model(server, asked, questions))
         except Refused as refusal:
             log.warning("advice_not_kept", session=session_id, reason=refusal.code)
 
@@ -64,20 +68,22 @@ async def ask(services: CoreServices, session_id: str, body: AdviceBody, now: da
     task.add_done_callback(_asking.discard)
 
 
-def as_of(advice: Advice, now: datetime) -> Advice:
+def expire_if_stale(advice: Advice, now: datetime) -> Advice:
     """Mark a request as failed once it has timed out, in case its process died."""
-    lost = advice.state == "waiting" and now - advice.asked_at > PATIENCE
+    lost = advice.state == "waiting" and now - advice.asked_at > LLM_TIMEOUT
     return advice.model_copy(update={"state": "failed"}) if lost else advice
 
 
-async def answered(server: Server, asked: Advice, questions: Sequence[Question]) -> Advice:
+async def query_language_model(
+    server: ModelServer, asked: Advice, questions: Sequence[Prompt]
+) -> Advice:
     judged: list[Suggestion | None] = []
     try:
-        async with asyncio.timeout(PATIENCE.total_seconds()):
+        async with asyncio.timeout(LLM_TIMEOUT.total_seconds()):
             for material, guard in questions:
                 reply = await _reply(server, say(f"words.ask.{asked.about}"), material)
                 judged += await asyncio.to_thread(list, map(guard, _answers(reply)))
-    except (Unusable, TimeoutError) as error:
+    except (ModelUnavailable, TimeoutError) as error:
         log.warning("language_model", reason=str(error) or "too slow")
         return asked.model_copy(update={"state": "failed"})
     kept = {(one.text, *one.cites): one for one in judged if one}.values()
@@ -85,64 +91,76 @@ async def answered(server: Server, asked: Advice, questions: Sequence[Question])
     return asked.model_copy(update={"state": "done", **found})
 
 
-def about_lines(said: Sequence[SpokenLine], petitions: bool) -> Iterator[Question]:
+def build_prompts(said: Sequence[SpokenLine], petitions: bool) -> Iterator[Prompt]:
     """Split utterances into prompts. Speakers' names are left out; we attribute the text."""
     parts: list[dict[int, SpokenLine]] = []
     for line in said:
-        if not parts or sum(len(one.text) for one in (*parts[-1].values(), line)) > PART:
+        if (
+            not parts
+            or sum(len(one.text) for one in (*parts[-1].values(), line)) > MAX_PROMPT_CHARS
+        ):
             parts.append({})
         parts[-1][line.id] = line
     for part in parts:
         material = "\n".join(f"[{one.id}] {one.text}" for one in part.values())
-        yield material, partial(guards.topic if petitions else guards.sentence, said=part)
+        yield (
+            material,
+            partial(guards.validate_topic if petitions else guards.validate_excerpt, said=part),
+        )
 
 
-async def _questions(services: CoreServices, session_id: str, body: AdviceBody) -> list[Question]:
-    row, text = await keeping.read(services, session_id)
+async def _questions(services: CoreServices, session_id: str, body: AdviceBody) -> list[Prompt]:
+    row, text = await keeping.load_transcript(services, session_id)
     if body.about == "months":
         months = await _months(services, row)
         material = "\n".join(f"[{n}] {json.dumps(one[1])}" for n, one in enumerate(months))
-        return [(material, partial(guards.comparison, months=months))] if len(months) > 1 else []
-    said = await asyncio.to_thread(lines, text, (one for one in text.utterances if one.said))
+        return (
+            [(material, partial(guards.validate_comparison, months=months))]
+            if len(months) > 1
+            else []
+        )
+    said = await asyncio.to_thread(
+        display_lines, text, (one for one in text.utterances if one.said)
+    )
     if body.about == "petitions":
-        return list(about_lines([one for one in said if one.likely == "petition"], True))
-    return list(about_lines([one for one in said if one.item == body.item], False))
+        return list(build_prompts([one for one in said if one.likely == "petition"], True))
+    return list(build_prompts([one for one in said if one.item == body.item], False))
 
 
-async def _months(services: CoreServices, last: Line) -> list[guards.Counted]:
+async def _months(services: CoreServices, last: Line) -> list[guards.SessionCounts]:
     rows, found = await services.database.read(store.with_text, last["cell_id"]), []
     for row in reversed([one for one in rows if one["held_at"] <= last["held_at"]][:MONTHS]):
-        if text := await keeping.readable(services, row["session_id"]):
+        if text := await keeping.try_load_transcript(services, row["session_id"]):
             day = f"{row['held_at'].astimezone(VIETNAM):%d/%m/%Y}"
             found.append((day, await asyncio.to_thread(_counted, text)))
     return list(found)
 
 
 def _counted(text: Transcript) -> dict[str, int]:
-    said = lines(text, (one for one in text.utterances if one.said))
+    said = display_lines(text, (one for one in text.utterances if one.said))
     counts = Counter[str](one.likely for one in said if one.likely)
     counts["speakers"] = len({one.person for one in said})
     counts["minutes"] = round(sum(one.to_ms - one.from_ms for one in said) / 60_000)
     return {measure: counts[measure] for measure in guards.MEASURES}
 
 
-async def _reply(server: Server, task: str, material: str) -> str:
+async def _reply(server: ModelServer, task: str, material: str) -> str:
     messages = [{"role": "system", "content": task}, {"role": "user", "content": material}]
-    body = {"model": server.model, "temperature": 0, "max_tokens": MOST_TOKENS}
-    seconds = PATIENCE.total_seconds()
-    asked = own_network.post(
+    body = {"model": server.model, "temperature": 0, "max_tokens": MAX_TOKENS}
+    seconds = LLM_TIMEOUT.total_seconds()
+    asked = own_network.post_to_model_server(
         server, "chat/completions", seconds, json=body | {"messages": messages}
     )
     match await asked:
         case {"choices": [{"message": {"content": str(reply)}}, *_]}:
             return reply
-    raise Unusable("the answer has no text")
+    raise ModelUnavailable("the answer has no text")
 
 
 def _answers(reply: str) -> list[object]:
     """Each flat JSON object in it, whatever chatter stands around; None for what is none."""
     found: list[object] = []
-    for piece in reply.split("}")[:-1][:MOST_ANSWERS]:
+    for piece in reply.split("}")[:-1][:MAX_ANSWERS]:
         if "{" in piece:
             try:
                 found.append(json.loads(piece[piece.rindex("{") :] + "}"))
@@ -156,4 +174,4 @@ async def _keep(services: CoreServices, session_id: str, new: Advice) -> None:
         others = [one for one in text.advice if (one.about, one.item) != (new.about, new.item)]
         return text.model_copy(update={"advice": [*others, new]}), {}
 
-    await keeping.change(services, session_id, put)
+    await keeping.update_transcript(services, session_id, put)

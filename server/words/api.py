@@ -18,7 +18,7 @@ from server.http.call import Call
 from server.http.errors import Conflict, Forbidden, NotFound
 from server.portal import dossiers, follows
 from server.recordings import accesses
-from server.recordings.in_memory import InMemory
+from server.recordings.in_memory import RangeResponse
 from server.session.log.stages import ENDED
 from server.store import transcripts as store
 from server.store.accesses import name_of
@@ -27,14 +27,14 @@ from server.texts import say
 from server.vault.reading import open_recording
 from server.words import advice, consent, keeping, pulse
 from server.words import models as m
-from server.words.names import corrected
-from server.words.transcript import lines
+from server.words.names import apply_correction
+from server.words.transcript import display_lines
 
 T = TypeVar("T")
 Handler = Callable[[Call], Awaitable[T]]
 
 
-def at_the_desk(handler: Handler[T]) -> Handler[T]:
+def for_chair_or_secretary(handler: Handler[T]) -> Handler[T]:
     """Restrict a handler to the session's current chair and secretary, by its log."""
 
     @wraps(handler)
@@ -49,48 +49,48 @@ def at_the_desk(handler: Handler[T]) -> Handler[T]:
     return checked
 
 
-async def show_offer(call: Call) -> m.WordsOffered:
+async def show_transcription_status(call: Call) -> m.WordsOffered:
     """Whether speech is turned into text in this session, as its summons says."""
     services = call.services
     state = await services.session.state(call.path["session_id"])
-    on = await consent.recognised(services, state, call.now)
-    scribe = await services.database.read(pulse.last)
+    on = await consent.transcription_allowed(services, state, call.now)
+    scribe = await services.database.read(pulse.last_heartbeat)
     return m.WordsOffered(
         recognised=on,
         captions=on and services.config.words.captions,
-        stopped=on and (scribe.silent(call.now) or bool(scribe.text)),
+        stopped=on and (scribe.is_overdue(call.now) or bool(scribe.text)),
     )
 
 
-async def show_words(call: Call) -> m.SessionWords | Response:
+async def show_transcript(call: Call) -> m.SessionWords | Response:
     """A machine's text, never evidence. `?known=` a version: 204 while that is the newest."""
-    row = await call.services.database.read(store.of_session, call.path["session_id"])
+    row = await call.services.database.read(store.get_transcript, call.path["session_id"])
     if row is None:
         return m.SessionWords(stage="none", version=0, items={}, lines=[], unread=0, advice=None)
     if call.request.query_params.get("known") == str(row["version"]):
         return Response(status_code=204, headers={"Cache-Control": "no-store"})
-    text = await keeping.opened(call.services, row)
+    text = await keeping.decrypt_transcript(call.services, row)
     if text.utterances:
-        why = {"purpose": await follows.purpose_of(call)} if row["peer_id"] else {}
-        await accesses.record_sitting(call, "read", about=say("words.transcript"), **why)
+        why = {"purpose": await follows.stated_purpose(call)} if row["peer_id"] else {}
+        await accesses.log_access_once(call, "read", about=say("words.transcript"), **why)
     advised = call.services.config.words.language_model is not None and not row["peer_id"]
     return m.SessionWords(
         stage="open" if row["stage"] == "open" else "made",
         version=row["version"],
         items=text.items,
-        lines=await asyncio.to_thread(lines, text, text.utterances),
+        lines=await asyncio.to_thread(display_lines, text, text.utterances),
         unread=text.unread,
-        advice=[advice.as_of(one, call.now) for one in text.advice] if advised else None,
+        advice=[advice.expire_if_stale(one, call.now) for one in text.advice] if advised else None,
     )
 
 
-async def show_handed_words(call: Call) -> m.SessionWords | Response:
+async def show_received_transcript(call: Call) -> m.SessionWords | Response:
     """A machine's text, never evidence, as the cell handed it over."""
-    await dossiers.received(call)
-    return await show_words(call)
+    await dossiers.access_dossier(call)
+    return await show_transcript(call)
 
 
-async def mend(call: Call) -> m.SessionWords | Response:
+async def correct_utterance(call: Call) -> m.SessionWords | Response:
     """Corrects one utterance. What the machine heard stays beside it, and who changed it."""
     body: m.MendBody = call.body
     by = await call.services.database.read(name_of, call.principal.account_id or "")
@@ -100,26 +100,26 @@ async def mend(call: Call) -> m.SessionWords | Response:
         if one.mended_by and one.said not in (body.before, body.text):
             raise Conflict("words_changed")
         mended = one.model_copy(update={"mended": body.text, "mended_by": by})
-        return corrected(text, mended), {"hand_at": call.now}
+        return apply_correction(text, mended), {"hand_at": call.now}
 
-    await keeping.change(call.services, call.path["session_id"], correct)
-    return await show_words(call)
+    await keeping.update_transcript(call.services, call.path["session_id"], correct)
+    return await show_transcript(call)
 
 
 async def ask_advice(call: Call) -> m.SessionWords | Response:
     """Asks the body's language model; its answer comes with a later version of the text."""
-    await advice.ask(call.services, call.path["session_id"], call.body, call.now)
-    return await show_words(call)
+    await advice.request_suggestions(call.services, call.path["session_id"], call.body, call.now)
+    return await show_transcript(call)
 
 
-async def play(call: Call) -> Response:
+async def play_utterance(call: Call) -> Response:
     """The sound behind one utterance, and no more, as a WAV file."""
     session_id = call.path["session_id"]
-    one = _utterance(call, (await keeping.read(call.services, session_id))[1])
-    await accesses.record_sitting(call, "played")
+    one = _utterance(call, (await keeping.load_transcript(call.services, session_id))[1])
+    await accesses.log_access_once(call, "played")
     reader = await open_recording(call.services, session_id)
     files = [
-        (part.start_ms, await reader.clear(track.track, part.index))
+        (part.start_ms, await reader.read_plaintext(track.track, part.index))
         for track in reader.timeline.tracks
         if track.track == one.track
         for part in track.segments
@@ -129,7 +129,9 @@ async def play(call: Call) -> Response:
         sound = await asyncio.to_thread(excerpt, files, one.from_ms, one.to_ms)
     except BadSegment:
         raise NotFound("recording_damaged") from None
-    return InMemory(sound, headers={"Cache-Control": "private, no-store"}, media_type="audio/wav")
+    return RangeResponse(
+        sound, headers={"Cache-Control": "private, no-store"}, media_type="audio/wav"
+    )
 
 
 def _utterance(call: Call, text: m.Transcript) -> m.Utterance:

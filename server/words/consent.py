@@ -11,7 +11,7 @@ from server.words.wire import Span
 RULE = "words.recognised"
 
 
-async def recognised(services: CoreServices, state: State, now: datetime) -> bool:
+async def transcription_allowed(services: CoreServices, state: State, now: datetime) -> bool:
     """Return whether both the summons' rules and today's rules allow transcription.
 
     A new ruling stops transcription at once, but cannot start it for a session whose
@@ -23,7 +23,7 @@ async def recognised(services: CoreServices, state: State, now: datetime) -> boo
     return today.flag(RULE) and not state.convened.one_room
 
 
-def spans(state: State, now: datetime) -> list[Span]:
+def transcribable_spans(state: State, now: datetime) -> list[Span]:
     """From the opening to the end, without recesses: small talk is not written down."""
     if state.opened_at is None:
         return []
@@ -31,8 +31,10 @@ def spans(state: State, now: datetime) -> list[Span]:
     for recess in state.recesses:
         found.append((start, recess.start))
         start = recess.end or end
-    return [(ms(first), ms(last)) for first, last in (*found, (start, end)) if first < last]
+    return [
+        (epoch_ms(first), epoch_ms(last)) for first, last in (*found, (start, end)) if first < last
+    ]
 
 
-def ms(time: datetime) -> int:
+def epoch_ms(time: datetime) -> int:
     return round(time.timestamp() * 1000)

@@ -9,7 +9,7 @@ from server.words.spelling import syllables
 _KINDS: tuple[Likely, ...] = ("petition", "task", "opinion")  # "đề nghị cấp trên" before "đề nghị"
 
 
-def likely(text: str) -> Likely | None:
+def classify_utterance(text: str) -> Likely | None:
     said = _spaced(text)
     for calling in _cues("calling"):  # "xin mời các đồng chí cho ý kiến" is no opinion
         said = said.replace(calling, " ")

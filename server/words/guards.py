@@ -10,32 +10,32 @@ from itertools import groupby
 
 from server.texts import say
 from server.words.models import SpokenLine, Suggestion
-from server.words.spelling import same, syllables
+from server.words.spelling import normalise_syllable, syllables
 
 TOPICS = ("roads", "farming", "land", "welfare", "order", "party", "other")
 MEASURES = ("speakers", "minutes", "opinion", "task", "petition")
-LEAST = 4  # syllables of a sentence
-LEAST_TOGETHER = 3  # of each piece of it: single syllables could spell anything
+MIN_SYLLABLES = 4  # syllables of a sentence
+MIN_RUN_SYLLABLES = 3  # of each piece of it: single syllables could spell anything
 OMITTED = "…"
-Counted = tuple[str, Mapping[str, int]]  # a session's day, and its figures by measure
+SessionCounts = tuple[str, Mapping[str, int]]  # a session's day, and its figures by measure
 
 
-def sentence(answer: object, said: Mapping[int, SpokenLine]) -> Suggestion | None:
+def validate_excerpt(answer: object, said: Mapping[int, SpokenLine]) -> Suggestion | None:
     """Words of the one utterance that it cites, in their order, with every omission marked."""
     match answer:
         case {"text": str(text), "id": int(cited)} if cited in said:
             parts = said[cited].text.split()
         case _:
             return None
-    kept = _found(syllables(text), [same(one) for one in parts])
-    if len(kept) < LEAST or not _vital(parts) <= kept:
+    kept = _found(syllables(text), [normalise_syllable(one) for one in parts])
+    if len(kept) < MIN_SYLLABLES or not _vital(parts) <= kept:
         return None
     runs = groupby(range(len(parts)), kept.__contains__)
     shown = (" ".join(parts[n] for n in run) if stays else OMITTED for stays, run in runs)
     return Suggestion(text=" ".join(shown), cites=[said[cited].id], topic="")
 
 
-def topic(answer: object, said: Mapping[int, SpokenLine]) -> Suggestion | None:
+def validate_topic(answer: object, said: Mapping[int, SpokenLine]) -> Suggestion | None:
     """A petition word for word, under one of our own headings."""
     match answer:
         case {"id": int(line), "topic": str(name)} if line in said and name in TOPICS:
@@ -44,7 +44,7 @@ def topic(answer: object, said: Mapping[int, SpokenLine]) -> Suggestion | None:
     return None
 
 
-def comparison(answer: object, months: Sequence[Counted]) -> Suggestion | None:
+def validate_comparison(answer: object, months: Sequence[SessionCounts]) -> Suggestion | None:
     """The model names what is worth comparing, and must have read the figures rightly."""
     match answer:
         case {"measure": str(measure), "from": int(first), "to": int(last), "trend": str(told)}:
@@ -66,7 +66,7 @@ def _found(wanted: Sequence[str], said: Sequence[str]) -> set[int]:
     while wanted:
         lengths = [_common(wanted, said[at:]) for at in range(start, len(said))]
         length = max(lengths, default=0)
-        if length < LEAST_TOGETHER:
+        if length < MIN_RUN_SYLLABLES:
             return set()
         at = start + lengths.index(length)
         kept.update(range(at, at + length))
@@ -89,9 +89,9 @@ def _vital(parts: Sequence[str]) -> set[int]:
     found = set[int]()
     for n, part in enumerate(parts):
         named = part[0].isupper() and n > 0 and not parts[n - 1].endswith((".", "?", "!", OMITTED))
-        if named or same(part) in _vital_syllables() or any(map(str.isdigit, part)):
+        if named or normalise_syllable(part) in _vital_syllables() or any(map(str.isdigit, part)):
             found.update(range(n - named, min(n + 3, len(parts))))
-    return {n for n in found if same(parts[n])}
+    return {n for n in found if normalise_syllable(parts[n])}
 
 
 @cache

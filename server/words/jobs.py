@@ -16,14 +16,14 @@ from server.store import transcripts as store
 from server.store.people import Line
 from server.texts import say
 from server.vault import keys, shelf
-from server.vault.reading import in_the_clear
+from server.vault.reading import verify_and_decrypt
 from server.words import consent, keeping, pulse
 from server.words.models import Transcript
-from server.words.transcript import digest, extended
+from server.words.transcript import append_utterances, transcript_digest
 from server.words.wire import START, ScribeJob, ScribeJobs, SegmentAsked, TrackText
 
 
-async def begin(services: Services, session_id: str, now: datetime) -> None:
+async def start_transcription(services: Services, session_id: str, now: datetime) -> None:
     """Start transcription when the recorder confirms that it is recording.
 
     A session recorded while transcription was off is never transcribed later.
@@ -33,21 +33,21 @@ async def begin(services: Services, session_id: str, now: datetime) -> None:
     if await services.database.read(store.begun, session_id):
         return
     state = await services.session.state(session_id)
-    if state.stage not in ENDED and await consent.recognised(services, state, now):
+    if state.stage not in ENDED and await consent.transcription_allowed(services, state, now):
         await services.database.write(store.begin, session_id, "", state.convened.cell_id, now)
 
 
 async def list_jobs(call: Call) -> ScribeJobs:
     """List the transcription jobs, and enter finished transcripts in their sessions' logs."""
     services, jobs = call.services, []
-    await pulse.take(services.database, call.body, call.now)
+    await pulse.record_heartbeat(services.database, call.body, call.now)
     rows = await services.database.read(store.unfinished)
     captioned = await services.database.read(store.captioned, call.now) if rows else frozenset()
     for row in rows:
         state = await services.session.state(row["session_id"])
         if row["stage"] == "made":
-            await _enter(services, row, state, call.now)
-        elif await consent.recognised(services, state, call.now):
+            await _log_transcript(services, row, state, call.now)
+        elif await consent.transcription_allowed(services, state, call.now):
             jobs.append(_job(row, state, state.session in captioned, call.now))
         else:
             await _end(services, row)
@@ -60,8 +60,8 @@ def _job(row: Line, state: State, captions: bool, now: datetime) -> ScribeJob:
     titles = (one.line.title for one in state.items.values())
     return ScribeJob(
         session_id=state.session,
-        spans=consent.spans(state, now),
-        known_until=consent.ms(now),
+        spans=consent.transcribable_spans(state, now),
+        known_until=consent.epoch_ms(now),
         finished=state.recording_finished,
         captions=captions and state.stage not in ENDED,
         phrases=[state.convened.cell_name, *names, *titles, *called],
@@ -69,17 +69,17 @@ def _job(row: Line, state: State, captions: bool, now: datetime) -> ScribeJob:
     )
 
 
-async def give_sound(call: Call) -> Response:
+async def read_audio_segment(call: Call) -> Response:
     """Return a segment's plaintext, only while its session is being transcribed."""
     services, session_id = call.services, (await _open(call))["session_id"]
     asked: SegmentAsked = call.body
-    data = await shelf.by_file(services, session_id, asked.file)
-    openers = await keys.openers(services, session_id)
-    clear = await asyncio.to_thread(in_the_clear, dict(asked), data, openers)
+    data = await shelf.read_raw_by_path(services, session_id, asked.file)
+    openers = await keys.decryption_identities(services, session_id)
+    clear = await asyncio.to_thread(verify_and_decrypt, dict(asked), data, openers)
     return Response(clear, headers={"Cache-Control": "no-store"}, media_type="audio/webm")
 
 
-async def take_text(call: Call) -> Done:
+async def receive_track_text(call: Call) -> Done:
     """Append a track's new utterances to the transcript. Idempotent."""
     services, known = call.services, await _open(call)
     told: TrackText = call.body
@@ -93,13 +93,15 @@ async def take_text(call: Call) -> Done:
         if row["stage"] != "open" or place != told.after:
             raise Conflict("words_changed")
         text = text.model_copy(update={"names": names | text.names})
-        return extended(text, told, state), {"places": row["places"] | {told.track: told.until}}
+        return append_utterances(text, told, state), {
+            "places": row["places"] | {told.track: told.until}
+        }
 
-    await keeping.change(services, state.session, extend)
+    await keeping.update_transcript(services, state.session, extend)
     return Done()
 
 
-async def finish(call: Call) -> Done:
+async def finish_transcription(call: Call) -> Done:
     """The scribe has heard all of a recording that has ended."""
     await _end(call.services, await _open(call))
     return Done()
@@ -118,7 +120,7 @@ async def _names_so_far(services: Services, cell_id: str) -> dict[str, str]:
     They pass from one transcript to the next, and so are always stored encrypted.
     """
     for row in (await services.database.read(store.with_text, cell_id))[:3]:
-        if text := await keeping.readable(services, row["session_id"]):
+        if text := await keeping.try_load_transcript(services, row["session_id"]):
             return text.names
     return {}
 
@@ -128,17 +130,19 @@ async def _end(services: Services, row: Line) -> None:
     await services.database.write(store.replace, row, {"stage": "made"})
 
 
-async def _enter(services: Services, row: Line, state: State, now: datetime) -> None:
+async def _log_transcript(services: Services, row: Line, state: State, now: datetime) -> None:
     """Log the transcript's hash, but only after the report is signed.
 
     The report therefore neither waits for the transcript nor mentions it.
     """
     if row["places"] and not state.report_sealed:
         return
-    text = await keeping.readable(services, state.session)
+    text = await keeping.try_load_transcript(services, state.session)
     values: dict[str, object] = {"stage": "logged"}
     if text and text.utterances:
-        made = e.TranscriptMade(digest(text), len(text.utterances), ", ".join(text.recognisers))
-        await services.session.note_system(state.session, made.TYPE, e.to_data(made), now)
+        made = e.TranscriptMade(
+            transcript_digest(text), len(text.utterances), ", ".join(text.recognisers)
+        )
+        await services.session.append_system_event(state.session, made.TYPE, e.to_data(made), now)
         values["hand_at"] = now
     await services.database.write(store.replace, row, values)

@@ -15,54 +15,54 @@ from server.store.people import Line
 from server.vault.keys import SessionKey, session_key
 from server.words.models import Transcript
 
-TRIES = 8  # scribe, secretary and chair may write at the same time
+MAX_ATTEMPTS = 8  # scribe, secretary and chair may write at the same time
 Change = Callable[[Line, Transcript], tuple[Transcript, Line] | None]
 
 
-async def read(services: CoreServices, session_id: str) -> tuple[Line, Transcript]:
+async def load_transcript(services: CoreServices, session_id: str) -> tuple[Line, Transcript]:
     """Raises NotFound, or Conflict where the session's key is destroyed or not ours."""
-    row = await services.database.read(store.of_session, session_id)
+    row = await services.database.read(store.get_transcript, session_id)
     if row is None:
         raise NotFound("no_words")
-    return row, await opened(services, row)
+    return row, await decrypt_transcript(services, row)
 
 
-async def opened(services: CoreServices, row: Line) -> Transcript:
+async def decrypt_transcript(services: CoreServices, row: Line) -> Transcript:
     if row["sealed"] is None:
         return Transcript()
     key = await session_key(services, row["session_id"])
-    return await asyncio.to_thread(_opened, key, row["sealed"])
+    return await asyncio.to_thread(_decrypt, key, row["sealed"])
 
 
-async def readable(services: CoreServices, session_id: str) -> Transcript | None:
+async def try_load_transcript(services: CoreServices, session_id: str) -> Transcript | None:
     """Load a transcript, or return None, so that one failure does not stop a scan of many."""
     try:
-        return (await read(services, session_id))[1]
+        return (await load_transcript(services, session_id))[1]
     except (NotFound, Conflict):
         return None
 
 
-async def change(services: CoreServices, session_id: str, how: Change) -> None:
+async def update_transcript(services: CoreServices, session_id: str, how: Change) -> None:
     """Update a transcript with optimistic concurrency control.
 
     `how` returns the new transcript and other column values, or None for no change. It is
     called again if another writer came first.
     """
-    for _ in range(TRIES):
-        row, text = await read(services, session_id)
+    for _ in range(MAX_ATTEMPTS):
+        row, text = await load_transcript(services, session_id)
         changed = await asyncio.to_thread(how, row, text)
         if changed is None:
             return
         key = await session_key(services, session_id)
-        sealed = await asyncio.to_thread(_sealed, key, changed[0])
+        sealed = await asyncio.to_thread(_encrypt, key, changed[0])
         if await services.database.write(store.replace, row, {**changed[1], "sealed": sealed}):
             return
     raise Unavailable("words_busy")
 
 
-def _opened(key: SessionKey, sealed: bytes) -> Transcript:
-    return Transcript.model_validate_json(zlib.decompress(key.open(sealed)))
+def _decrypt(key: SessionKey, sealed: bytes) -> Transcript:
+    return Transcript.model_validate_json(zlib.decompress(key.decrypt(sealed)))
 
 
-def _sealed(key: SessionKey, text: Transcript) -> bytes:
-    return key.seal(zlib.compress(text.model_dump_json().encode(), 1))
+def _encrypt(key: SessionKey, text: Transcript) -> bytes:
+    return key.encrypt(zlib.compress(text.model_dump_json().encode(), 1))

@@ -6,7 +6,7 @@ from typing import Literal, Self
 from pydantic import Field, model_validator
 
 from server.http.model import Model
-from server.words.wire import MOST_TEXT, Name, Recognised
+from server.words.wire import MAX_UTTERANCE_CHARS, Name, Recognised
 from server.written import OneLine
 
 Likely = Literal["opinion", "task", "petition"]
@@ -107,8 +107,8 @@ class WordsOffered(Model):
 
 
 class MendBody(Model):
-    text: OneLine = Field(max_length=MOST_TEXT)  # empty: nothing was said
-    before: str = Field(max_length=2 * MOST_TEXT)  # as it was read
+    text: OneLine = Field(max_length=MAX_UTTERANCE_CHARS)  # empty: nothing was said
+    before: str = Field(max_length=2 * MAX_UTTERANCE_CHARS)  # as it was read
 
 
 class AdviceBody(Model):

@@ -12,34 +12,36 @@ from typing import Any
 
 import httpx
 
-from server.words.settings import Server, Unusable, is_own
+from server.words.settings import ModelServer, ModelUnavailable, is_private_address
 
-MOST_BYTES = 1024 * 1024
+MAX_RESPONSE_BYTES = 1024 * 1024
 
 
-def chosen(addresses: Sequence[str]) -> str:
+def pick_private_address(addresses: Sequence[str]) -> str:
     """Pick one of a host's addresses, IPv4 first.
 
     Raises ModelUnavailable unless all of them are private.
     """
-    if not addresses or not all(map(is_own, addresses)):
-        raise Unusable("the name leads outside the body's own network")
+    if not addresses or not all(map(is_private_address, addresses)):
+        raise ModelUnavailable("the name leads outside the body's own network")
     return min(addresses, key=lambda address: ":" in address)
 
 
-async def post(server: Server, route: str, patience: float, **content: Any) -> Any:
-    """The answer's JSON. Raises Unusable, also for a redirect."""
+async def post_to_model_server(
+    server: ModelServer, route: str, patience: float, **content: Any
+) -> Any:
+    """The answer's JSON. Raises ModelUnavailable, also for a redirect."""
     try:
         async with asyncio.timeout(patience):
             return json.loads(await _posted(server, httpx.URL(f"{server.url}/{route}"), content))
     except (httpx.HTTPError, httpx.InvalidURL, OSError, ValueError, RecursionError) as error:
-        raise Unusable(type(error).__name__) from None
+        raise ModelUnavailable(type(error).__name__) from None
 
 
-async def _posted(server: Server, url: httpx.URL, content: dict[str, Any]) -> bytes:
+async def _posted(server: ModelServer, url: httpx.URL, content: dict[str, Any]) -> bytes:
     found = await asyncio.get_running_loop().getaddrinfo(url.host, None, type=socket.SOCK_STREAM)
     # To the very address that was judged: asked again, the name might lead elsewhere.
-    to = url.copy_with(host=chosen([str(one[4][0]) for one in found]))
+    to = url.copy_with(host=pick_private_address([str(one[4][0]) for one in found]))
     headers = {"host": url.netloc.decode(), "accept-encoding": "identity"}
     if server.key:
         headers["authorization"] = f"Bearer {server.key}"
@@ -51,9 +53,9 @@ async def _posted(server: Server, url: httpx.URL, content: dict[str, Any]) -> by
         http.stream("POST", to, extensions={"sni_hostname": url.host}, **content) as answer,
     ):
         if answer.status_code != 200:
-            raise Unusable(f"status {answer.status_code}")
+            raise ModelUnavailable(f"status {answer.status_code}")
         async for piece in answer.aiter_raw():
             data += piece
-            if len(data) > MOST_BYTES:
-                raise Unusable("an answer without end")
+            if len(data) > MAX_RESPONSE_BYTES:
+                raise ModelUnavailable("an answer without end")
     return bytes(data)

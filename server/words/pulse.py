@@ -8,13 +8,13 @@ from server.store.database import Connection, Database
 from server.words.wire import ScribeTroubles
 
 NAME = "scribe"
-WRITTEN_EVERY = timedelta(seconds=5)  # it asks every second, and every four without a session
+WRITE_INTERVAL = timedelta(seconds=5)  # it asks every second, and every four without a session
 NEVER = datetime.min.replace(tzinfo=UTC)
-SILENCE = timedelta(seconds=15)
+HEARTBEAT_TIMEOUT = timedelta(seconds=15)
 
 
 @dataclass(frozen=True, slots=True)
-class Pulse:
+class TranscriberHeartbeat:
     """When the service last polled for work, and any failures of transcripts or captions."""
 
     at: datetime = NEVER
@@ -22,16 +22,18 @@ class Pulse:
     captions: str = ""
     starved: bool = False
 
-    def silent(self, now: datetime) -> bool:
-        return now - self.at > SILENCE
+    def is_overdue(self, now: datetime) -> bool:
+        return now - self.at > HEARTBEAT_TIMEOUT
 
 
-def last(conn: Connection) -> Pulse:
+def last_heartbeat(conn: Connection) -> TranscriberHeartbeat:
     kept = upkeep.get(conn, NAME)
-    return Pulse(kept[1], **kept[0]) if kept else Pulse()
+    return TranscriberHeartbeat(kept[1], **kept[0]) if kept else TranscriberHeartbeat()
 
 
-async def take(database: Database, told: ScribeTroubles, now: datetime) -> None:
-    known = await database.read(last)
-    if abs(now - known.at) > WRITTEN_EVERY or known != Pulse(known.at, **dict(told)):
+async def record_heartbeat(database: Database, told: ScribeTroubles, now: datetime) -> None:
+    known = await database.read(last_heartbeat)
+    if abs(now - known.at) > WRITE_INTERVAL or known != TranscriberHeartbeat(
+        known.at, **dict(told)
+    ):
         await database.write(upkeep.put, NAME, dict(told), now)

@@ -5,50 +5,52 @@ An index would defeat the encryption, so each transcript is decrypted and scanne
 
 from collections.abc import Sequence
 
-from server.aside import aside
+from server.aside import in_thread_pool
 from server.http.call import Call
 from server.http.errors import BadInput
 from server.recordings import accesses
-from server.search.api import reach_of
-from server.search.folding import Phrase, excerpt, matches, wanted
+from server.search.api import search_scope
+from server.search.folding import Phrase, excerpt, matches, parse_query
 from server.store import transcripts as store
 from server.store.database import Connection
 from server.store.people import Line
 from server.words import keeping
 from server.words.models import SpeechHit, SpeechHits, SpeechOfSession, SpeechSearch, Transcript
-from server.words.transcript import lines
+from server.words.transcript import display_lines
 
-OPENED, SHOWN = 30, 5  # sessions, at most, for one answer
-OF_EACH = 5  # hits; the rest is found in that session's own transcript
+MAX_SEARCHED, MAX_SHOWN = 30, 5  # sessions, at most, for one answer
+MAX_HITS_PER_SESSION = 5  # hits; the rest is found in that session's own transcript
 
 
 async def search_speech(call: Call) -> SpeechHits:
     """In the sessions whose recording the caller may play, the newest first. Nothing is shown
     before the search stands in the record of each session that it shows."""
     body: SpeechSearch = call.body
-    phrases = wanted(body.text)
+    phrases = parse_query(body.text)
     if not phrases:
         raise BadInput("search_empty")
     rows = await call.services.database.read(_within_reach, call)
     found, passed = list[SpeechOfSession](), body.skip
-    for row in rows[passed : passed + OPENED]:
-        text = await keeping.readable(call.services, row["session_id"])
+    for row in rows[passed : passed + MAX_SEARCHED]:
+        text = await keeping.try_load_transcript(call.services, row["session_id"])
         passed += 1
-        if text and (hits := await aside(_hits, row, text, phrases)):
+        if text and (hits := await in_thread_pool(_hits, row, text, phrases)):
             found.append(hits)
-        if len(found) == SHOWN:
+        if len(found) == MAX_SHOWN:
             break
-    await accesses.record_across(call, "searched", body.text, {one.session_id for one in found})
+    await accesses.log_cross_session_access(
+        call, "searched", body.text, {one.session_id for one in found}
+    )
     return SpeechHits(sessions=found, next=passed if passed < len(rows) else None)
 
 
 def _within_reach(conn: Connection, call: Call) -> list[Line]:
-    reach = reach_of(conn, call)
+    reach = search_scope(conn, call)
 
     def may_play(row: Line) -> bool:
         if row["peer_id"]:
             cell = row["peer_id"], row["cell_id"]
-            return reach.sight is not None and reach.sight.sees(cell, row["session_id"])
+            return reach.sight is not None and reach.sight.covers_session(cell, row["session_id"])
         return row["cell_id"] in reach.leads and row["session_id"] not in reach.shut_out
 
     return list(filter(may_play, store.with_text(conn)))
@@ -67,7 +69,7 @@ def _hits(row: Line, text: Transcript, phrases: Sequence[Phrase]) -> SpeechOfSes
             pieces=excerpt(one.text, phrases),
             link=f"{page}?luc={one.from_ms}",
         )
-        for one in lines(text, said[:OF_EACH])
+        for one in display_lines(text, said[:MAX_HITS_PER_SESSION])
     ]
     return SpeechOfSession(
         session_id=session_id,

@@ -11,15 +11,22 @@ from urllib.parse import urlsplit
 from server.texts import say
 
 # Named one by one: what libraries call private includes the link-local services of cloud hosts.
-_OWN = ("127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "::1/128", "fc00::/7")
+_PRIVATE_NETWORKS = (
+    "127.0.0.0/8",
+    "10.0.0.0/8",
+    "172.16.0.0/12",
+    "192.168.0.0/16",
+    "::1/128",
+    "fc00::/7",
+)
 
 
-class Unusable(Exception):
+class ModelUnavailable(Exception):
     """A recogniser or language model is failing. The message never contains speech."""
 
 
 @dataclass(frozen=True, slots=True)
-class Server:
+class ModelServer:
     """An OpenAI-compatible one; `url` ends in /v1 or wherever its routes begin."""
 
     url: str
@@ -28,12 +35,12 @@ class Server:
 
 
 @dataclass(frozen=True, slots=True)
-class WordsSettings:
+class TranscriptionSettings:
     recognises: bool = False
     captions: bool = False  # only the embedded model hears a sentence before it has ended
     folder: Path | None = None
-    recogniser: Server | None = None
-    language_model: Server | None = None
+    recogniser: ModelServer | None = None
+    language_model: ModelServer | None = None
 
     @classmethod
     def read(
@@ -41,17 +48,17 @@ class WordsSettings:
     ) -> Self:
         """What is wrong is added to `problems`, a sentence each."""
 
-        def server(name: str, model: str, key: str) -> Server | None:
+        def server(name: str, model: str, key: str) -> ModelServer | None:
             url = env.get(name, "").strip().rstrip("/")
             if not url:
                 return None
-            if not may_be_asked(url):
+            if not is_allowed_url(url):
                 problems.append(say("words.setting.address", name=name))
                 return None
             if not env.get(model):
                 problems.append(say("words.setting.model", name=name, model=model))
             whole = url if urlsplit(url).path else f"{url}/v1"
-            return Server(whole, env.get(model, ""), secret(key))
+            return ModelServer(whole, env.get(model, ""), secret(key))
 
         switch, named = env.get("CHIBO_SCRIBE") or "on", env.get("CHIBO_SCRIBE_DIR")
         if switch not in ("on", "off"):
@@ -68,13 +75,13 @@ class WordsSettings:
         return cls(on and bool(embedded or folder or remote), embedded, folder, remote, model)
 
 
-def is_own(address: str) -> bool:
+def is_private_address(address: str) -> bool:
     """Whether it lies on this machine or a private network. Raises ValueError for a name."""
     found = ipaddress.ip_address(address)
-    return any(found in ipaddress.ip_network(network) for network in _OWN)
+    return any(found in ipaddress.ip_network(network) for network in _PRIVATE_NETWORKS)
 
 
-def may_be_asked(url: str) -> bool:
+def is_allowed_url(url: str) -> bool:
     """Check a model server's URL. A host name's addresses are checked on each request."""
     try:
         parts = urlsplit(url)
@@ -84,7 +91,7 @@ def may_be_asked(url: str) -> bool:
     if odd or parts.scheme not in ("http", "https") or not parts.hostname:
         return False
     try:
-        return is_own(parts.hostname)
+        return is_private_address(parts.hostname)
     except ValueError:
         return True
 
@@ -97,21 +104,21 @@ def embedded_library() -> Path | None:
     return Path(package.origin).parent / "_native" / "libvietasr.so"
 
 
-def transducer_in(folder: Path) -> dict[str, str]:
-    """The files of a model for sherpa-onnx, int8 before others. Raises Unusable with what lacks."""
+def find_transducer_files(folder: Path) -> dict[str, str]:
+    """The files of a model for sherpa-onnx, int8 before others. Raises ModelUnavailable with what lacks."""
     patterns = {part: f"{part}*.onnx" for part in ("encoder", "decoder", "joiner")}
     found = {}
     for part, pattern in (patterns | {"tokens": "tokens.txt"}).items():
         files = sorted(folder.glob(pattern), key=lambda file: ("int8" not in file.name, file))
         if not files:
-            raise Unusable(pattern)
+            raise ModelUnavailable(pattern)
         found[part] = str(files[0])
     return found
 
 
 def _of_folder(folder: Path) -> list[str]:
     try:
-        transducer_in(folder)
-    except Unusable as lacking:
+        find_transducer_files(folder)
+    except ModelUnavailable as lacking:
         return [say("words.setting.folder", folder=folder, file=lacking)]
     return [] if find_spec("sherpa_onnx") else [say("words.setting.sherpa")]

@@ -10,17 +10,17 @@ _AROUND = re.compile(r"^[^\w%]+|[^\w%]+$")
 
 
 @lru_cache(maxsize=20_000)
-def same(syllable: str) -> str:
+def normalise_syllable(syllable: str) -> str:
     """One form for "Hoà," and "hòa"; not for reading."""
     bare = _AROUND.sub("", unicodedata.normalize("NFC", syllable).lower())
     return "".join(sorted(unicodedata.normalize("NFD", bare), key=lambda char: char in _TONES))
 
 
 def syllables(text: str) -> tuple[str, ...]:
-    return tuple(filter(None, map(same, text.split())))
+    return tuple(filter(None, map(normalise_syllable, text.split())))
 
 
-def places(phrase: Sequence[str], within: Sequence[str]) -> list[int]:
+def find_phrase(phrase: Sequence[str], within: Sequence[str]) -> list[int]:
     """Wherever these syllables follow each other."""
     wanted = tuple(phrase)
     firsts = (n for n, one in enumerate(within) if wanted and one == wanted[0])

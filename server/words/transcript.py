@@ -6,17 +6,17 @@ from collections.abc import Iterable
 from server.session.log.state import State
 from server.session.running.gathering import person_of
 from server.texts import say
-from server.words.consent import ms
-from server.words.cues import likely
+from server.words.consent import epoch_ms
+from server.words.cues import classify_utterance
 from server.words.models import SpokenLine, Transcript, Utterance
-from server.words.names import Capitals, put_right
+from server.words.names import Capitaliser, apply_name_corrections
 from server.words.wire import TrackText
 from voting.signing import canonical_bytes
 
-DOUBTFUL_BELOW = 80  # per cent
+LOW_CONFIDENCE = 80  # per cent
 
 
-def extended(text: Transcript, told: TrackText, state: State) -> Transcript:
+def append_utterances(text: Transcript, told: TrackText, state: State) -> Transcript:
     """Append new utterances. The microphone gives the speaker, and the log the item."""
     person, name = speaker(state, told.participant)
     new = (
@@ -27,7 +27,7 @@ def extended(text: Transcript, told: TrackText, state: State) -> Transcript:
             person=person,
             name=name,
             item=_item_at(state, (one.from_ms + one.to_ms) // 2),
-            mended=put_right(one.text, text.names),
+            mended=apply_name_corrections(one.text, text.names),
         )
         for number, one in enumerate(told.utterances, len(text.utterances) + 1)
     )
@@ -48,21 +48,21 @@ def speaker(state: State, participant: str) -> tuple[str | None, str]:
     return (member.line.id, member.line.name) if member else (None, say("recordings.room"))
 
 
-def digest(text: Transcript) -> str:
+def transcript_digest(text: Transcript) -> str:
     """Hash the recogniser's original output, which later corrections do not change."""
     heard = [[one.from_ms, one.to_ms, one.person, one.text] for one in text.utterances]
     return hashlib.sha256(canonical_bytes({"utterances": heard})).hexdigest()
 
 
-def lines(text: Transcript, utterances: Iterable[Utterance]) -> list[SpokenLine]:
-    capitals = Capitals(text.roster)
+def display_lines(text: Transcript, utterances: Iterable[Utterance]) -> list[SpokenLine]:
+    capitals = Capitaliser(text.roster)
     return [
         SpokenLine(
             **one.model_dump(exclude={"track", "text", "sure", "mended"}),
             text=one.said if one.mended_by else capitals(one.said),
             doubtful=_doubtful(one),
             heard="" if one.mended is None else one.text,
-            likely=likely(one.said),
+            likely=classify_utterance(one.said),
         )
         for one in utterances
     ]
@@ -71,12 +71,12 @@ def lines(text: Transcript, utterances: Iterable[Utterance]) -> list[SpokenLine]
 def _doubtful(one: Utterance) -> list[int]:
     if one.mended_by or len(one.said.split()) != len(one.sure):
         return []
-    return [n for n, sure in enumerate(one.sure) if sure < DOUBTFUL_BELOW]
+    return [n for n, sure in enumerate(one.sure) if sure < LOW_CONFIDENCE]
 
 
 def _item_at(state: State, time: int) -> str | None:
     for key, item in state.items.items():
         for span in item.spans:
-            if ms(span.start) <= time and (span.end is None or time < ms(span.end)):
+            if epoch_ms(span.start) <= time and (span.end is None or time < epoch_ms(span.end)):
                 return key
     return None

@@ -11,10 +11,10 @@ from server.http.model import Model
 
 Name = Annotated[str, Field(max_length=200)]
 Ms = Annotated[int, Field(ge=0, lt=10**13)]
-Place = tuple[int, int]  # in a track: the number of a segment, and ms into it
+TrackPosition = tuple[int, int]  # in a track: the number of a segment, and ms into it
 Span = tuple[int, int]
-START: Place = (0, 0)
-MOST_TEXT = 2000  # characters of an utterance
+START: TrackPosition = (0, 0)
+MAX_UTTERANCE_CHARS = 2000  # characters of an utterance
 
 
 class ScribeTroubles(Model):
@@ -32,7 +32,7 @@ class ScribeJob(Model):
     finished: bool  # the recorder has closed its files
     captions: bool  # somebody reads them now
     phrases: list[str]
-    places: dict[str, Place]  # by track: up to where its text is kept
+    places: dict[str, TrackPosition]  # by track: up to where its text is kept
 
 
 class ScribeJobs(Model):
@@ -51,8 +51,8 @@ class Recognised(Model):
 
     from_ms: Ms
     to_ms: Ms
-    text: str = Field(max_length=MOST_TEXT)
-    sure: list[int] = Field(max_length=MOST_TEXT)
+    text: str = Field(max_length=MAX_UTTERANCE_CHARS)
+    sure: list[int] = Field(max_length=MAX_UTTERANCE_CHARS)
 
 
 class TrackText(Model):
@@ -61,8 +61,8 @@ class TrackText(Model):
     track: Name
     participant: Name
     recogniser: Name
-    after: Place
-    until: Place
+    after: TrackPosition
+    until: TrackPosition
     utterances: list[Recognised]
     unread: int = Field(default=0, ge=0)  # segments that were missing or damaged
 
@@ -72,7 +72,7 @@ class HeardLine(Model):
 
     id: Name
     participant: Name
-    text: str = Field(max_length=MOST_TEXT)
+    text: str = Field(max_length=MAX_UTTERANCE_CHARS)
 
 
 class HeardLines(Model):

@@ -9,7 +9,7 @@ from itertools import count
 from pathlib import Path
 from typing import Any
 
-from server.demo.run import own_name
+from server.demo.run import per_installation_setting
 from tests.bench.cell import Cell, large_cell
 from tests.bench.postgres import private_cluster
 from tests.bench.results import percentile
@@ -36,7 +36,9 @@ def databases(brand: str) -> Iterator[dict[str, str]]:
         yield {}
         return
     with private_cluster("cell", "committee") as urls:
-        yield {own_name("CHIBO_DATABASE_URL", kind): url for kind, url in urls.items()}
+        yield {
+            per_installation_setting("CHIBO_DATABASE_URL", kind): url for kind, url in urls.items()
+        }
 
 
 async def _sessions(folder: Path, members: int, env: Mapping[str, str]) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from typing import Any
 import numpy as np
 
 from recording.audio import RATE, wav
-from server.scribe.recogniser import Samples, level, levelled
+from server.scribe.recogniser import Samples, normalise_gain, rms_level
 from tests.e2e.meeting import CALM, CHAIR, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.stack import Stack
@@ -71,11 +71,11 @@ async def measure(clips: Sequence[Samples]) -> dict[str, Any]:
 
 
 async def _delays(chair: Screen, reader: Screen, sound: Samples) -> tuple[float, float]:
-    file = wav(levelled(sound, level(sound)).astype(np.int16).tobytes())
+    file = wav(normalise_gain(sound, rms_level(sound)).astype(np.int16).tobytes())
     begun = await chair.page.evaluate("file => say(file)", b64encode(file).decode())
     await asyncio.sleep(len(sound) / RATE + PAUSE)
     drawn = await reader.page.evaluate("drawn.splice(0)")
-    spoken = begun + np.flatnonzero(abs(sound) > 2 * level(sound)) / RATE
+    spoken = begun + np.flatnonzero(abs(sound) > 2 * rms_level(sound)) / RATE
     assert drawn, "no caption came"
     assert drawn[0] > spoken[0], "the clip before is still being captioned"
     return round(float(drawn[0] - spoken[0]), 2), round(float(drawn[-1] - spoken[-1]), 2)

@@ -19,7 +19,7 @@ from typing import Any
 from server.app import build_services
 from server.config import Config
 from server.http.origin import csrf_token
-from server.launch import prepare, with_secrets
+from server.launch import prepare_database, with_secrets
 from server.supervisor import die_with_parent
 from tests.bench.processes import tree
 from tests.bench.results import ROOT
@@ -56,7 +56,7 @@ class Commune:
             }
         )
         config = Config.load(self._env)
-        prepare(config)
+        prepare_database(config)
         self.cells = asyncio.run(_settle(config, self.host, cells, members))
         self.pids: dict[str, int] = {}
 

@@ -22,7 +22,7 @@ from sqlalchemy import Table, case, func, literal, select
 
 from server.demo.seed import DOCUMENTS
 from server.desk.figures import Kept
-from server.desk.indexing import RECKONING
+from server.desk.indexing import INDEX_VERSION
 from server.desk.models import SessionFigures
 from server.search.passage import Passage
 from server.store import passages
@@ -62,7 +62,7 @@ def _session(cell: int, month: int, each: int, now: datetime) -> Iterator[tuple[
     )
     times = dict.fromkeys(("opened_at", "roll_at", "ended_at"), at)
     kept = Kept(figures=figures, **times, least_minutes=90, least_lead_hours=24)
-    made = {"version": number, "reckoning": RECKONING, "figures": kept.model_dump(mode="json")}
+    made = {"version": number, "reckoning": INDEX_VERSION, "figures": kept.model_dump(mode="json")}
     yield summary, named | made
     for n in range(each):
         said = Passage("opinion", " ".join(chance.choices(WORDS, k=16)), at + timedelta(minutes=n))

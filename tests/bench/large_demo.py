@@ -11,16 +11,16 @@ from pathlib import Path
 from string import ascii_lowercase, ascii_uppercase
 
 from server.demo import seed
-from server.demo.people import PEOPLE, Fictional
+from server.demo.people import PEOPLE, FictionalPerson
 from server.demo.run import make_plans, show_addresses
-from server.launch import Plan, prepare, run_until_told
+from server.launch import Plan, prepare_database, run_until_stopped
 
 
-def people_of(size: int) -> tuple[Fictional, ...]:
+def people_of(size: int) -> tuple[FictionalPerson, ...]:
     """The demo's people and as many more members as make `size` official ones."""
     members = sum(person.kind == "official" for person in PEOPLE)
     more = (
-        Fictional(
+        FictionalPerson(
             slug=f"them{n}",
             name=f"Hư Cấu {ascii_uppercase[n // 26]}{ascii_lowercase[n % 26]}",
             phone=f"0900001{n:03}",
@@ -42,14 +42,14 @@ async def main() -> int:
     vars(seed)["PEOPLE"] = people_of(int(os.environ["BENCH_MEMBERS"]))
     plans = plans_from(os.environ)
     for plan in plans:
-        prepare(plan.config)
+        prepare_database(plan.config)
         seed.seed_accounts(plan.config)
 
     async def when_healthy() -> None:
         await seed.seed_over_http(plans[0].config, plans[1].config)
         show_addresses(plans, None)
 
-    return await run_until_told(plans, None, when_healthy)
+    return await run_until_stopped(plans, None, when_healthy)
 
 
 if __name__ == "__main__":

@@ -12,11 +12,11 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from server.priority import take_only_idle_time
-from server.scribe.ears import Ears
-from server.scribe.service import Scribe
-from server.scribe.yielding import Load
-from server.words.settings import WordsSettings
+from server.priority import use_idle_scheduling
+from server.scribe.ears import ModelLoader
+from server.scribe.service import TranscriptionService
+from server.scribe.yielding import CpuLoad
+from server.words.settings import TranscriptionSettings
 from tests.bench.processes import memory_megabytes
 from tests.bench.results import ROOT
 from tests.server.words.notebook import Notebook
@@ -33,9 +33,11 @@ def scribing(recording: Path) -> Iterator[Callable[[], dict[str, Any]]]:
 
 
 def main(recording: Path) -> None:
-    take_only_idle_time()
+    use_idle_scheduling()
     book, begun = Notebook(recording, captions=True), time.monotonic()
-    scribe = Scribe(recording.parent, book, Ears(WordsSettings()), Load().busy)
+    scribe = TranscriptionService(
+        recording.parent, book, ModelLoader(TranscriptionSettings()), CpuLoad().busy
+    )
     threading.Thread(target=scribe.serve, daemon=True).start()
     sys.stdin.read()
     found = {

@@ -18,11 +18,11 @@ import numpy as np
 
 from recording.audio import RATE, Decoder, decoded
 from recording.disk import SessionDisk
-from server.scribe.captioning import Captioning
-from server.scribe.ears import Ears
-from server.scribe.recogniser import Samples, level, samples_of
-from server.scribe.service import Scribe
-from server.words.settings import WordsSettings
+from server.scribe.captioning import LiveCaptioner
+from server.scribe.ears import ModelLoader
+from server.scribe.recogniser import Samples, rms_level, samples_of
+from server.scribe.service import TranscriptionService
+from server.words.settings import TranscriptionSettings
 from server.words.spelling import syllables
 from tests.bench.processes import memory_megabytes
 from tests.bench.results import spread
@@ -55,12 +55,14 @@ def _clips(folder: Path) -> list[Clip]:
 def _measure(folder: Path) -> dict[str, Any]:
     clips = _clips(folder)
     problems: list[str] = []
-    ears = Ears(WordsSettings.read(os.environ, lambda name: os.environ.get(name, ""), problems))
+    ears = ModelLoader(
+        TranscriptionSettings.read(os.environ, lambda name: os.environ.get(name, ""), problems)
+    )
     assert not problems, problems
-    recogniser, rates, spent = ears.chosen(), {}, 0.0
+    recogniser, rates, spent = ears.configured_recogniser(), {}, 0.0
     for name, impair in IMPAIRMENTS.items():
         sounds, begun = [impair(sound) for sound, _ in clips], time.process_time()
-        heard = [" ".join(one.text for one in recogniser.hear(sound, ())) for sound in sounds]
+        heard = [" ".join(one.text for one in recogniser.recognise(sound, ())) for sound in sounds]
         spent += time.process_time() - begun
         rates[name] = error_rate(clips, heard)
     seconds = sum(len(sound) for sound, _ in clips) / RATE
@@ -82,7 +84,7 @@ def _noisy(sound: Samples, decibels: float) -> Samples:
     pink = np.fft.irfft(
         white / np.sqrt(np.maximum(np.fft.rfftfreq(len(sound), 1 / RATE), 20)), len(sound)
     )
-    return sound + pink * level(sound) / level(pink) / 10 ** (decibels / 20)
+    return sound + pink * rms_level(sound) / rms_level(pink) / 10 ** (decibels / 20)
 
 
 def _echoing(sound: Samples) -> Samples:
@@ -106,7 +108,7 @@ IMPAIRMENTS: dict[str, Callable[[Samples], Samples]] = {
 }
 
 
-def _session(clips: Sequence[Clip], ears: Ears) -> dict[str, Any]:
+def _session(clips: Sequence[Clip], ears: ModelLoader) -> dict[str, Any]:
     """Open microphones, one of them noisy; speakers follow and overlap each other."""
     chance, turns, at = np.random.default_rng(1), [], 1.0
     for n, which in enumerate(chance.permutation(ROUNDS * len(clips))):
@@ -122,9 +124,9 @@ def _session(clips: Sequence[Clip], ears: Ears) -> dict[str, Any]:
                 sound[round(start * RATE) :][: len(spoken)] += spoken
             speak(disk, person, sound, BEGIN_MS)
         book, begun = Notebook(disk.directory, finished=True), time.process_time()
-        scribe = Scribe(Path(folder), book, ears, lambda: False)
-        scribe.ask()
-        while scribe.write() == 0:
+        scribe = TranscriptionService(Path(folder), book, ears, lambda: False)
+        scribe.poll_jobs()
+        while scribe.transcribe() == 0:
             pass
         spent = time.process_time() - begun
     said = [(who, ((u.from_ms + u.to_ms) / 2 - BEGIN_MS) / 1000, u.text) for who, u in book.said]
@@ -142,14 +144,14 @@ def _session(clips: Sequence[Clip], ears: Ears) -> dict[str, Any]:
     }
 
 
-def _captions(clips: Sequence[Clip], ears: Ears) -> dict[str, float]:
+def _captions(clips: Sequence[Clip], ears: ModelLoader) -> dict[str, float]:
     heard = []
     for sound, _ in clips:
         with tempfile.TemporaryDirectory() as folder:
             disk = _disk(folder)
-            captioning = Captioning(disk.directory, ears.embedded)
+            captioning = LiveCaptioner(disk.directory, ears.embedded)
             for now in speaking(disk, "p0", np.r_[silence(1), sound, silence(3)], BEGIN_MS):
-                captioning.go_on(now * 10**6)
+                captioning.process_new_audio(now * 10**6)
             captioning.close()
         heard.append(" ".join(one.text for one in captioning.lines.values()))
     return {"errors": error_rate(clips, heard)}

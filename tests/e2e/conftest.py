@@ -6,7 +6,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from server.demo.run import own_name
+from server.demo.run import per_installation_setting
 from tests.bench.ballots import databases
 from tests.interop.minio_rig import Minio
 from tests.recording.recorder_rig import KEY, SECRET, livekit_server, redis_server, running
@@ -38,6 +38,9 @@ def site(
             "LIVEKIT_API_KEY": KEY,
             "LIVEKIT_API_SECRET": SECRET,
             **bucket.env,
-            **{own_name("CHIBO_BLOB_URL", k): f"s3://chibo/{k}" for k in ("cell", "committee")},
+            **{
+                per_installation_setting("CHIBO_BLOB_URL", k): f"s3://chibo/{k}"
+                for k in ("cell", "committee")
+            },
             **stack.enter_context(databases("PostgreSQL")),
         }

@@ -20,7 +20,7 @@ from playwright.async_api import Browser, expect
 
 from server.app import build_services
 from server.config import Config
-from server.session.law.replay import breaches
+from server.session.law.replay import find_breaches
 from server.session.log.events import AgendaLine
 from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium, picture
 from tests.e2e.stack import DemoPerson
@@ -180,7 +180,7 @@ async def sitting(folder: Path, agenda: dict[str, str], **told: str) -> AsyncIte
             raise
         log = list(await services.session.log.entries(town.SESSION))
         assert faults(log) == []
-        assert list(breaches(town.SESSION, [line.logged() for line in log])) == []
+        assert list(find_breaches(town.SESSION, [line.logged() for line in log])) == []
         assert [one for screen in screens for one in screen.troubles + screen.complaints] == []
 
 

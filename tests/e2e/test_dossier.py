@@ -13,14 +13,14 @@ import pytest_asyncio
 from playwright.async_api import Page, async_playwright
 
 from server import cli
-from server.issuing.comparing import in_dossier
-from server.session.law.replay import findings
+from server.issuing.comparing import verify_dossier_document
+from server.session.law.replay import replay_findings
 from server.signatures import apart, printed
-from server.signatures.authority import Authority
+from server.signatures.authority import CertificateAuthority
 from server.signatures.process import task_of
-from server.vault.custody import statements_of
+from server.vault.custody import load_recorder_statements
 from server.verify.command import verify_dossier
-from server.verify.dossier import WORDS, Means
+from server.verify.dossier import VERDICT_HEADLINES, Means
 from server.verify.findings import MARK, fingerprint
 from tests.server.archive.forger import DEEDS, Forger, Truth, files_in, flipped, zipped
 from tests.server.archive.kept import acknowledged, destroy_recording, held, recorder_of
@@ -42,7 +42,7 @@ PAGE = Path(__file__).parents[2] / "docs/reference/dossier-format.md"
 TABLE = PAGE.read_text().partition("| row |")[2]
 ROWS = re.findall(r"^\| `(.+?)` \| (.+?) \| .+? \| (\w+) \| (.+) \|$", TABLE, re.M)
 EVERY = DEEDS | SIGNED
-signatures = cache(lambda trust, *given: in_dossier(*given, datetime.now(UTC), trust))
+signatures = cache(lambda trust, *given: verify_dossier_document(*given, datetime.now(UTC), trust))
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -50,7 +50,7 @@ def _signing_in_this_process() -> Iterator[None]:
     """A process of its own for each signature and check would be most of this file's time."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(apart, "_run", lambda task, *given: asyncio.run(task_of(task)(*given)))
-        patch.setattr(apart, "read", cache(printed.read))
+        patch.setattr(apart, "read_visible_text", cache(printed.extract_visible_text))
         yield
 
 
@@ -76,7 +76,7 @@ async def truth(folder: Path, others: Authorities) -> Truth:
     meeting, (chair, _, scribe, _) = await held(cell)
 
     async def has_statements() -> bytes:
-        return (await statements_of(committee.services, SESSION))[0]
+        return (await load_recorder_statements(committee.services, SESSION))[0]
 
     async with await committee.officer() as officer:
         ok(await review(officer, False, "Xin bổ sung số liệu"))
@@ -101,7 +101,7 @@ async def truth(folder: Path, others: Authorities) -> Truth:
     await committee.stop()
     keys = {"cell": cell.services.keys.seal, "committee": committee.services.keys.seal}
     dossiers = {"cell": ours.content, "committee": theirs.content, "destroyed": after.content}
-    own = Authority(cell.services.keys)
+    own = CertificateAuthority(cell.services.keys)
     return Truth(dossiers, keys, meeting.keys["p04"], recorder_of(cell), own, others)
 
 
@@ -137,12 +137,12 @@ async def test_command_and_page_give_the_verdict_of_the_table(
     trust = truth.others.trusted(folder / "trust") if row.endswith("-trusted") else None
     made = await asyncio.to_thread(EVERY[row], forger)
     path.write_bytes(made if isinstance(made, bytes) else made.sealed())
-    means = Means(findings, partial(signatures, trust), known)
+    means = Means(replay_findings, partial(signatures, trust), known)
     verdict = await asyncio.to_thread(verify_dossier, path, means)
     named = [
         one.sentence for one in verdict.findings.found if one.level != "ok" or word == "complete"
     ]
-    assert (verdict.word, verdict.headline) == (word, WORDS[word]), verdict.reasons
+    assert (verdict.word, verdict.headline) == (word, VERDICT_HEADLINES[word]), verdict.reasons
     assert says in " ".join(named + verdict.reasons), named
 
     await page.fill("#known", "".join(known))
@@ -189,7 +189,7 @@ async def test_the_command_says_it(truth: Truth, tmp_path: Path, capsys):
     known = fingerprint(truth.keys["committee"].public)
     assert await asyncio.to_thread(cli.main, ["verify", str(path), "--known", known]) == 0
     told = capsys.readouterr().out
-    assert f"Kết luận: {WORDS['gaps']}.\n  - Biên bản: hồ sơ chưa có bản ký số." in told
+    assert f"Kết luận: {VERDICT_HEADLINES['gaps']}.\n  - Biên bản: hồ sơ chưa có bản ký số." in told
     assert "mà đồng chí có khớp với hồ sơ" in told
     assert "Lưu ý: Có chữ ký hoặc dấu thời gian do chính máy chủ của chi bộ cấp" in told
     assert re.findall("Lưu ý: Chưa biết khóa có đúng là của (.+) không", told) == ["chi bộ"]

@@ -16,7 +16,7 @@ from playwright.async_api import Error, async_playwright
 from server.demo.lan import LanAddress, prepare_lan
 from server.demo.run import make_plans, show_addresses
 from server.demo.seed import seed_accounts
-from server.launch import prepare, programs
+from server.launch import prepare_database, programs
 from server.supervisor import Supervisor
 from tests.authority import pinned
 from tests.e2e.stack import ROOT, free_ports
@@ -46,7 +46,7 @@ class Lan:
             root, env | {"CHIBO_WEB_DIST": str(ROOT / "web/dist")}, self.network
         )
         for plan in self.plans:
-            prepare(plan.config)
+            prepare_database(plan.config)
             seed_accounts(plan.config)
         every = [program for plan in self.plans for program in programs(plan)]
         needed = [program for program in every if not program.name.endswith(NOT_NEEDED)]
@@ -65,7 +65,7 @@ async def lan(tmp_path: Path) -> AsyncIterator[Lan]:
     made = Lan(tmp_path)
     await made.supervisor.start()
     try:
-        await made.supervisor.healthy(60)
+        await made.supervisor.wait_until_ready(60)
         yield made
     finally:
         await made.supervisor.stop()

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from server.demo.seed import seed_accounts, seed_over_http
-from server.launch import planned
+from server.launch import plan_from_environment
 from server.setup.file import read
 from tests.authority import Authority, pinned
 from tests.e2e.meeting import CHAIR, SEN, other_act
@@ -90,7 +90,7 @@ class Installed(Stack):
 
     async def settle(self) -> None:
         """What administrators and secretary do in their first hour: people, enrolment, summons."""
-        configs = [planned(read(self.data / f"{kind}.env")).config for kind in KINDS]
+        configs = [plan_from_environment(read(self.data / f"{kind}.env")).config for kind in KINDS]
         for config in configs:
             await asyncio.to_thread(seed_accounts, config)
         await seed_over_http(configs[0], configs[1])

@@ -9,7 +9,7 @@ import pytest
 from playwright.async_api import Page, expect
 
 from server.config import Config
-from server.identity.passwords import hash_now
+from server.identity.passwords import hash_blocking
 from server.store import accounts, people
 from server.store.database import Connection, Database
 from server.store.schema import upgrade
@@ -34,11 +34,11 @@ def invite(config: Config) -> None:
 
     def write(conn: Connection) -> None:
         people.create_account(conn, "sen", PHONE, NAME, datetime.now(UTC))
-        accounts.set_password(conn, "sen", hash_now(PASSWORD))
+        accounts.set_password(conn, "sen", hash_blocking(PASSWORD))
 
     database = Database(config.database_url)
     upgrade(database)
-    database.write_now(write)
+    database.write_blocking(write)
     database.close()
 
 

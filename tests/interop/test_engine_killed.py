@@ -59,7 +59,7 @@ async def supervised(port: int, workers: str) -> AsyncIterator[Child]:
     supervisor = Supervisor([program])
     await supervisor.start()
     try:
-        await supervisor.healthy(BOUND)
+        await supervisor.wait_until_ready(BOUND)
         yield supervisor.children[0]
     finally:
         await supervisor.stop()

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from server.operations.condition import Condition, alarms_of
+from server.operations.condition import HealthStatus, evaluate_alarms
 from server.store import upkeep
 from server.vault import moving, shelf
-from server.vault.moving import Mover
+from server.vault.moving import SegmentUploader
 from tests.interop.minio_rig import Minio
 from tests.interop.test_s3_storage import minio
 from tests.server.portal.test_handover import Pair, handed_over, segments
@@ -86,10 +86,10 @@ def front(minio: Minio, monkeypatch: pytest.MonkeyPatch) -> Iterator[Front]:
 
 async def alarmed(cell: Installation) -> bool:
     """After one step of a worker that has just begun, and some minutes."""
-    await Mover(cell.services).step()
+    await SegmentUploader(cell.services).step()
     now = cell.services.clock() + timedelta(minutes=6)
     waits = await cell.services.database.read(upkeep.get, "upload_waits")
-    return bool(alarms_of(Condition(upload_waits=waits and waits[1]), now))
+    return bool(evaluate_alarms(HealthStatus(upload_waits=waits and waits[1]), now))
 
 
 async def test_nothing_is_lost_to_a_bad_bucket_and_what_it_loses_later_is_named(
@@ -97,10 +97,10 @@ async def test_nothing_is_lost_to_a_bad_bucket_and_what_it_loses_later_is_named(
 ):
     cell = pair[0]
     object.__setattr__(cell.config, "recording_url", f"s3://chibo/{front.server_port}")
-    taping, bucket = await Taping.begun(cell), shelf.store_of(cell.services)
+    taping, bucket = await Taping.begun(cell), shelf.recording_store(cell.services)
     for fault in ("refusing", "slow", "losing"):
         front.fault = fault
-        monkeypatch.setattr(moving, "PATIENCE", 0.2 if fault == "slow" else 60)
+        monkeypatch.setattr(moving, "UPLOAD_TIMEOUT", 0.2 if fault == "slow" else 60)
         assert await alarmed(cell), fault
         assert (len(segments(cell)), front.uploaded) == (3, [])
     front.fault = ""
@@ -110,7 +110,7 @@ async def test_nothing_is_lost_to_a_bad_bucket_and_what_it_loses_later_is_named(
 
     await bucket.delete(f"{SESSION}/segments/TR_mic1-00000.webm.age")
     await reported(pair, taping)
-    await Mover(cell.services).step()
+    await SegmentUploader(cell.services).step()
     assert not segments(cell)
     assert set(front.uploaded[3:]) == {"TR_mic1-00000.webm.age", "TR_mic1-00001.webm.age"}
     for name in (f"{SESSION}/manifest.jsonl", f"{SESSION}/key.age"):

@@ -10,7 +10,7 @@ import pytest
 import xllamacpp
 
 from server.words import advice, guards, own_network
-from server.words.settings import Server
+from server.words.settings import ModelServer
 from server.words.spelling import syllables
 from tests.ports import free_port
 from tests.server.submission.installations import ok, until
@@ -21,19 +21,19 @@ VITAL = (("không đồng ý", "hai mươi lăm triệu"), ("đồng chí Sen", 
 
 
 @pytest.fixture(scope="module")
-def model(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+def model(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ModelServer]:
     given, file = xllamacpp.CommonParams(), gemma.assemble(tmp_path_factory.mktemp("llm") / "gguf")
     given.model.path, given.hostnames, given.port = str(file), ["127.0.0.1"], free_port()
     given.n_ctx, given.cpuparams.n_threads, given.cpuparams_batch.n_threads = 2048, 1, 1
     running = xllamacpp.Server(given)
-    yield Server(f"{running.listening_address}/v1", "gemma")
+    yield ModelServer(f"{running.listening_address}/v1", "gemma")
     file.unlink()
 
 
 async def test_nothing_of_its_own_reaches_the_draft(
-    sitting: Sitting, model: Server, monkeypatch: pytest.MonkeyPatch
+    sitting: Sitting, model: ModelServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(advice, "MOST_TOKENS", 150)  # from there on it repeats itself
+    monkeypatch.setattr(advice, "MAX_TOKENS", 150)  # from there on it repeats itself
     for text in (*SPOKEN, "kiến nghị xã làm cầu qua suối"):
         await sitting.says("p04", text)
     sitting.set(language_model=model)
@@ -54,7 +54,7 @@ async def test_nothing_of_its_own_reaches_the_draft(
 
 
 async def test_helped_into_the_right_form_it_invents_and_only_the_true_is_kept(
-    model: Server,
+    model: ModelServer,
 ) -> None:
     """Left alone it fails at the form, which proves little. Here its answer is begun for it."""
     invented = kept = 0
@@ -64,11 +64,11 @@ async def test_helped_into_the_right_form_it_invents_and_only_the_true_is_kept(
         whole = json.dumps({"id": line.id, "text": line.text}, ensure_ascii=False)
         prompt = f'{whole}\n{{"id": {line.id}, "text": "{begun}'
         asked = {"prompt": prompt, "seed": seed, "temperature": 1.5, "max_tokens": 24, "stop": '"'}
-        answer = await own_network.post(model, "completions", 60, json=asked)
+        answer = await own_network.post_to_model_server(model, "completions", 60, json=asked)
         text = begun + answer["choices"][0]["text"]
         false = bool(set(syllables(text)) - set(syllables(line.text)))
         invented += false
-        if left := guards.sentence({"id": line.id, "text": text}, SAID):
+        if left := guards.validate_excerpt({"id": line.id, "text": text}, SAID):
             kept += 1
             assert not false
             assert quotes(left.text, line.text)

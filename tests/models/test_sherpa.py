@@ -7,16 +7,16 @@ import pytest
 
 from recording.disk import SessionDisk
 from server.config import Config
-from server.scribe.ears import Ears
-from server.words.settings import Unusable
+from server.scribe.ears import ModelLoader
+from server.words.settings import ModelUnavailable
 from tests.models import transducer
 from tests.server.words.notebook import Notebook
 from tests.server.words.speaking import SAID, clip, silence, speak
 from tests.server.words.test_scribe import BEGIN, catch_up
 
 
-def ears_of(folder: Path) -> Ears:
-    return Ears(Config.load({"CHIBO_SCRIBE_DIR": str(folder)}, at_work=False).words)
+def ears_of(folder: Path) -> ModelLoader:
+    return ModelLoader(Config.load({"CHIBO_SCRIBE_DIR": str(folder)}, at_work=False).words)
 
 
 @pytest.fixture(scope="module")
@@ -25,11 +25,13 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="module")
-def ears(folder: Path) -> Ears:
+def ears(folder: Path) -> ModelLoader:
     return ears_of(folder)
 
 
-def test_a_recording_is_written_down_by_the_folders_model(ears: Ears, tmp_path: Path) -> None:
+def test_a_recording_is_written_down_by_the_folders_model(
+    ears: ModelLoader, tmp_path: Path
+) -> None:
     disk = SessionDisk(tmp_path, "s1", "s1")
     disk.open()
     speak(disk, "p04", np.r_[clip(), silence(1)], BEGIN)
@@ -40,14 +42,14 @@ def test_a_recording_is_written_down_by_the_folders_model(ears: Ears, tmp_path: 
     assert book.texts[0].recogniser == "sherpa-onnx vi"
     assert len(said.sure) == len(said.text.split())
     assert min(said.sure) < 80 < max(said.sure)
-    assert ears.chosen().hear(silence(0.2), ["Lường Thị Sen"]) == []
+    assert ears.configured_recogniser().recognise(silence(0.2), ["Lường Thị Sen"]) == []
 
 
 def test_phrases_are_favoured_and_never_logged(
-    ears: Ears, capfd: pytest.CaptureFixture[str]
+    ears: ModelLoader, capfd: pytest.CaptureFixture[str]
 ) -> None:
     def heard(*phrases: str) -> str:
-        return " ".join(one.text for one in ears.chosen().hear(clip(), phrases))
+        return " ".join(one.text for one in ears.configured_recogniser().recognise(clip(), phrases))
 
     assert "sức đập vào" not in heard()
     assert "sức đập vào" in heard("Sức Đập vào", "Mục 1/2: #3 @4", "会议", "12")
@@ -67,5 +69,5 @@ def test_a_wrong_file_is_a_trouble_to_tell_of(
 ) -> None:
     for file in folder.iterdir():
         (tmp_path / file.name).symlink_to(folder / instead if file.name == name else file)
-    with pytest.raises(Unusable, match="sherpa-onnx"):
-        ears_of(tmp_path).chosen()
+    with pytest.raises(ModelUnavailable, match="sherpa-onnx"):
+        ears_of(tmp_path).configured_recogniser()

@@ -11,8 +11,8 @@ import numpy as np
 import onnx
 from onnx import compose, helper, numpy_helper, parser
 
-from server.scribe.elf import exported
-from server.scribe.embedded import PIECES
+from server.scribe.elf import read_exported_array
+from server.scribe.embedded import VOCABULARY_SIZE
 from server.words.settings import embedded_library
 
 HEAD = '<ir_version: 8, opset_import: ["": 17]>'
@@ -57,7 +57,7 @@ joiner (float[N,PIECES] heard, float[N,PIECES] expected) => (float[N,PIECES] out
 
 def write(folder: Path) -> Path:
     library = embedded_library()
-    trained = onnx.load_from_string(exported(library, "vietasr_asr_model_onnx"))
+    trained = onnx.load_from_string(read_exported_array(library, "vietasr_asr_model_onnx"))
     inner = compose.add_prefix_graph(trained.graph, "m_")
     encoder = _model(
         ENCODER,
@@ -66,32 +66,34 @@ def write(folder: Path) -> Path:
         quiet=np.full((1, 40, 80), 6, np.float32),
         attention=np.zeros((1, 12, 4, 40, 224), np.float32),
         convolution=np.zeros((1, 12, 448, 30), np.float32),
-        blank=100 * np.eye(1, PIECES, dtype=np.float32),
+        blank=100 * np.eye(1, VOCABULARY_SIZE, dtype=np.float32),
         yes=True,
         one=[1],
         three=[3],
         ten=[[10]],
         step=[40],
         width=[43],
-        flat=[1, -1, PIECES],
+        flat=[1, -1, VOCABULARY_SIZE],
         later=[0, 1, 0, 0, -1, 0],
     )
     (body,) = (one.attribute[0].g for one in encoder.graph.node if one.op_type == "Loop")
     body.node.extend(inner.node)
     body.initializer.extend(inner.initializer)
-    decoder = _model(DECODER, nothing=np.zeros((2, PIECES), np.float32))
-    helper.set_model_props(decoder, {"vocab_size": str(PIECES), "context_size": "2"})
+    decoder = _model(DECODER, nothing=np.zeros((2, VOCABULARY_SIZE), np.float32))
+    helper.set_model_props(decoder, {"vocab_size": str(VOCABULARY_SIZE), "context_size": "2"})
     folder.mkdir(exist_ok=True)
     for model in (encoder, decoder, _model(JOINER)):
         onnx.save(model, folder / f"{model.graph.name}.onnx")
-    listed = exported(library, "vietasr_asr_vocab").decode().splitlines()[:PIECES]
+    listed = (
+        read_exported_array(library, "vietasr_asr_vocab").decode().splitlines()[:VOCABULARY_SIZE]
+    )
     (folder / "tokens.txt").write_text("".join(f"{one}\n" for one in listed), "utf-8")
     (folder / "bpe.vocab").write_text("".join(f"{one.split()[0]}\t-1\n" for one in listed), "utf-8")
     return folder
 
 
 def _model(text: str, **constants: object) -> onnx.ModelProto:
-    model = parser.parse_model(HEAD + text.replace("PIECES", str(PIECES)))
+    model = parser.parse_model(HEAD + text.replace("PIECES", str(VOCABULARY_SIZE)))
     for name, value in constants.items():
         model.graph.initializer.append(numpy_helper.from_array(np.asarray(value), name))
     return model

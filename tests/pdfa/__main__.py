@@ -9,33 +9,35 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from server.keys import Keyring
-from server.reports.docx import docx
-from server.reports.pdf import pdf
-from server.signatures.authority import Authority
-from server.signatures.signing import sign
-from server.signatures.terms import Expected
+from server.reports.docx import render_docx
+from server.reports.pdf import render_pdf
+from server.signatures.authority import CertificateAuthority
+from server.signatures.signing import add_signature
+from server.signatures.terms import SignatureExpectations
 from tests.server.issuing.samples import documents, large
 
 FOLDER = Path("artifacts/documents")
 VERAPDF = ("java", "-cp", "build/verapdf/*", "org.verapdf.apps.GreenfieldCliWrapper")
 
 
-async def write(authority: Authority, now: datetime) -> None:
+async def write(authority: CertificateAuthority, now: datetime) -> None:
     for document, signers in documents(large()):
-        made = pdf(document, now)
+        made = render_pdf(document, now)
         (FOLDER / f"{document.kind}.pdf").write_bytes(made)
-        (FOLDER / f"{document.kind}.docx").write_bytes(docx(document, now))
-        expected = Expected(len(made), signers, now, None, (authority.certificate,))
+        (FOLDER / f"{document.kind}.docx").write_bytes(render_docx(document, now))
+        expected = SignatureExpectations(len(made), signers, now, None, (authority.certificate,))
         for turn, signer in enumerate(signers):
-            key = authority.personal(signer.name, now)
-            made = (await sign(made, expected, authority.stamping("", now), turn, key)).pdf
+            key = authority.issue_personal_key(signer.name, now)
+            made = (
+                await add_signature(made, expected, authority.timestamp_source("", now), turn, key)
+            ).pdf
         (FOLDER / f"{document.kind}-signed.pdf").write_bytes(made)
 
 
 logging.disable()  # pyHanko tells of each path that it tries
 FOLDER.mkdir(parents=True, exist_ok=True)
 with TemporaryDirectory() as keys:
-    asyncio.run(write(Authority(Keyring.open(Path(keys))), datetime.now(UTC)))
+    asyncio.run(write(CertificateAuthority(Keyring.open(Path(keys))), datetime.now(UTC)))
 files = sorted(FOLDER.glob("*.pdf"))
 command = [*VERAPDF, "--flavour", "2b", "--format", "text", "--verbose", *files]
 said = subprocess.run(command, stdout=subprocess.PIPE, text=True).stdout

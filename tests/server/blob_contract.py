@@ -6,12 +6,12 @@ import os
 import pytest
 
 from server.blobs import CHUNK, BlobMissing
-from server.core import Blobs, Piece
+from server.core import Blobs, BlobStream
 
 NAME = "document/a1/file.pdf"
 
 
-async def joined(piece: Piece) -> bytes:
+async def joined(piece: BlobStream) -> bytes:
     return b"".join([chunk async for chunk in piece.chunks])
 
 
@@ -81,9 +81,12 @@ async def survives_many_at_once(blobs: Blobs) -> None:
 
 async def lets_the_first_count_and_clears_one_folder(blobs: Blobs) -> None:
     for name in ("key/a/own", "key/ab/own"):
-        await blobs.put_new(name, b"first")
-        await blobs.put_new(name, b"second")
-    assert (await blobs.under("key/a"), await blobs.under("none")) == (["key/a/own"], [])
+        await blobs.put_if_absent(name, b"first")
+        await blobs.put_if_absent(name, b"second")
+    assert (await blobs.list_folder("key/a"), await blobs.list_folder("none")) == (
+        ["key/a/own"],
+        [],
+    )
     for _ in range(2):
         await blobs.clear("key/a")
     assert await blobs.get("key/ab/own") == b"first"

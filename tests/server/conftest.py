@@ -13,11 +13,11 @@ from server.blobs import LocalBlobs
 from server.caller import Principal
 from server.config import Config
 from server.http.call import Call
-from server.http.guard import Guard
-from server.http.rates import Rates
+from server.http.guard import RevocationMonitor
+from server.http.rates import RateLimiter
 from server.keys import Keyring, new_id
-from server.operations.looking import Senses
-from server.operations.measures import Measures
+from server.operations.looking import ProbeState
+from server.operations.measures import Metrics
 from server.routes import ROUTES
 from server.services import Services
 from server.session.running.service import SessionService
@@ -90,10 +90,10 @@ def desk(tmp_path: Path, desk_url: str) -> Iterator[Desk]:
         session=SessionService(
             config=config, database=database, keys=keys, clock=lambda: NOW, new_id=new_id
         ),
-        guard=Guard(database, lambda: NOW),
-        rates=Rates(),
-        measures=Measures(),
-        senses=Senses(),
+        guard=RevocationMonitor(database, lambda: NOW),
+        rates=RateLimiter(),
+        measures=Metrics(),
+        senses=ProbeState(),
         web_bundle="",
     )
     yield Desk(services)

@@ -25,7 +25,7 @@ from tests.ports import free_port
 PASSWORD = "mat khau de thu 1"
 # Cheap on purpose: hundreds of sign-ins, none of them of a real person.
 passwords._hasher = PasswordHasher(time_cost=1, memory_cost=8, parallelism=1)
-HASHED = passwords.hash_now(PASSWORD)
+HASHED = passwords.hash_blocking(PASSWORD)
 ORIGIN = "http://localhost:8000"
 
 

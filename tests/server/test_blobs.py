@@ -12,7 +12,7 @@ import pytest
 from server.blobs import LocalBlobs
 from server.core import Blobs
 from server.http.errors import Unavailable
-from server.http.ranges import file_answer, wanted
+from server.http.ranges import blob_response, parse_range
 from tests.server.blob_contract import CONTRACT, NAME
 
 
@@ -59,7 +59,7 @@ def files_of(folder: Path) -> list[str]:
     ],
 )
 def test_one_range_is_understood_and_anything_else_is_the_whole(header: str, asked: Any) -> None:
-    assert wanted(header) == asked
+    assert parse_range(header) == asked
 
 
 @pytest.mark.parametrize(
@@ -83,7 +83,7 @@ async def test_a_player_gets_the_range_it_asks_for(
     async def app(scope: Any, receive: Any, send: Any) -> None:
         from starlette.requests import Request
 
-        answer = await file_answer(Request(scope), blobs, NAME, "application/pdf", {"X-Own": "1"})
+        answer = await blob_response(Request(scope), blobs, NAME, "application/pdf", {"X-Own": "1"})
         await answer(scope, receive, send)
 
     transport = httpx.ASGITransport(app=app)

@@ -14,10 +14,10 @@ from server.config import Config
 from server.demo import members, seed
 from server.demo.headless import Account
 from server.demo.lan import prepare_lan
-from server.demo.people import PEOPLE, elsewhere
+from server.demo.people import PEOPLE, other_installation_url
 from server.demo.run import check_settings, make_plans, wipe
 from server.demo.seed import seed_accounts
-from server.launch import CannotStart, check_ports, prepare, programs, with_secrets
+from server.launch import CannotStart, check_ports, prepare_database, programs, with_secrets
 from server.store.database import Database
 from server.store.people import account_by_phone
 from voting.eligibility import Circumstance
@@ -39,10 +39,12 @@ def test_the_people_are_fictional_and_may_meet_online() -> None:
 
 def test_the_officer_is_sent_to_the_committees_installation() -> None:
     other = "http://localhost:8001"
-    assert elsewhere("quyet.localhost", "cell", other) == "http://quyet.localhost:8001/"
-    assert elsewhere("chung.localhost", "cell", other) is None
-    assert elsewhere("localhost", "cell", other) is None
-    assert elsewhere("quyet.localhost", "committee", other) is None
+    assert (
+        other_installation_url("quyet.localhost", "cell", other) == "http://quyet.localhost:8001/"
+    )
+    assert other_installation_url("chung.localhost", "cell", other) is None
+    assert other_installation_url("localhost", "cell", other) is None
+    assert other_installation_url("quyet.localhost", "committee", other) is None
 
 
 def test_the_two_installations_share_neither_keys_nor_data(tmp_path: Path) -> None:
@@ -80,10 +82,10 @@ def test_only_a_folder_of_the_demo_is_ever_wiped(tmp_path: Path) -> None:
 
 def test_a_first_start_gives_one_link_and_a_demo_none(tmp_path: Path) -> None:
     config = Config.load(with_secrets({"CHIBO_DATA": str(tmp_path / "real")}))
-    link = prepare(config)
+    link = prepare_database(config)
     assert link is not None
     assert link.startswith("http://localhost:8000/mot-lan?dau-tien#")
-    assert prepare(make_plans(tmp_path / "demo", PORTS, None)[0].config) is None
+    assert prepare_database(make_plans(tmp_path / "demo", PORTS, None)[0].config) is None
 
 
 def test_a_taken_port_is_named_with_the_setting_that_changes_it(tmp_path: Path) -> None:
@@ -139,7 +141,7 @@ class Visits:
 @pytest.fixture
 async def visits(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Visits]:
     config = make_plans(tmp_path, PORTS | {"CHIBO_PORT": "8000"}, None)[0].config
-    await asyncio.to_thread(prepare, config)
+    await asyncio.to_thread(prepare_database, config)
     await asyncio.to_thread(seed_accounts, config)
     made = Visits(config)
     monkeypatch.setattr(seed, "Account", made.account)
@@ -176,8 +178,8 @@ async def test_synthetic_members_stay_signed_in_while_they_wait(
     visits: Visits, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(members, "AGAIN_SECONDS", 0)
-    looks = members.Looks(Path("none"), Path("none"))
-    waiting = members.keep_one(visits.config, ADMINISTRATOR, looks, random.Random(1))
+    looks = members.MediaAssets(Path("none"), Path("none"))
+    waiting = members.run_member(visits.config, ADMINISTRATOR, looks, random.Random(1))
     task = asyncio.create_task(waiting)
     await asyncio.wait_for(visits.waited.wait(), 60)
     task.cancel()
@@ -215,7 +217,7 @@ def test_each_installation_of_the_demo_takes_its_own_database(
     cell, committee = make_plans(tmp_path, env, None)
     assert cell.config.database_url == postgres_url
     assert committee.config.database_url == f"sqlite:///{tmp_path}/other.db"
-    prepare(cell.config)
+    prepare_database(cell.config)
     seed_accounts(cell.config)
     database = Database(postgres_url)
     with database.engine.connect() as conn:

@@ -17,13 +17,13 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
 from server.keys import Keyring
-from server.reports.bundle import packed, seal
+from server.reports.bundle import build_signed_report, pack_report
 from server.routes import ROUTES
 from server.session.log import events as e
 from server.session.log.times import to_text
 from server.store import submission as store
 from server.store.peer_tables import peer as peers
-from server.submission.running import header_of, keys_of, running_body
+from server.submission.running import build_live_status, event_payloads, header_of
 from tests.server.session.meeting import Meeting, at_vote
 from tests.server.test_hostile_input import Target
 from voting.signing import PrivateKey, to_base64url
@@ -115,7 +115,7 @@ TRIES = settings(
 
 def running(meeting: Meeting) -> dict[str, Any]:
     headers = [header_of(entry) for entry in meeting.entries]
-    body = running_body(meeting.state, headers, keys_of(meeting.entries), 0)
+    body = build_live_status(meeting.state, headers, event_payloads(meeting.entries), 0)
     told: dict[str, Any] = json.loads(body.model_dump_json(by_alias=True))
     return told
 
@@ -150,7 +150,7 @@ def test_a_sealed_report_with_any_byte_wrong_is_refused(target: Near) -> None:
     meeting = at_vote(seal=key).voted(p01="approve", p02="approve", p03="approve").to_close()
     first = meeting.state.convened
     assert first.installation != target.peer.installation_id
-    whole = packed(seal("s1", meeting.entries, key), key.public.spki)
+    whole = pack_report(build_signed_report("s1", meeting.entries, key), key.public.spki)
     with zipfile.ZipFile(io.BytesIO(whole)) as package:
         files = {name: package.read(name) for name in package.namelist()}
 

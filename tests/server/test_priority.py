@@ -4,7 +4,7 @@ import os
 import subprocess
 import sys
 
-from server.priority import stand_back
+from server.priority import lower_priority
 
 # On one core, from when it is told until it is told again; prints the processor time it got.
 BUSY = """
@@ -23,7 +23,7 @@ def test_work_that_stands_back_leaves_most_of_a_core_to_a_meeting() -> None:
     command = [sys.executable, "-S", "-c", BUSY]
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
     with (
-        subprocess.Popen(command, preexec_fn=stand_back, **pipes) as work,
+        subprocess.Popen(command, preexec_fn=lower_priority, **pipes) as work,
         subprocess.Popen(command, start_new_session=True, **pipes) as meeting,
     ):
         for process in (work, meeting):

@@ -12,10 +12,10 @@ from pathlib import Path
 import pytest
 
 from server import launch
-from server.launch import CannotStart, check_ports, for_others, planned
+from server.launch import CannotStart, check_ports, plan_from_environment, with_public_media
 from server.setup import machine
-from server.setup.checks import of_ports
-from server.trouble import explained
+from server.setup.checks import check_free_ports
+from server.trouble import explain_error
 from tests.ports import free_port
 
 ROOT = Path(__file__).parents[2]
@@ -82,16 +82,16 @@ def test_a_taken_port_is_named(tmp_path: Path) -> None:
 def test_a_port_that_only_the_service_may_open_is_not_called_taken(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(launch, "port_trouble", lambda host, port, kind: EACCES * (port == 443))
+    monkeypatch.setattr(launch, "bind_errno", lambda host, port, kind: EACCES * (port == 443))
     monkeypatch.setattr(machine, "UNITS", (tmp_path,))
-    plan = planned({"CHIBO_PORT": "443"}, at_work=False)
+    plan = plan_from_environment({"CHIBO_PORT": "443"}, at_work=False)
     with pytest.raises(CannotStart, match=r"không được mở cổng dưới 1024: 443.*sudo"):
         check_ports([plan])
-    assert len(list(of_ports(plan))) == 1
+    assert len(list(check_free_ports(plan))) == 1
     (tmp_path / "chibo.service").touch()
     with pytest.raises(CannotStart, match=r"443.*sudo systemctl start chibo"):
         check_ports([plan])
-    assert not list(of_ports(plan)), "the service may open it"
+    assert not list(check_free_ports(plan)), "the service may open it"
 
 
 def test_a_database_that_is_away_is_named_without_its_password(tmp_path: Path) -> None:
@@ -103,7 +103,7 @@ def test_a_database_that_is_away_is_named_without_its_password(tmp_path: Path) -
 
 
 def test_a_file_of_somebody_else_is_named_with_who_may_not_read_it() -> None:
-    said = explained(PermissionError(13, "Permission denied", "/etc/ssl/private/hop.key"))
+    said = explain_error(PermissionError(13, "Permission denied", "/etc/ssl/private/hop.key"))
     assert "/etc/ssl/private/hop.key" in said
 
 
@@ -129,5 +129,5 @@ def test_a_public_installation_lets_others_and_its_own_recorder_reach_the_engine
     given: dict[str, str], host: str | None, seen: str | None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("server.launch.local_address", lambda: "10.0.0.5")
-    full = for_others(given)
+    full = with_public_media(given)
     assert (full.get("CHIBO_MEDIA_HOST"), full.get("CHIBO_MEDIA_NODE_IP")) == (host, seen)

@@ -20,8 +20,8 @@ from server.supervisor import (
     NotHealthy,
     Program,
     Supervisor,
-    pause_after,
-    port_trouble,
+    bind_errno,
+    restart_backoff,
 )
 from tests.ports import free_port
 
@@ -51,7 +51,7 @@ async def supervisor(tmp_path: Path) -> AsyncIterator[Supervisor]:
     with (tmp_path / "log").open("wb") as log:
         made = Supervisor([media(free_port())], log)
         await made.start()
-        await made.healthy(60)
+        await made.wait_until_ready(60)
         yield made
         await made.stop()
 
@@ -62,7 +62,7 @@ async def test_a_killed_child_comes_back_by_itself(supervisor: Supervisor) -> No
     first = child.process.pid
     os.kill(first, signal.SIGKILL)
     await child.process.wait()
-    await supervisor.healthy(60)
+    await supervisor.wait_until_ready(60)
     assert child.process is not None
     assert child.process.pid != first
     assert child.restarts == 1
@@ -75,16 +75,16 @@ async def test_so_does_one_that_hangs(
     monkeypatch.setattr("server.supervisor.HUNG", 2)
     child = supervisor.children[0]
     url = f"http://127.0.0.1:{child.program.env['CHIBO_MEDIA_PORT']}"
-    child.program = replace(child.program, hangs=launch.silent(url))
+    child.program = replace(child.program, hangs=launch.unresponsive_probe(url))
     while await child.program.hangs():  # its port opens before it answers
         pass
-    first, watching = child.process, asyncio.create_task(supervisor.watch())
+    first, watching = child.process, asyncio.create_task(supervisor.kill_hung_children())
     await asyncio.sleep(1)
     assert first.returncode is None
     first.send_signal(signal.SIGSTOP)
     assert await asyncio.wait_for(first.wait(), 30) == -signal.SIGKILL
     watching.cancel()
-    await supervisor.healthy(60)
+    await supervisor.wait_until_ready(60)
     assert child.restarts == 1
 
 
@@ -100,8 +100,8 @@ async def test_so_does_one_that_hangs(
 async def test_nobody_is_blamed_for_a_silence_that_has_another_cause(
     said: dict | None, hangs: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(launch, "readiness", lambda url, timeout: said)
-    assert await launch.missed("", "worker")() == hangs
+    monkeypatch.setattr(launch, "fetch_readiness", lambda url, timeout: said)
+    assert await launch.missing_heartbeat_probe("", "worker")() == hangs
 
 
 async def test_a_program_that_cannot_be_begun_is_given_up_at_once(
@@ -111,16 +111,16 @@ async def test_a_program_that_cannot_be_begun_is_given_up_at_once(
     supervisor = Supervisor([media(free_port())])
     await supervisor.start()
     with pytest.raises(NotHealthy) as why:
-        await supervisor.healthy(20)
+        await supervisor.wait_until_ready(20)
     await supervisor.stop()
     assert why.value.ended
 
 
 def test_a_steady_child_is_restarted_at_once_and_a_dying_one_ever_more_slowly() -> None:
-    assert pause_after(lived=60, pause=5) == 0
+    assert restart_backoff(lived=60, pause=5) == 0
     pauses = [0.0]
     for _ in range(9):
-        pauses.append(pause_after(lived=1, pause=pauses[-1]))
+        pauses.append(restart_backoff(lived=1, pause=pauses[-1]))
     assert pauses[1:4] == [0.1, 0.2, 0.4]
     assert pauses[-1] == 10
 
@@ -209,7 +209,7 @@ async def test_a_child_that_cannot_start_is_named(tmp_path: Path) -> None:
             assert time.monotonic() < deadline
             await asyncio.sleep(0.1)
         with pytest.raises(NotHealthy, match="media"):
-            await supervisor.healthy(0.2)
+            await supervisor.wait_until_ready(0.2)
         await supervisor.stop()
 
 
@@ -217,8 +217,8 @@ def test_a_taken_port_is_seen_before_the_start() -> None:
     with socket.socket() as other:
         other.bind(("127.0.0.1", 0))
         other.listen()
-        assert port_trouble("127.0.0.1", other.getsockname()[1])
-    assert not port_trouble("127.0.0.1", free_port())
+        assert bind_errno("127.0.0.1", other.getsockname()[1])
+    assert not bind_errno("127.0.0.1", free_port())
 
 
 def test_a_port_that_one_may_not_open_is_not_taken_unless_it_is(
@@ -231,8 +231,8 @@ def test_a_port_that_one_may_not_open_is_not_taken_unless_it_is(
             raise PermissionError(EACCES, "Permission denied")
 
         monkeypatch.setattr(socket.socket, "bind", forbid)
-        assert port_trouble("127.0.0.1", other.getsockname()[1]) == EADDRINUSE
-        assert port_trouble("127.0.0.1", free) == EACCES
+        assert bind_errno("127.0.0.1", other.getsockname()[1]) == EADDRINUSE
+        assert bind_errno("127.0.0.1", free) == EACCES
 
 
 async def test_a_restart_finds_compiled_code_also_where_python_is_told_to_keep_none(
@@ -246,7 +246,7 @@ async def test_a_restart_finds_compiled_code_also_where_python_is_told_to_keep_n
         gone = child.process
         gone.kill()
         await gone.wait()
-        await supervisor.healthy(60)
+        await supervisor.wait_until_ready(60)
     assert child.process is not None
     await asyncio.to_thread(check_compiled_code_of, child.process.pid)
 

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from server.config import Config
-from server.session.view.patch import patched
-from server.witnessing import HistoryChanged, Watch
+from server.session.view.patch import apply_patch
+from server.witnessing import HistoryChanged, LogVerifier
 from tests.server.session.town import (
     SESSION,
     Person,
@@ -34,11 +34,11 @@ class Heard:
     update: Message = field(default_factory=dict)
     ack: Message = field(default_factory=dict)
 
-    def watch(self) -> Watch:
+    def watch(self) -> LogVerifier:
         """Of a device that has taken all but the last update."""
-        watch = Watch.of(SESSION, self.told)
+        watch = LogVerifier.for_session(SESSION, self.told)
         for message in self.before:
-            watch.take(message["headers"], message["head"], None)
+            watch.verify_update(message["headers"], message["head"], None)
         return watch
 
 
@@ -60,7 +60,7 @@ async def listen(chair: Person) -> Heard:
             """With the head that stands in the view after it."""
             nonlocal view
             told = await heard(socket, "update")
-            view = patched(view, told["patch"])
+            view = apply_patch(view, told["patch"])
             return told | {"head": view["head"]}
 
         found.before.append(message | {"head": view["head"]})
@@ -77,8 +77,8 @@ async def listen(chair: Person) -> Heard:
 async def test_a_real_session_passes_and_every_forgery_of_it_is_noticed(chair: Person):
     found = await listen(chair)
     watch = found.watch()
-    watch.answered(found.ack, COMMAND)
-    watch.take(found.update["headers"], found.update["head"], None)
+    watch.verify_ack(found.ack, COMMAND)
+    watch.verify_update(found.update["headers"], found.update["head"], None)
     assert watch.headers[-1]["hash"] == found.update["head"]["hash"]
     stranger = PrivateKey.generate()
     for forge in forgeries(stranger):
@@ -86,7 +86,7 @@ async def test_a_real_session_passes_and_every_forgery_of_it_is_noticed(chair: P
         forge(update)
         watch = found.watch()
         with pytest.raises(HistoryChanged):  # the traceback names the forgery
-            watch.take(update["headers"], update["head"], None)
+            watch.verify_update(update["headers"], update["head"], None)
 
 
 def forgeries(stranger: PrivateKey) -> tuple[Callable[[Message], None], ...]:
@@ -127,14 +127,14 @@ async def test_an_answer_is_believed_only_signed_and_about_this_act_and_this_log
         {"seq": before},
     ):
         with pytest.raises(HistoryChanged):
-            found.watch().answered(found.ack | change, COMMAND)
+            found.watch().verify_ack(found.ack | change, COMMAND)
     with pytest.raises(HistoryChanged):
-        found.watch().answered(found.ack, "command0002")
+        found.watch().verify_ack(found.ack, "command0002")
     promised = found.watch()
-    promised.answered(found.ack, COMMAND)
+    promised.verify_ack(found.ack, COMMAND)
     promised.answers[found.ack["seq"]] = "0" * 64
     with pytest.raises(HistoryChanged, match="acknowledged"):
-        promised.take(found.update["headers"], found.update["head"], None)
+        promised.verify_update(found.update["headers"], found.update["head"], None)
 
 
 async def test_a_countersignature_is_the_committees_over_this_very_log(chair: Person):
@@ -146,7 +146,9 @@ async def test_a_countersignature_is_the_committees_over_this_very_log(chair: Pe
     told = {"seq": last["seq"], "head": last["hash"], "received_at": "2026-12-03T12:30:00.000Z"}
     said = {"purpose": "countersignature", "session": SESSION} | told
     good = told | {"key_id": committee.key_id, "signature": committee.sign(said)}
-    watch.take(found.before[-1]["headers"], found.before[-1]["head"], good)
+    watch.verify_update(found.before[-1]["headers"], found.before[-1]["head"], good)
     for change in ({"head": "0" * 64}, {"received_at": "2026-12-03T12:31:00.000Z"}):
         with pytest.raises(HistoryChanged):
-            watch.take(found.before[-1]["headers"], found.before[-1]["head"], good | change)
+            watch.verify_update(
+                found.before[-1]["headers"], found.before[-1]["head"], good | change
+            )

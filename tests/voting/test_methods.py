@@ -84,7 +84,7 @@ def test_engine_and_naive_counting_agree_on_open_votes():
             votes.append(Vote(who, choice, origin, order))
         chance.shuffle(votes)
         found = OpenBallot().count(Base(members, (), exempt), threshold, votes)
-        expected = naive.by_name(members, exempt, *last.values(), threshold)
+        expected = naive.count_by_name(members, exempt, *last.values(), threshold)
         assert {name: getattr(found, name) for name in expected} == expected
 
 
@@ -118,7 +118,7 @@ def test_engine_and_naive_counting_agree_on_paper(rules):
         in_force, values = chance.choice(settings)
         found = PaperBallot(slip, in_force).count(base_of(base), threshold, sheet)
         told = asdict(slip)
-        assert naive.on_paper(told, sheet.marks, base, threshold, values) == {
+        assert naive.count_on_paper(told, sheet.marks, base, threshold, values) == {
             "base": base,
             "needed": found.needed,
             "verdicts": list(found.verdicts),

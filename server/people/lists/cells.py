@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from datetime import date
 
 from server.people.models import MemberKind, Temporary
-from server.people.names import plain, same_name, tidy_phone
+from server.people.names import fold_for_matching, normalise_phone, same_name
 from voting.eligibility import Circumstance
 
 KINDS: Mapping[str, MemberKind] = {
@@ -47,8 +47,8 @@ _SHORT = {
     "khan cap": Circumstance.EMERGENCY,
 }
 CIRCUMSTANCES = {
-    **{plain(c.text_vi): c for c in Circumstance},
-    **{plain(c.value): c for c in Circumstance},
+    **{fold_for_matching(c.text_vi): c for c in Circumstance},
+    **{fold_for_matching(c.value): c for c in Circumstance},
     **_SHORT,
 }
 # What cells write under “Chức vụ” or “Ghi chú”, and what decides who is counted.
@@ -82,7 +82,7 @@ _COMRADE = re.compile(r"^(?:đ/c|đc\.|đồng chí)\s*", re.I)
 
 
 def has_no_phone(text: str) -> bool:
-    return plain(text) in _NOTHING
+    return fold_for_matching(text) in _NOTHING
 
 
 def is_rounded(text: str) -> bool:
@@ -91,9 +91,9 @@ def is_rounded(text: str) -> bool:
 
 def phones(text: str) -> list[str]:
     """Each number in the cell, the first one first."""
-    if (whole := tidy_phone(text)) is not None:
+    if (whole := normalise_phone(text)) is not None:
         return [whole]
-    return [phone for part in _BETWEEN.split(text) if (phone := tidy_phone(part)) is not None]
+    return [phone for part in _BETWEEN.split(text) if (phone := normalise_phone(part)) is not None]
 
 
 def name_in(text: str) -> str:

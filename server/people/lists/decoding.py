@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterable
 from functools import cache
 
-from server.people.lists.old_fonts import font_of
+from server.people.lists.old_fonts import detect_font
 from server.people.lists.syllables import is_syllable
 from server.people.names import normalized
 
@@ -32,11 +32,11 @@ def decode(data: bytes) -> tuple[str, bool]:
     except UnicodeDecodeError:
         vietnamese, western = (_old_page(data, page) for page in ("cp1258", "cp1252"))
         # Old fonts write what Western Windows takes for letters: they are converted cell by cell.
-        old = font_of(western.splitlines()) is not None and _strange(vietnamese) > 0
+        old = detect_font(western.splitlines()) is not None and _strange(vietnamese) > 0
         return (western, False) if old else (vietnamese, True)
 
 
-def unmangled(text: str) -> str:
+def fix_mojibake(text: str) -> str:
     """Repairs UTF-8 that a program misread as its own code page and saved again."""
     if not _MISREAD.search(text):
         return text

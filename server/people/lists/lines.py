@@ -9,11 +9,11 @@ from typing import TypeVar
 from server.outgoing.settings import mail_address
 from server.people.lists import cells as c
 from server.people.lists.decoding import is_lossy
-from server.people.lists.sheets import Unreadable, sheets_of_file, sheets_of_text
-from server.people.lists.standing import Standing
+from server.people.lists.sheets import UnreadableSheet, sheets_of_file, sheets_of_text
+from server.people.lists.standing import MemberKindResolver
 from server.people.lists.table import MAX_COLUMNS, Row, Table, find_table
 from server.people.models import CsvLine, MemberBody, MemberKind
-from server.people.names import plain, same_name, tidy_name
+from server.people.names import fold_for_matching, normalise_name, same_name
 from server.texts import say
 
 T = TypeVar("T")
@@ -30,7 +30,7 @@ _SIGNED = re.compile(
 
 
 @dataclass(frozen=True, slots=True)
-class Parsed:
+class ParsedLine:
     """One line of the list; `member` is None when it has errors (sentences).
 
     Its phone is empty when the list has none for them.
@@ -44,7 +44,7 @@ class Parsed:
     told: tuple[str, ...] = ()  # what the list itself says of who counts
     shares_with: int | None = None  # the line above that has the same telephone
 
-    def shown(self, more: tuple[str, ...] = (), notes: tuple[str, ...] = ()) -> CsvLine:
+    def to_csv_line(self, more: tuple[str, ...] = (), notes: tuple[str, ...] = ()) -> CsvLine:
         return CsvLine(
             line=self.line,
             name=self.cells.get("name", "")[:80],
@@ -56,23 +56,23 @@ class Parsed:
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class ParsedList:
     """`guesses` are sentences about what a person must look at before it is written."""
 
-    lines: list[Parsed]
+    lines: list[ParsedLine]
     notes: list[str] = field(default_factory=list)
     guesses: list[str] = field(default_factory=list)
     asks_kind: bool = False  # the list does not say who is official
 
 
-def read_list(source: str | bytes, today: date, kind: MemberKind | None = None) -> Reading:
+def read_list(source: str | bytes, today: date, kind: MemberKind | None = None) -> ParsedList:
     """Every person in the list; what is wrong with the file stands on a line without a name.
 
     `kind` is that of whom the list does not call official or probationary.
     """
     try:
         sheets = sheets_of_text(source) if isinstance(source, str) else sheets_of_file(source)
-    except Unreadable as error:
+    except UnreadableSheet as error:
         return _refused(1, str(error))
     if not any(sheet.rows for sheet in sheets):
         return _refused(1, "empty")
@@ -95,12 +95,12 @@ class _Reader:
     ) -> None:
         self._table = table
         self._others = others  # lists on other sheets of the file
-        self._standing = Standing(table, today, kind)
+        self._standing = MemberKindResolver(table, today, kind)
         self._first_line: dict[str, tuple[int, str]] = {}  # by phone
         self._left: list[str] = []
         self._passed: list[str] = []
 
-    def read(self) -> Reading:
+    def read(self) -> ParsedList:
         table = self._table
         if table.twice:
             return _refused(1, "column_twice", column=" ".join(table.twice.split())[:40])
@@ -112,7 +112,7 @@ class _Reader:
         if is_lossy(row.cells.get("name", "") for row, _ in people):
             return _refused(people[0][0].line, "letters_lost")
         lines = [self._line(row, section) for row, section in people]
-        return Reading(lines, self._notes(lines), self._guesses(lines), self._standing.asked)
+        return ParsedList(lines, self._notes(lines), self._guesses(lines), self._standing.asked)
 
     def _people(self) -> Iterator[tuple[Row, MemberKind | None]]:
         """Those in the list, each with the kind that a heading between the lines gives them."""
@@ -130,7 +130,7 @@ class _Reader:
     def _is_person(self, row: Row) -> bool:
         name, phone = row.cells.get("name", ""), row.cells.get("phone", "")
         numbered = any(char.isdigit() for char in row.cells.get("number", ""))
-        known = bool(c.phones(phone)) or plain(row.cells.get("kind", "")) in c.KINDS
+        known = bool(c.phones(phone)) or fold_for_matching(row.cells.get("kind", "")) in c.KINDS
         if _SUM.match(name) or _SUM.match(row.cells.get("number", "")):
             return False
         if known or (numbered and name and not _section(name)):
@@ -140,7 +140,7 @@ class _Reader:
             return False
         return len(words) > 1 or "number" not in self._table.fields
 
-    def _line(self, row: Row, section: MemberKind | None) -> Parsed:
+    def _line(self, row: Row, section: MemberKind | None) -> ParsedLine:
         errors: list[str] = []
         notes: list[str] = []
         told: list[str] = []
@@ -152,22 +152,24 @@ class _Reader:
             return value
 
         def word(code: str, field: str, words: Mapping[str, T]) -> T | None:
-            return judged(code, field, words.get(plain(cells.get(field, ""))))
+            return judged(code, field, words.get(fold_for_matching(cells.get(field, ""))))
 
         if row.beyond:
             errors.append(say("csv.too_many_values"))
         missing = "bad_name" if cells.get("name") else "name_missing"
-        name = judged(missing, "name", tidy_name(cells.get("name", "")))
+        name = judged(missing, "name", normalise_name(cells.get("name", "")))
         phone = self._phone(cells.get("phone", ""), errors, notes)
-        kind = self._standing.of(row, section, errors)
+        kind = self._standing.resolve(row, section, errors)
         for flag, said in c.STANDINGS.items():
-            if not cells.get(flag) and any(said.fullmatch(plain(one)) for one in row.others):
+            if not cells.get(flag) and any(
+                said.fullmatch(fold_for_matching(one)) for one in row.others
+            ):
                 cells[flag] = "x"
                 notes.append(say(f"csv.{flag}"))
-            elif c.FLAGS.get(plain(cells.get(flag, ""))):
+            elif c.FLAGS.get(fold_for_matching(cells.get(flag, ""))):
                 told.append(say(f"csv.{flag}"))
         for remark in row.others:
-            words = plain(remark)
+            words = fold_for_matching(remark)
             understood = any(said.fullmatch(words) for said in c.STANDINGS.values())
             if c.REMARK.search(words) and not understood:
                 told.append(say("csv.remark", remark=_cut(" ".join(remark.split()))))
@@ -195,10 +197,10 @@ class _Reader:
             "kind": say(f"kind.{kind}") if kind else cells.get("kind", ""),
         }
         if errors:
-            return Parsed(row.line, shown, tuple(errors), None, tuple(notes))
+            return ParsedLine(row.line, shown, tuple(errors), None, tuple(notes))
         given = {field: value for field, value in values.items() if self._tells(field, cells)}
         member = MemberBody.model_validate(given)
-        return Parsed(row.line, shown, (), member, tuple(notes), tuple(told), shares_with)
+        return ParsedLine(row.line, shown, (), member, tuple(notes), tuple(told), shares_with)
 
     def _tells(self, field: str, cells: Mapping[str, str]) -> bool:
         """Whether the list says anything of it, be it by an empty cell."""
@@ -219,7 +221,7 @@ class _Reader:
             notes.append(say("csv.phone_first", others=", ".join(found[1:])[:60]))
         return found[0]
 
-    def _notes(self, lines: list[Parsed]) -> list[str]:
+    def _notes(self, lines: list[ParsedLine]) -> list[str]:
         table = self._table
         where = say("csv.in_sheet", sheet=table.sheet[:40]) if table.sheet else ""
         notes = [say("csv.found", people=len(lines), where=where, first=lines[0].line)]
@@ -239,7 +241,7 @@ class _Reader:
             notes.append(say("csv.rows_passed", n=len(self._passed), rows=rows))
         return notes
 
-    def _guesses(self, lines: list[Parsed]) -> list[str]:
+    def _guesses(self, lines: list[ParsedLine]) -> list[str]:
         guesses = []
         if self._table.font:
             samples = self._table.samples[:SHOWN]
@@ -265,11 +267,14 @@ def _cut(text: str) -> str:
 
 def _section(text: str) -> MemberKind | None:
     """“II. Đảng viên dự bị” above the lines of those."""
-    official, probationary = "chinh thuc" in plain(text), "du bi" in plain(text)
+    official, probationary = (
+        "chinh thuc" in fold_for_matching(text),
+        "du bi" in fold_for_matching(text),
+    )
     if official == probationary or _SUM.match(text):
         return None
     return "official" if official else "probationary"
 
 
-def _refused(line: int, code: str, **params: int | str) -> Reading:
-    return Reading([Parsed(line, {}, (say(f"csv.{code}", **params),))])
+def _refused(line: int, code: str, **params: int | str) -> ParsedList:
+    return ParsedList([ParsedLine(line, {}, (say(f"csv.{code}", **params),))])

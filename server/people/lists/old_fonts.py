@@ -61,7 +61,7 @@ def from_vni(text: str) -> str:
 CONVERT: Mapping[Font, Callable[[str], str]] = {"TCVN3": from_tcvn3, "VNI": from_vni}
 
 
-def font_of(texts: Iterable[str]) -> Font | None:
+def detect_font(texts: Iterable[str]) -> Font | None:
     """The old font that makes Vietnamese of these texts, when as Unicode they are none."""
     suspects = [text for text in texts if _could_be_old(text)][:200]
     now = _strange(suspects)
@@ -72,7 +72,7 @@ def font_of(texts: Iterable[str]) -> Font | None:
     return font if left[font] * 4 <= now else None
 
 
-def converted(text: str, font: Font) -> str:
+def to_unicode(text: str, font: Font) -> str:
     """In Unicode; as it is when it cannot have been typed for that font."""
     if not _could_be_old(text):
         return text

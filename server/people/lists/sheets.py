@@ -11,16 +11,16 @@ from dataclasses import dataclass
 from html.parser import HTMLParser
 
 from server.people.lists import workbook
-from server.people.lists.decoding import decode, unmangled
+from server.people.lists.decoding import decode, fix_mojibake
 
 MAX_FILE = 5 * 1024 * 1024  # bytes; a list of three hundred people with a picture has one or two
 MAX_TEXT = 1024 * 1024  # characters
-PATIENCE = 20  # seconds of wall clock for a workbook
+TIMEOUT_SECONDS = 20  # seconds of wall clock for a workbook
 SEPARATORS = ";\t,|"
 _WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # XLSX and ODS; XLS
 
 
-class Unreadable(Exception):
+class UnreadableSheet(Exception):
     """The file is no table that can be read; the message is the code of a sentence."""
 
 
@@ -32,22 +32,22 @@ class Sheet:
 
 
 def sheets_of_file(data: bytes) -> list[Sheet]:
-    """Every way to read the file as a table. Raises Unreadable."""
+    """Every way to read the file as a table. Raises UnreadableSheet."""
     if len(data) > MAX_FILE:
-        raise Unreadable("too_large")
+        raise UnreadableSheet("too_large")
     if data.startswith(_WORKBOOKS):
         return _workbook(data)
     if data.startswith((b"%PDF", b"\xff\xd8\xff", b"\x89PNG")):
-        raise Unreadable("not_a_table")
+        raise UnreadableSheet("not_a_table")
     text, guessed = decode(data)
     return sheets_of_text(text, guessed)
 
 
 def sheets_of_text(text: str, guessed: bool = False) -> list[Sheet]:
     if len(text) > MAX_TEXT:
-        raise Unreadable("too_large")
+        raise UnreadableSheet("too_large")
     given = text.removeprefix("\ufeff")
-    text = unmangled(given)
+    text = fix_mojibake(given)
     guessed = guessed or text != given
     if text.lstrip()[:1] == "<" and re.search(r"<(?:\w+:)?(?:table|workbook)\b", text, re.I):
         page = _Page()
@@ -62,7 +62,7 @@ def sheets_of_text(text: str, guessed: bool = False) -> list[Sheet]:
         except csv.Error:
             continue
     if not found:
-        raise Unreadable("unreadable")
+        raise UnreadableSheet("unreadable")
     return found
 
 
@@ -72,16 +72,16 @@ def _workbook(data: bytes) -> list[Sheet]:
             [sys.executable, "-I", workbook.__file__],
             input=data,
             capture_output=True,
-            timeout=PATIENCE,
+            timeout=TIMEOUT_SECONDS,
             env={"LANG": "C.UTF-8"},  # none of our secrets
         )
     except subprocess.TimeoutExpired:
-        raise Unreadable("too_large") from None
+        raise UnreadableSheet("too_large") from None
     if child.returncode != 0:
-        raise Unreadable("too_large")
+        raise UnreadableSheet("too_large")
     answer = json.loads(child.stdout)
     if isinstance(answer, dict):
-        raise Unreadable(answer["error"])
+        raise UnreadableSheet(answer["error"])
     return [_sheet(one["rows"], one["name"], False) for one in answer]
 
 
@@ -91,7 +91,7 @@ def _sheet(rows: Iterable[tuple[int, list[str]]], name: str, guessed: bool) -> S
         if len(held) == workbook.MAX_ROWS:
             break  # far more than the people that are taken
         if any(value.strip() for value in row):
-            mended = [unmangled(value) for value in row]
+            mended = [fix_mojibake(value) for value in row]
             guessed = guessed or mended != row
             held.append((line, mended))
     return Sheet(held, name, guessed)

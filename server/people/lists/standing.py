@@ -5,14 +5,14 @@ from datetime import date, timedelta
 from server.people.lists import cells as c
 from server.people.lists.table import Row, Table
 from server.people.models import MemberKind
-from server.people.names import plain
+from server.people.names import fold_for_matching
 from server.texts import say
 
 # Probation lasts a year, and the decision may take months: later, a day is missing in the list.
 PROBATION = timedelta(days=2 * 365)
 
 
-class Standing:
+class MemberKindResolver:
     def __init__(self, table: Table, today: date, unsaid: MemberKind | None) -> None:
         self._today = today
         self._unsaid = unsaid
@@ -29,11 +29,11 @@ class Standing:
         self._marked = any(c.is_mark(row.cells.get("probationary", "")) for row in table.rows)
         self.by_date = self._official or self._both
 
-    def of(self, row: Row, section: MemberKind | None, errors: list[str]) -> MemberKind | None:
+    def resolve(self, row: Row, section: MemberKind | None, errors: list[str]) -> MemberKind | None:
         """None with a sentence in `errors` when it cannot be told."""
         said = row.cells.get("kind", "")
         if said:
-            if (kind := c.KINDS.get(plain(said))) is None:
+            if (kind := c.KINDS.get(fold_for_matching(said))) is None:
                 errors.append(say("csv.bad_kind", value=said[:40]))
             return kind
         official, admitted = self._days(row)

@@ -7,10 +7,10 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from server.people.lists.old_fonts import CONVERT, Font, converted, font_of
+from server.people.lists.old_fonts import CONVERT, Font, detect_font, to_unicode
 from server.people.lists.sheets import Sheet
 from server.people.lists.titles import Field, field_of
-from server.people.names import plain
+from server.people.names import fold_for_matching
 
 SEARCHED = 60  # rows in which the header is looked for
 MAX_COLUMNS = 100
@@ -108,7 +108,7 @@ def _table(
     ]
     names = [n for n, one in enumerate(fields) if one in ("name", "family", "given")]
     if font is None:
-        font = font_of(row[n] for _, row in rows for n in names if n < len(row))
+        font = detect_font(row[n] for _, row in rows for n in names if n < len(row))
     samples: list[tuple[str, str]] = []
     read = [_row(line, row, fields, font, samples) for line, row in rows]
     known = frozenset(one for one in fields if one is not None)
@@ -132,7 +132,7 @@ def _fields(titles: list[str], rows: list[tuple[int, list[str]]]) -> tuple[list[
         same = [n for n, other in enumerate(fields) if other == one]
         same.sort(key=lambda n: (_rank(titles[n]), len(titles[n])))
         for n in same[1:]:
-            if one == "name" and plain(titles[n]) == plain(titles[same[0]]):
+            if one == "name" and fold_for_matching(titles[n]) == fold_for_matching(titles[same[0]]):
                 twice = titles[n]
             fields[n] = None
     if "name" not in fields and "given" in fields and "family" not in fields:
@@ -148,7 +148,7 @@ def _fields(titles: list[str], rows: list[tuple[int, list[str]]]) -> tuple[list[
 
 def _rank(title: str) -> int:
     """Somebody's own telephone goes before one at home or at work."""
-    words = plain(title)
+    words = fold_for_matching(title)
     return 0 if re.search(r"\b(di dong|dtdd|mobile)\b", words) else 1
 
 
@@ -169,7 +169,7 @@ def _row(
     others = []
     for one, value in zip(fields, row, strict=False):
         before = value.strip()
-        value = converted(before, font) if font else before
+        value = to_unicode(before, font) if font else before
         if one is None:
             others.append(value)
         elif one == "left":

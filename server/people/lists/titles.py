@@ -3,7 +3,7 @@
 import re
 from typing import Literal
 
-from server.people.names import plain
+from server.people.names import fold_for_matching
 
 Field = Literal[
     "number",
@@ -47,7 +47,7 @@ _PATTERNS: tuple[tuple[Field, re.Pattern[str]], ...] = (
 
 def field_of(title: str) -> Field | None:
     title = title[:300]
-    words = plain(title)
+    words = fold_for_matching(title)
     if words == "dt":  # điện thoại, or dân tộc
         return "phone" if "đ" in title.casefold() else None
     if _names_both_days(title):
@@ -59,9 +59,9 @@ def field_of(title: str) -> Field | None:
 def _names_both_days(title: str) -> bool:
     """“Ngày vào Đảng, ngày chính thức”; not “Ngày vào Đảng chính thức”, on two lines perhaps."""
     for separator, day in ((r"[,;/&+]", ""), (r"\n", "ngay")):
-        parts = [plain(part) for part in re.split(separator, title)]
+        parts = [fold_for_matching(part) for part in re.split(separator, title)]
         admitted = [n for n, part in enumerate(parts) if re.search(_ADMITTED, part) and day in part]
         official = [n for n, part in enumerate(parts) if "chinh thuc" in part and day in part]
-        if admitted and official and admitted != official and "ngay" in plain(title):
+        if admitted and official and admitted != official and "ngay" in fold_for_matching(title):
             return True
     return False

@@ -21,7 +21,7 @@ MAX_ROWS = 2000  # that hold anything: a list of people with all that stands abo
 MAX_WIDTH = 1000  # columns
 
 
-def shown(value: object) -> str:
+def format_cell(value: object) -> str:
     """A cell as its reader sees it: 900000401, not 900000401.0; 03/02/1994."""
     match value:
         case bool():
@@ -43,7 +43,9 @@ def sheets(data: bytes) -> list[dict[str, object]]:
             continue
         rows = book.get_sheet_by_name(about.name).to_python(skip_empty_area=False)
         held = ((line, row[:MAX_WIDTH]) for line, row in enumerate(rows, 1) if any(row))
-        cells = [(line, [shown(value) for value in row]) for line, row in islice(held, MAX_ROWS)]
+        cells = [
+            (line, [format_cell(value) for value in row]) for line, row in islice(held, MAX_ROWS)
+        ]
         found.append({"name": about.name, "rows": cells})
     return found
 

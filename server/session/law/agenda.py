@@ -16,17 +16,17 @@ from server.session.law.bodies import (
 )
 from server.session.law.case import (
     ROOM,
-    Case,
+    CommandContext,
     Events,
     item_of,
     member_of,
-    nothing_pending,
     present_member,
+    require_no_pending_vote,
 )
 from server.session.law.kinds import require_competent
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
-from server.session.log.decided import item_decided, round_owed
+from server.session.log.decided import item_decided, pending_election_round
 from server.session.log.state import Item, ItemStage, MotionStage, State
 from voting.matter import ON_PAPER
 
@@ -36,15 +36,15 @@ def next_item(state: State) -> Item | None:
     return next((i for i in state.items.values() if i.stage is ItemStage.WAITING), None)
 
 
-def ready_to_start_item(case: Case) -> None:
-    nothing_pending(case.state)
+def ready_to_start_item(case: CommandContext) -> None:
+    require_no_pending_vote(case.state)
     if case.state.current is not None:
         raise Unlawful(
             "item_still_current", number=case.state.items[case.state.current].line.number
         )
 
 
-def start_item(case: Case) -> Events:
+def start_item(case: CommandContext) -> Events:
     body: ItemCommand = case.body
     state = case.state
     item = item_of(state, body.item)
@@ -76,14 +76,14 @@ def proposal(
     )
 
 
-def finish_item(case: Case) -> Events:
+def finish_item(case: CommandContext) -> Events:
     body: FinishItem = case.body
     state = case.state
     item = _current(state, body.item)
-    nothing_pending(state)
+    require_no_pending_vote(state)
     if item.line.kind == "vote" and not item_decided(state, body.item):
         raise Unlawful("item_not_voted", number=item.line.number)
-    if owed := round_owed(state, body.item):
+    if owed := pending_election_round(state, body.item):
         raise Unlawful("round_owed", text=owed.text)
     return [*end_turn(state), e.ItemFinished(body.item, body.conclusion.strip())]
 
@@ -95,7 +95,7 @@ def _current(state: State, item: str) -> Item:
     return found
 
 
-def postpone_item(case: Case) -> Events:
+def postpone_item(case: CommandContext) -> Events:
     body: PostponeItem = case.body
     state = case.state
     item = item_of(state, body.item)
@@ -105,7 +105,7 @@ def postpone_item(case: Case) -> Events:
     if not body.reason.strip():
         raise Unlawful("reason_missing")
     if state.current == body.item:
-        nothing_pending(state)
+        require_no_pending_vote(state)
         return [*end_turn(state), e.ItemPostponed(body.item, body.reason.strip())]
     return [e.ItemPostponed(body.item, body.reason.strip())]
 
@@ -115,7 +115,7 @@ def end_turn(state: State) -> Events:
     return [] if state.floor is None else [e.FloorEnded(state.floor.person)]
 
 
-def ask_floor(case: Case) -> Events:
+def ask_floor(case: CommandContext) -> Events:
     state = case.state
     present_member(state, case.actor)
     holds = state.floor is not None and state.floor.person == case.actor
@@ -124,19 +124,19 @@ def ask_floor(case: Case) -> Events:
     return [e.FloorAsked(case.actor)]
 
 
-def withdraw_floor(case: Case) -> Events:
+def withdraw_floor(case: CommandContext) -> Events:
     if case.actor not in case.state.queue:
         return []
     return [e.FloorWithdrawn(case.actor)]
 
 
-def ready_to_give_floor(case: Case) -> None:
+def ready_to_give_floor(case: CommandContext) -> None:
     motion = case.state.pending
     if motion is not None and motion.stage is MotionStage.OPEN:
         raise Unlawful("vote_still_open", number=case.state.items[motion.item].line.number)
 
 
-def give_floor(case: Case) -> Events:
+def give_floor(case: CommandContext) -> Events:
     body: PersonCommand = case.body
     state = case.state
     member = present_member(state, body.person)
@@ -147,21 +147,21 @@ def give_floor(case: Case) -> Events:
     return [*end_turn(state), e.FloorGiven(body.person)]
 
 
-def ready_to_end_floor(case: Case) -> None:
+def ready_to_end_floor(case: CommandContext) -> None:
     if case.state.floor is None:
         raise Unlawful("floor_free")
 
 
-def end_floor(case: Case) -> Events:
+def end_floor(case: CommandContext) -> Events:
     return end_turn(case.state)
 
 
-def leave_floor(case: Case) -> Events:
+def leave_floor(case: CommandContext) -> Events:
     floor = case.state.floor
     return end_turn(case.state) if floor is not None and floor.person == case.actor else []
 
 
-def mute(case: Case) -> Events:
+def mute(case: CommandContext) -> Events:
     """Of who was cut off as well: their device may hold on to a picture that stands still."""
     body: MutePerson = case.body
     if body.person != ROOM:
@@ -169,19 +169,19 @@ def mute(case: Case) -> Events:
     return [e.Muted(body.person, body.source)]
 
 
-def remove(case: Case) -> Events:
+def remove(case: CommandContext) -> Events:
     body: RemovePerson = case.body
     member = member_of(case.state, body.person)
     if body.person == case.state.chair:
         raise Unlawful("chair_not_removable")
-    if member.shut_out:
+    if member.is_excluded:
         return []
     if not body.reason.strip():
         raise Unlawful("reason_missing")
     return [e.Removed(body.person, body.reason.strip())]
 
 
-def add_note(case: Case) -> Events:
+def add_note(case: CommandContext) -> Events:
     body: AddNote = case.body
     state = case.state
     if not body.text.strip():
@@ -200,7 +200,7 @@ def _note(
     return e.NoteAdded(f"n{number}", item, person, text.strip(), kind)
 
 
-def reserve_opinion(case: Case) -> Events:
+def reserve_opinion(case: CommandContext) -> Events:
     body: ReserveOpinion = case.body
     present_member(case.state, case.actor)
     if not body.text.strip():
@@ -210,12 +210,12 @@ def reserve_opinion(case: Case) -> Events:
     return [_note(case.state, body.item or case.state.current, case.actor, body.text, "reserved")]
 
 
-def allow_chat(case: Case) -> Events:
+def allow_chat(case: CommandContext) -> Events:
     body: AllowChat = case.body
     return [] if body.allowed == case.state.chat_allowed else [e.ChatAllowed(body.allowed)]
 
 
-def say_message(case: Case) -> Events:
+def say_message(case: CommandContext) -> Events:
     body: Say = case.body
     if not case.state.chat_allowed:
         raise Unlawful("chat_not_allowed")

@@ -18,7 +18,7 @@ from server.session.log.state import Attendance, Item, Member, Motion, State
 from server.texts import say
 
 
-class As(Enum):
+class RequiredRole(Enum):
     """The role that a command requires; checked against the current state."""
 
     PARTICIPANT = "participant"
@@ -54,7 +54,7 @@ class RecorderFacts:
 
 
 @dataclass(frozen=True, slots=True)
-class Facts:
+class ExternalFacts:
     """Inputs of the law from outside the log, loaded just before a command is decided."""
 
     factor_at: datetime | None = None  # second factor proven on this device
@@ -66,20 +66,20 @@ class Facts:
 
 
 @dataclass(frozen=True, slots=True)
-class Case:
+class CommandContext:
     """One command with everything that the law needs to decide it."""
 
     state: State
     body: Any  # what `Law.carries` names
     actor: str
     now: datetime
-    facts: Facts = field(default_factory=Facts)
+    facts: ExternalFacts = field(default_factory=ExternalFacts)
 
 
 Events = list[Event]
 
 
-class Ask(Enum):
+class Lookup(Enum):
     """Data from outside the log that is loaded only for commands whose law needs it."""
 
     RECORDING = auto()  # the recorder's last statement
@@ -92,13 +92,15 @@ class Law:
     """One command. `ready` holds the conditions that do not depend on the body: the chair's next
     step and `may` ask it alone. `decide` runs after it."""
 
-    role: As
+    role: RequiredRole
     stages: frozenset[Stage]
     carries: type[Command]
-    decide: Callable[[Case], Events]
-    ready: Callable[[Case], None] | None = None
-    useful: Callable[[Case], bool] | None = None  # screens offer it only then; None: always
-    asks: frozenset[Ask] = frozenset()
+    decide: Callable[[CommandContext], Events]
+    ready: Callable[[CommandContext], None] | None = None
+    useful: Callable[[CommandContext], bool] | None = (
+        None  # screens offer it only then; None: always
+    )
+    asks: frozenset[Lookup] = frozenset()
     makes: type[Event] | None = None  # its last event, if that tells all that it carried
     vital: bool = False  # heard even from a device that sends too much
     most_bytes: int = 64 * 1024  # of what it carries
@@ -108,7 +110,7 @@ Laws = Mapping[str, Law]
 _AWAY = (Attendance.LEFT, Attendance.ABSENT_REASON, Attendance.ABSENT)
 
 
-def check(law: Law, case: Case) -> None:
+def check_preconditions(law: Law, case: CommandContext) -> None:
     """Raises Unlawful unless role, stage and `ready` hold."""
     check_role(law.role, case)
     state = case.state
@@ -122,7 +124,7 @@ def check(law: Law, case: Case) -> None:
         law.ready(case)
 
 
-def check_role(role: As, case: Case) -> None:
+def check_role(role: RequiredRole, case: CommandContext) -> None:
     state, actor = case.state, case.actor
     member = state.member(actor)
     if member is None or member.attendance is Attendance.REMOVED:
@@ -130,23 +132,23 @@ def check_role(role: As, case: Case) -> None:
     if member.barred:
         raise Unlawful("may_not_attend", name=member.line.name, why=member.barred.text_vi)
     match role:
-        case As.PARTICIPANT:
+        case RequiredRole.PARTICIPANT:
             return
-        case As.CHAIR:
+        case RequiredRole.CHAIR:
             if actor != state.chair:
                 raise Unlawful("not_chair", chair=state.name(state.chair))
-        case As.SECRETARY | As.CHAIR_OR_SECRETARY:
-            if role is As.SECRETARY and actor != state.secretary:
+        case RequiredRole.SECRETARY | RequiredRole.CHAIR_OR_SECRETARY:
+            if role is RequiredRole.SECRETARY and actor != state.secretary:
                 raise Unlawful("not_secretary")
             if actor not in (state.chair, state.secretary):
                 raise Unlawful("not_chair_or_secretary")
             if state.stage in COUNTED and member.attendance in _AWAY:
                 raise Unlawful("not_checked_in", name=member.line.name)
-        case As.DEPUTY:
+        case RequiredRole.DEPUTY:
             # Whoever was convened to preside may do so again when the chair has passed on.
             if actor not in (state.deputy, state.convened.chair):
                 raise Unlawful("not_deputy")
-        case As.DEPUTY_OR_SECRETARY:
+        case RequiredRole.DEPUTY_OR_SECRETARY:
             if actor not in (state.deputy, state.convened.chair, state.secretary):
                 raise Unlawful("not_deputy_or_secretary")
 
@@ -184,7 +186,7 @@ def motion_of(state: State, motion: str) -> Motion:
     return state.motions[motion]
 
 
-def nothing_pending(state: State) -> None:
+def require_no_pending_vote(state: State) -> None:
     """No vote may be open, nor closed without its announcement."""
     motion = state.pending
     if motion is None:

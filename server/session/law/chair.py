@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from math import ceil
 
 from server.session.law.bodies import PersonCommand
-from server.session.law.case import Case, Events, member_of, require_here
+from server.session.law.case import CommandContext, Events, member_of, require_here
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import GATHERING, Stage
@@ -39,7 +39,7 @@ def answer_due(state: State) -> datetime | None:
     return state.question.at + timedelta(seconds=seconds)
 
 
-def free_at(state: State) -> datetime | None:
+def takeover_allowed_at(state: State) -> datetime | None:
     """From when on the chair may be taken; None while its holder is here and was not asked."""
     away = chair_away_since(state)
     takeover = timedelta(seconds=state.rules.number("chair.takeover_seconds"))
@@ -47,7 +47,7 @@ def free_at(state: State) -> datetime | None:
     return min((time for time in times if time is not None), default=None)
 
 
-def ask_at(state: State) -> datetime | None:
+def question_allowed_at(state: State) -> datetime | None:
     """From when on the chair may be asked: some time after their last act, never before the hour.
 
     None in a log from before the rule was written down, and where no chair was ever needed.
@@ -62,32 +62,32 @@ def ask_at(state: State) -> datetime | None:
     return max(times, default=None)
 
 
-def ready_to_ask_chair(case: Case) -> None:
+def ready_to_ask_chair(case: CommandContext) -> None:
     state, name = case.state, case.state.name(case.state.chair)
     if case.actor == state.chair:
         raise Unlawful("already_chair")
     require_here(state, case.actor)
-    begins = ask_at(state)
+    begins = question_allowed_at(state)
     if begins is None:
         raise Unlawful("chair_is_here", name=name)
     if case.now < begins:
         raise Unlawful("chair_asked_early", name=name, time=clock_vi(begins))
 
 
-def ask_chair(case: Case) -> Events:
+def ask_chair(case: CommandContext) -> Events:
     return [] if case.state.question else [e.ChairAsked(case.state.chair)]
 
 
-def answer(case: Case) -> Events:
+def answer_chair_question(case: CommandContext) -> Events:
     """Any other act of the chair answers as well."""
     return [e.ChairAnswered(case.actor)] if case.state.question else []
 
 
-def ready_to_take_chair(case: Case) -> None:
+def ready_to_take_chair(case: CommandContext) -> None:
     state, name = case.state, case.state.name(case.state.chair)
     if case.actor == state.chair:
         raise Unlawful("already_chair")
-    free = free_at(state)
+    free = takeover_allowed_at(state)
     if free is None:
         raise Unlawful("chair_is_here", name=name)
     left = ceil((free - case.now).total_seconds())
@@ -99,14 +99,14 @@ def ready_to_take_chair(case: Case) -> None:
     require_here(state, case.actor)
 
 
-def take_chair(case: Case) -> Events:
+def take_chair(case: CommandContext) -> Events:
     state = case.state
     asked = state.question.at if state.question else case.now
     away = chair_away_since(state) or asked
     return [e.ChairTaken(case.actor, int((case.now - away).total_seconds()))]
 
 
-def hand_chair(case: Case) -> Events:
+def hand_chair(case: CommandContext) -> Events:
     body: PersonCommand = case.body
     state = case.state
     member = member_of(state, body.person)

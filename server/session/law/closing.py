@@ -1,36 +1,36 @@
 """Session law for recess, conclusion, minutes and ending the session."""
 
-from server.minutes.minutes import read_out, text_hash
+from server.minutes.minutes import minutes_to_read_out, text_hash
 from server.session.law import recording
 from server.session.law.agenda import end_turn
 from server.session.law.bodies import Adjourn, AgreeMinutes, Conclude, Reason
-from server.session.law.case import Case, Events, nothing_pending
+from server.session.law.case import CommandContext, Events, require_no_pending_vote
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
-from server.session.log.attendance import counts
+from server.session.log.attendance import count_attendance
 from server.session.log.state import ItemStage, State
 from server.session.log.times import to_text
 
 
-def ready_for_recess(case: Case) -> None:
-    nothing_pending(case.state)
+def ready_for_recess(case: CommandContext) -> None:
+    require_no_pending_vote(case.state)
 
 
-def begin_recess(case: Case) -> Events:
+def begin_recess(case: CommandContext) -> Events:
     return [*end_turn(case.state), e.RecessBegun()]
 
 
-def ready_to_resume(case: Case) -> None:
-    recording.require(case)
+def ready_to_resume(case: CommandContext) -> None:
+    recording.require_recording(case)
 
 
-def resume(case: Case) -> Events:
+def resume(case: CommandContext) -> Events:
     return [e.Resumed()]
 
 
-def ready_to_conclude(case: Case) -> None:
+def ready_to_conclude(case: CommandContext) -> None:
     state = case.state
-    nothing_pending(state)
+    require_no_pending_vote(state)
     open_items = [
         i.line.number
         for i in state.items.values()
@@ -42,12 +42,12 @@ def ready_to_conclude(case: Case) -> None:
         )
 
 
-def conclude(case: Case) -> Events:
+def conclude(case: CommandContext) -> Events:
     body: Conclude = case.body
     return [*end_turn(case.state), e.Concluded(body.text.strip())]
 
 
-def ready_to_read_minutes(case: Case) -> None:
+def ready_to_read_minutes(case: CommandContext) -> None:
     # What came after the agreement and belongs in the minutes is read, and agreed, once more.
     if case.state.minutes_agreed and not case.state.minutes_stale:
         raise Unlawful("minutes_already_agreed")
@@ -58,24 +58,24 @@ def ready_to_read_minutes(case: Case) -> None:
         raise Unlawful("secretary_away", name=case.state.name(secretary))
 
 
-def read_minutes(case: Case) -> Events:
-    text = read_out(case.state)
+def read_minutes(case: CommandContext) -> Events:
+    text = minutes_to_read_out(case.state)
     return [e.MinutesRead(text, text_hash(text), verbatim=True)]
 
 
-def ready_to_agree_minutes(case: Case) -> None:
+def ready_to_agree_minutes(case: CommandContext) -> None:
     if case.state.minutes_stale:
         raise Unlawful("minutes_changed")
 
 
-def agree_minutes(case: Case) -> Events:
+def agree_minutes(case: CommandContext) -> Events:
     body: AgreeMinutes = case.body
     if body.minutes_hash != case.state.minutes_hash:
         raise Unlawful("minutes_differ")
     return [] if case.state.minutes_agreed else [e.MinutesAgreed(body.minutes_hash)]
 
 
-def ready_to_close(case: Case) -> None:
+def ready_to_close(case: CommandContext) -> None:
     state = case.state
     if not state.minutes_agreed:
         raise Unlawful("minutes_not_agreed")
@@ -83,9 +83,9 @@ def ready_to_close(case: Case) -> None:
         raise Unlawful("minutes_changed")
 
 
-def close(case: Case) -> Events:
+def close(case: CommandContext) -> Events:
     state = case.state
-    sums = counts(state)
+    sums = count_attendance(state)
     closed = e.Closed(
         members=sums.members,
         official=sums.official,
@@ -97,20 +97,20 @@ def close(case: Case) -> Events:
     return [*end_turn(state), closed]
 
 
-def adjourn(case: Case) -> Events:
+def adjourn(case: CommandContext) -> Events:
     body: Adjourn = case.body
-    nothing_pending(case.state)
+    require_no_pending_vote(case.state)
     if body.until.tzinfo is None or body.until <= case.now:
         raise Unlawful("adjourned_to_the_past")
     return [*end_turn(case.state), e.Adjourned(body.reason.strip(), to_text(body.until))]
 
 
-def abandon(case: Case) -> Events:
+def abandon(case: CommandContext) -> Events:
     body: Reason = case.body
     reason = body.reason.strip()
-    return [*voided(case.state, reason), *end_turn(case.state), e.Abandoned(reason)]
+    return [*void_pending_vote(case.state, reason), *end_turn(case.state), e.Abandoned(reason)]
 
 
-def voided(state: State, reason: str) -> Events:
+def void_pending_vote(state: State, reason: str) -> Events:
     """What becomes of a vote that was not announced when the session breaks off."""
     return [] if state.pending is None else [e.VoteVoided(state.pending.id, reason)]

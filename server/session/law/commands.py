@@ -26,7 +26,16 @@ from server.session.law import (
 )
 from server.session.law import bodies as b
 from server.session.law import useful as use
-from server.session.law.case import As, Ask, Case, Events, Law, Laws, check, check_role
+from server.session.law.case import (
+    CommandContext,
+    Events,
+    Law,
+    Laws,
+    Lookup,
+    RequiredRole,
+    check_preconditions,
+    check_role,
+)
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import COUNTED, ENDED, GATHERING, RUNNING, WORKING, Stage
@@ -41,10 +50,10 @@ def _only(*stages: Stage) -> frozenset[Stage]:
     return frozenset(stages)
 
 
-_CHAIR, _BOTH, _ANY = As.CHAIR, As.CHAIR_OR_SECRETARY, As.PARTICIPANT
-_RECORDING = frozenset({Ask.RECORDING})
-_OPENING = frozenset({Ask.RECORDING, Ask.ROSTER})
-_EXCUSES = frozenset({Ask.EXCUSES})
+_CHAIR, _BOTH, _ANY = RequiredRole.CHAIR, RequiredRole.CHAIR_OR_SECRETARY, RequiredRole.PARTICIPANT
+_RECORDING = frozenset({Lookup.RECORDING})
+_OPENING = frozenset({Lookup.RECORDING, Lookup.ROSTER})
+_EXCUSES = frozenset({Lookup.EXCUSES})
 
 LAWS: Laws = {
     "open": Law(
@@ -72,7 +81,7 @@ LAWS: Laws = {
         COUNTED,
         b.CheckIn,
         opening.check_in,
-        kinds.ready_over_a_line,
+        kinds.require_remote_participation,
         useful=use.not_remote,
         vital=True,
     ),
@@ -97,7 +106,9 @@ LAWS: Laws = {
         asks=_EXCUSES,
     ),
     "mark-absent": Law(_BOTH, COUNTED, b.MarkAbsent, opening.mark_absent),
-    "vouch": Law(_BOTH, COUNTED, b.PersonCommand, opening.vouch, kinds.ready_over_a_line),
+    "vouch": Law(
+        _BOTH, COUNTED, b.PersonCommand, opening.vouch, kinds.require_remote_participation
+    ),
     "finish-roll-call": Law(
         _CHAIR,
         _only(Stage.ROLL_CALL),
@@ -130,7 +141,7 @@ LAWS: Laws = {
         _CHAIR, _ITEMS, b.PostponeItem, agenda.postpone_item, makes=e.ItemPostponed
     ),
     "ask-floor": Law(
-        _ANY, _SPEAKING, b.Command, agenda.ask_floor, useful=use.may_ask, makes=e.FloorAsked
+        _ANY, _SPEAKING, b.Command, agenda.ask_floor, useful=use.may_ask_floor, makes=e.FloorAsked
     ),
     "withdraw-floor": Law(
         _ANY, RUNNING, b.Command, agenda.withdraw_floor, useful=use.in_queue, makes=e.FloorWithdrawn
@@ -163,7 +174,7 @@ LAWS: Laws = {
         useful=use.has_device,
         makes=e.DeviceKeyRevoked,
     ),
-    "leave": Law(_ANY, RUNNING, b.Command, opening.leave, useful=use.may_go),
+    "leave": Law(_ANY, RUNNING, b.Command, opening.leave, useful=use.may_leave),
     "begin-step": Law(
         _CHAIR, _ITEMS, work.BeginStep, work.begin_step, useful=use.at_item, makes=e.StepBegun
     ),
@@ -187,12 +198,14 @@ LAWS: Laws = {
         _SCORING,
         scoring.AgreeScore,
         scoring.agree_score,
-        useful=scoring.to_agree,
+        useful=scoring.score_to_agree,
         makes=e.ScoreAgreed,
     ),
     "correct-note": Law(_BOTH, COUNTED, work.CorrectNote, work.correct_note, makes=e.NoteCorrected),
     "note": Law(_BOTH, COUNTED, b.AddNote, agenda.add_note),
-    "reserve-opinion": Law(_ANY, _LATE, b.ReserveOpinion, agenda.reserve_opinion, useful=use.here),
+    "reserve-opinion": Law(
+        _ANY, _LATE, b.ReserveOpinion, agenda.reserve_opinion, useful=use.is_checked_in
+    ),
     "propose-motion": Law(
         _CHAIR, _ITEMS, b.ProposeMotion, votes.propose_motion, useful=use.at_item
     ),
@@ -229,7 +242,7 @@ LAWS: Laws = {
         paper.photograph_sheet,
         useful=paper.may_count,
         makes=e.SheetPhotographed,
-        most_bytes=2 * paper.MOST_PHOTO,
+        most_bytes=2 * paper.MAX_PHOTO_BYTES,
     ),
     "confirm-count": Law(
         _ANY,
@@ -265,14 +278,14 @@ LAWS: Laws = {
         _CHAIR,
         RUNNING,
         b.AnswerGuest,
-        guests.answer,
-        useful=guests.any_there,
+        guests.answer_guest,
+        useful=guests.any_guest_there,
         makes=e.GuestAnswered,
     ),
     "allow-chat": Law(
         _CHAIR, RUNNING | GATHERING, b.AllowChat, agenda.allow_chat, makes=e.ChatAllowed
     ),
-    "say": Law(_ANY, WORKING, b.Say, agenda.say_message, useful=use.may_write, makes=e.MessageSaid),
+    "say": Law(_ANY, WORKING, b.Say, agenda.say_message, useful=use.may_chat, makes=e.MessageSaid),
     "recess": Law(
         _CHAIR,
         _only(Stage.AGENDA, Stage.ITEMS, Stage.CONCLUDING, Stage.MINUTES),
@@ -320,14 +333,14 @@ LAWS: Laws = {
     "adjourn": Law(_CHAIR, RUNNING | GATHERING, b.Adjourn, closing.adjourn, makes=e.Adjourned),
     "abandon": Law(_CHAIR, RUNNING | GATHERING, b.Reason, closing.abandon),
     "end-leaderless": Law(
-        As.SECRETARY,
+        RequiredRole.SECRETARY,
         RUNNING,
         b.Reason,
         leaderless.end_leaderless,
         leaderless.ready_to_end_leaderless,
     ),
     "ask-chair": Law(
-        As.DEPUTY_OR_SECRETARY,
+        RequiredRole.DEPUTY_OR_SECRETARY,
         RUNNING | GATHERING,
         b.Command,
         chair.ask_chair,
@@ -339,12 +352,12 @@ LAWS: Laws = {
         _CHAIR,
         RUNNING | GATHERING,
         b.Command,
-        chair.answer,
+        chair.answer_chair_question,
         useful=use.chair_asked,
         makes=e.ChairAnswered,
     ),
     "take-chair": Law(
-        As.DEPUTY,
+        RequiredRole.DEPUTY,
         RUNNING | GATHERING,
         b.Command,
         chair.take_chair,
@@ -365,23 +378,23 @@ LAWS: Laws = {
 }
 
 
-def decide(command: str, case: Case) -> Events:
+def decide(command: str, case: CommandContext) -> Events:
     """The events that this command makes; none when it is already so.
 
     Raises Unlawful, and then nothing happens. KeyError for a command that no route has.
     """
     law = LAWS[command]
-    check(law, case)
-    return law.decide(secrets.withheld(command, case))
+    check_preconditions(law, case)
+    return law.decide(secrets.redact_secret_text(command, case))
 
 
-def decide_once(command: str, case: Case) -> Events:
+def decide_once(command: str, case: CommandContext) -> Events:
     """A device sends a command again until it is answered, perhaps to another instance."""
     written = (case.actor, case.body.command_id) in case.state.commands
     return [] if written else decide(command, case)
 
 
-def _has(role: As, case: Case) -> bool:
+def _has(role: RequiredRole, case: CommandContext) -> bool:
     try:
         check_role(role, case)
     except Unlawful:
@@ -389,19 +402,19 @@ def _has(role: As, case: Case) -> bool:
     return True
 
 
-def allowed(case: Case, commands: Iterable[str] = LAWS) -> list[str]:
+def allowed_commands(case: CommandContext, commands: Iterable[str] = LAWS) -> list[str]:
     """The commands this actor may give now to some purpose, as far as can be told without a body.
 
     Who gives another one all the same is refused in words, or changes nothing.
     """
     found = []
-    roles = {role for role in As if _has(role, case)}
+    roles = {role for role in RequiredRole if _has(role, case)}
     for command in commands:
         law = LAWS[command]
         if law.role not in roles or case.state.stage not in law.stages:
             continue  # most of them, at each look of each member: cheaper than a refusal
         try:
-            check(law, case)
+            check_preconditions(law, case)
         except Unlawful:
             continue
         if law.useful is None or law.useful(case):

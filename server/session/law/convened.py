@@ -99,7 +99,7 @@ def _standing(state: State, document_id: str) -> e.DocumentLine:
 
 
 def _leader(state: State, actor: str) -> None:
-    if actor != e.CONVENER and state.members[actor].shut_out:
+    if actor != e.CONVENER and state.members[actor].is_excluded:
         raise Unlawful("not_participant")
 
 

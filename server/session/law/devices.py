@@ -7,28 +7,28 @@ from collections.abc import Collection
 from typing import Literal
 
 from server.session.law.bodies import RevokeDevice
-from server.session.law.case import Case, Events
+from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import Certificate, State
 
-MOST_KEYS = 60  # a private window makes a new one at each reload
+MAX_DEVICE_KEYS = 60  # a private window makes a new one at each reload
 
 
-def require_living(certificate: Certificate | None) -> None:
+def require_not_revoked(certificate: Certificate | None) -> None:
     """Raises Unlawful when that key was revoked."""
     if certificate is not None and certificate.revoked_at is not None:
         raise Unlawful("device_key_revoked")
 
 
-def require_room(known: Collection[Certificate]) -> None:
+def require_below_key_limit(known: Collection[Certificate]) -> None:
     """Raises Unlawful when a member has had as many keys as anybody needs in one session: each is a
     line of the log for ever."""
-    if len(known) >= MOST_KEYS:
-        raise Unlawful("device_keys_too_many", most=MOST_KEYS)
+    if len(known) >= MAX_DEVICE_KEYS:
+        raise Unlawful("device_keys_too_many", most=MAX_DEVICE_KEYS)
 
 
-def revoke_device(case: Case) -> Events:
+def revoke_device(case: CommandContext) -> Events:
     """By the member, for a device that was lost or lent; asked again it changes nothing."""
     body: RevokeDevice = case.body
     if case.state.members[case.actor].certificate(body.key_id) is None:

@@ -4,27 +4,27 @@ Guests are officers of the upper committee and are not included in any count.
 """
 
 from server.session.law.bodies import AnswerGuest
-from server.session.law.case import Case, Events
+from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import RUNNING
 from server.session.log.state import State
 
 GUEST = "guest"  # how their identities in the media room begin
-MOST_ASKINGS = 20  # in one session: each one interrupts its chair
+MAX_ADMISSION_REQUESTS = 20  # in one session: each one interrupts its chair
 
 
 def stage_of(state: State, guest: str) -> str:
     return state.guests[guest].stage if guest in state.guests and state.stage in RUNNING else "out"
 
 
-def ask(state: State, asked: e.GuestAsked) -> Events:
+def request_admission(state: State, asked: e.GuestAsked) -> Events:
     if stage_of(state, asked.guest) != "out":
         return []
     if state.convened.one_room:
         raise Unlawful("guest_one_room")
     askings = sum(one.asked for one in state.guests.values())
-    if state.stage not in RUNNING or state.minutes_agreed or askings >= MOST_ASKINGS:
+    if state.stage not in RUNNING or state.minutes_agreed or askings >= MAX_ADMISSION_REQUESTS:
         raise Unlawful("guests_no_more")
     return [asked]
 
@@ -33,11 +33,11 @@ def leave(state: State, guest: str) -> Events:
     return [] if stage_of(state, guest) == "out" else [e.GuestLeft(guest)]
 
 
-def any_there(case: Case) -> bool:
+def any_guest_there(case: CommandContext) -> bool:
     return any(one.stage != "out" for one in case.state.guests.values())
 
 
-def answer(case: Case) -> Events:
+def answer_guest(case: CommandContext) -> Events:
     body: AnswerGuest = case.body
     stage = stage_of(case.state, body.guest)
     if stage == "out":

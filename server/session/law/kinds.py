@@ -5,7 +5,7 @@ It also holds the rule for sessions in one room.
 
 from collections.abc import Iterable
 
-from server.session.law.case import Case
+from server.session.law.case import CommandContext
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import State
@@ -41,6 +41,6 @@ def require_competent(state: State, decision: str) -> None:
         raise Unlawful("for_the_whole_cell", kind=say(f"course.kind.{kind}"))
 
 
-def ready_over_a_line(case: Case) -> None:
+def require_remote_participation(case: CommandContext) -> None:
     if case.state.convened.one_room:
         raise Unlawful("one_room")

@@ -12,9 +12,9 @@ from math import ceil
 
 from server.session.law.agenda import end_turn
 from server.session.law.bodies import Reason
-from server.session.law.case import Case, Events, require_here
+from server.session.law.case import CommandContext, Events, require_here
 from server.session.law.chair import answer_due, chair_away_since
-from server.session.law.closing import voided
+from server.session.law.closing import void_pending_vote
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import ENDED, GATHERING, RUNNING, Stage
@@ -25,7 +25,7 @@ from voting.errors import RuleMissing
 
 
 @dataclass(frozen=True, slots=True)
-class Lapse:
+class LeaderlessDeadlines:
     """Since when nobody entitled is here, when the secretary may end it, when it ends itself."""
 
     since: datetime
@@ -33,11 +33,11 @@ class Lapse:
     ends_at: datetime
 
 
-def entitled(state: State) -> tuple[str, ...]:
+def entitled_to_chair(state: State) -> tuple[str, ...]:
     """Who presides or may take the chair: the chair, the deputy, and who was convened to."""
     people = dict.fromkeys((state.chair, state.deputy, state.convened.chair))
     return tuple(
-        person for person in people if person is not None and not state.members[person].shut_out
+        person for person in people if person is not None and not state.members[person].is_excluded
     )
 
 
@@ -48,7 +48,7 @@ def leaderless_since(state: State) -> datetime | None:
     """
     heard = state.question.heard if state.question else frozenset[str]()
     unanswered = answer_due(state)
-    members = [state.members[person] for person in entitled(state)]
+    members = [state.members[person] for person in entitled_to_chair(state)]
     idle = [m for m in members if m.connected]
     away = chair_away_since(state) or unanswered
     if state.stage in ENDED or away is None:
@@ -61,7 +61,9 @@ def leaderless_since(state: State) -> datetime | None:
     return max([away, *cut_off, *waited, *due])
 
 
-def lapse_of(state: State, reachable_since: datetime | None = None) -> Lapse | None:
+def leaderless_deadlines(
+    state: State, reachable_since: datetime | None = None
+) -> LeaderlessDeadlines | None:
     """The clocks that run now. `reachable_since`: before that nobody could have come back."""
     since = leaderless_since(state)
     if since is None:
@@ -74,12 +76,14 @@ def lapse_of(state: State, reachable_since: datetime | None = None) -> Lapse | N
         itself = state.rules.number(f"leaderless.end_{pause}minutes")
     except RuleMissing:
         return None
-    return Lapse(since, since + timedelta(minutes=secretary), counted + timedelta(minutes=itself))
+    return LeaderlessDeadlines(
+        since, since + timedelta(minutes=secretary), counted + timedelta(minutes=itself)
+    )
 
 
-def ready_to_end_leaderless(case: Case) -> None:
+def ready_to_end_leaderless(case: CommandContext) -> None:
     state = case.state
-    lapse = lapse_of(state)
+    lapse = leaderless_deadlines(state)
     if lapse is None:
         raise Unlawful("leader_is_here")
     left = lapse.secretary_at - case.now
@@ -91,7 +95,7 @@ def ready_to_end_leaderless(case: Case) -> None:
     require_here(state, case.actor)
 
 
-def end_leaderless(case: Case) -> Events:
+def end_leaderless(case: CommandContext) -> Events:
     """The session secretary's: no chair's decision is needed, and none is taken."""
     body: Reason = case.body
     since = leaderless_since(case.state)
@@ -99,23 +103,27 @@ def end_leaderless(case: Case) -> Events:
     return _end(case.state, body.reason.strip(), since)
 
 
-def lapsed(state: State, reachable_since: datetime, now: datetime) -> Events:
+def leaderless_timeout_events(state: State, reachable_since: datetime, now: datetime) -> Events:
     """The end that the application writes when the second clock has run out; else nothing."""
     if state.stage not in RUNNING | {Stage.WAITING}:
         return []
-    lapse = lapse_of(state, reachable_since)
+    lapse = leaderless_deadlines(state, reachable_since)
     if lapse is None or now < lapse.ends_at:
         return []
     return _end(state, say("session.leaderless.reason"), lapse.since)
 
 
 def _end(state: State, reason: str, since: datetime) -> Events:
-    return [*voided(state, reason), *end_turn(state), e.Abandoned(reason, to_text(since))]
+    return [
+        *void_pending_vote(state, reason),
+        *end_turn(state),
+        e.Abandoned(reason, to_text(since)),
+    ]
 
 
-def sentence(state: State, reachable_since: datetime | None, now: datetime) -> str:
+def leaderless_notice(state: State, reachable_since: datetime | None, now: datetime) -> str:
     """Who may end it from when, for everybody's screen; empty while somebody entitled is here."""
-    lapse = lapse_of(state, reachable_since)
+    lapse = leaderless_deadlines(state, reachable_since)
     if lapse is None or now < lapse.since:
         return ""
     end = _moment(lapse.ends_at, lapse)
@@ -128,7 +136,7 @@ def sentence(state: State, reachable_since: datetime | None, now: datetime) -> s
     return f"{say('session.leaderless.secretary', begin=begin)} {ends}"
 
 
-def _moment(time: datetime, lapse: Lapse) -> str:
+def _moment(time: datetime, lapse: LeaderlessDeadlines) -> str:
     """The hour, and the day when it is not that of the beginning."""
     day = date_vi(time)
     return clock_vi(time) if day == date_vi(lapse.since) else f"{clock_vi(time)} ngày {day}"

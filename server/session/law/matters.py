@@ -10,13 +10,20 @@ from pydantic import Field
 
 from server.session.law.agenda import proposal
 from server.session.law.bodies import ItemCommand
-from server.session.law.case import Case, Events, item_of, member_of, motion_of, nothing_pending
+from server.session.law.case import (
+    CommandContext,
+    Events,
+    item_of,
+    member_of,
+    motion_of,
+    require_no_pending_vote,
+)
 from server.session.law.kinds import require_competent
-from server.session.law.paper import concerned
+from server.session.law.paper import barred_from_counting
 from server.session.law.putting import require_votable
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
-from server.session.log.decided import classed, elected, in_room, motions_for
+from server.session.log.decided import classified_members, elected, in_room, standing_matters
 from server.session.log.state import Motion, MotionStage, State
 from server.texts import say
 from voting.electorate import may_vote, official_members
@@ -36,7 +43,7 @@ from voting.matter import (
 )
 from voting.paper import CONFIRMATIONS, PaperResult, Slip
 
-MOST_NAMES = 500
+MAX_NAMES = 500
 _SEVERAL = (Purpose.BOARD, Purpose.PRESIDIUM, Purpose.CLASSIFY, *ELECTIONS)
 _NOBODY = (Purpose.SECOND_ROUND, Purpose.SECRET)
 
@@ -45,18 +52,18 @@ class ProposeMatter(ItemCommand):
     """`seats` of a committee or of delegates; `of` is the motion that a procedure is about."""
 
     purpose: Purpose
-    names: list[str] = Field(default_factory=list, max_length=MOST_NAMES)
-    seats: int = Field(default=0, ge=0, le=MOST_NAMES)
+    names: list[str] = Field(default_factory=list, max_length=MAX_NAMES)
+    seats: int = Field(default=0, ge=0, le=MAX_NAMES)
     from_above: bool = False
     of: str | None = None
 
 
-def propose_matter(case: Case) -> Events:
+def propose_matter(case: CommandContext) -> Events:
     body: ProposeMatter = case.body
     state, purpose = case.state, body.purpose
     if state.current != body.item:
         raise Unlawful("item_not_current", number=item_of(state, body.item).line.number)
-    nothing_pending(state)
+    require_no_pending_vote(state)
     matter = Matter(
         purpose,
         tuple(dict.fromkeys(body.names)),
@@ -66,7 +73,7 @@ def propose_matter(case: Case) -> Events:
     )
     require_lawful(state, matter)
     before = _mended(state, matter)
-    newest = before is not None and waiting(state)[-1:] == [before]
+    newest = before is not None and waiting_motions(state)[-1:] == [before]
     if before and newest and (before.matter, before.stage) == (matter, MotionStage.PROPOSED):
         return []
     return [_proposal(state, body.item, matter, before.id if before else None)]
@@ -76,10 +83,10 @@ def _mended(state: State, matter: Matter) -> Motion | None:
     """The proposal, not voted yet, that this one takes the place of."""
     if matter.purpose in ABOUT_ONE and (before := question_waiting(state)):
         return before  # or a name picked by mistake would come up for the vote next
-    for motion, old in motions_for(state, matter.purpose):
+    for motion, old in standing_matters(state, matter.purpose):
         same = matter.purpose in (*_SEVERAL, Purpose.SCRIBE) or old.names == matter.names
         if motion.result is None and same and old.of == matter.of:
-            left = set(old.names) & set(nameable(state, old))
+            left = set(old.names) & set(nameable_members(state, old))
             if _list_voted_on(state, motion) and left and left != set(matter.names):
                 raise Unlawful("list_settled")
             return motion
@@ -88,7 +95,7 @@ def _mended(state: State, matter: Matter) -> Motion | None:
 
 def _list_voted_on(state: State, election: Motion) -> bool:
     """Also under an earlier proposal, or proposing twice would undo what the body decided."""
-    changes = motions_for(state, Purpose.NOMINATE, Purpose.WITHDRAW)
+    changes = standing_matters(state, Purpose.NOMINATE, Purpose.WITHDRAW)
     if any(motion.result and change.of == election.id for motion, change in changes):
         return True
     before = (one for one in state.motions.values() if one.repeated_by == election.id)
@@ -110,23 +117,23 @@ def _round(state: State, matter: Matter | None) -> int:
     return 1 + _round(state, state.motions[matter.of].matter) if matter and matter.of else 1
 
 
-def names_wanted(purpose: Purpose) -> tuple[int, int]:
+def name_count_limits(purpose: Purpose) -> tuple[int, int]:
     """The fewest and the most people that such a matter names."""
     if purpose in _NOBODY:
         return 0, 0
     fewest = CONFIRMATIONS if purpose is Purpose.BOARD else 1
-    return fewest, MOST_NAMES if purpose in _SEVERAL else 1
+    return fewest, MAX_NAMES if purpose in _SEVERAL else 1
 
 
 def require_lawful(state: State, matter: Matter) -> None:
     """When it is proposed, and again when its vote opens: people come and go meanwhile."""
     require_in_order(state, matter)
-    fewest, most = names_wanted(matter.purpose)
+    fewest, most = name_count_limits(matter.purpose)
     if len(matter.names) < fewest:
         raise Unlawful("names_too_few", fewest=fewest)
     if len(matter.names) > most:
         raise Unlawful("names_too_many", most=most)
-    fit = nameable(state, matter)
+    fit = nameable_members(state, matter)
     for person in matter.names:
         if person not in fit:
             name = member_of(state, person).line.name
@@ -143,7 +150,7 @@ def require_lawful(state: State, matter: Matter) -> None:
 def _require_undecided(state: State, matter: Matter) -> None:
     """One case has one outcome; another case of the same member is another item."""
     rivals = SANCTIONS if matter.purpose in SANCTIONS else (matter.purpose,)
-    for motion, old in motions_for(state, *rivals):
+    for motion, old in standing_matters(state, *rivals):
         passed = motion.result and motion.result.passed
         if passed and (motion.item, old.names) == (state.current, matter.names):
             raise Unlawful("decided_already", text=motion.text)
@@ -151,7 +158,7 @@ def _require_undecided(state: State, matter: Matter) -> None:
 
 def require_settled(state: State, motion: Motion) -> None:
     """When its vote opens: until then names are added and withdrawn."""
-    for other in waiting(state):
+    for other in waiting_motions(state):
         if other.matter and other.matter.of == motion.id:
             raise Unlawful("list_unsettled", text=other.text)
     if (matter := motion.matter) is None:
@@ -177,11 +184,13 @@ def require_in_order(state: State, matter: Matter) -> None:
         raise Unlawful("secret_words", number=item.line.number)
     if purpose in (Purpose.BOARD, Purpose.SECRET) and not state.convened.has_room:
         raise Unlawful("paper_needs_room")
-    if purpose in PROCEDURE and not fits(state, purpose, motion_of(state, matter.of or "")):
+    if purpose in PROCEDURE and not procedure_applies(
+        state, purpose, motion_of(state, matter.of or "")
+    ):
         raise Unlawful("procedure_astray")
     if purpose not in ELECTIONS:
         return
-    if matter.of is None and any(motion.result for motion, _ in motions_for(state, purpose)):
+    if matter.of is None and any(motion.result for motion, _ in standing_matters(state, purpose)):
         raise Unlawful("elected_already")
     large = state.rules.number("election.committee_from")
     official = _official(state)
@@ -190,12 +199,12 @@ def require_in_order(state: State, matter: Matter) -> None:
     if purpose is Purpose.COMMITTEE and elected(state, *LEADERS):
         raise Unlawful("committee_too_late")
     if purpose in LEADERS and official >= large:
-        rounds = [motion for motion, _ in motions_for(state, Purpose.COMMITTEE)]
+        rounds = [motion for motion, _ in standing_matters(state, Purpose.COMMITTEE)]
         due = rounds or state.convened.kind == "congress"
         if due and not (elected(state, Purpose.COMMITTEE) and all(m.result for m in rounds)):
             raise Unlawful("committee_first")
         # Electing a leader ends the committee's election, and that is for the body to say.
-        asked = {ask.of for one, ask in motions_for(state, Purpose.SECOND_ROUND) if one.result}
+        asked = {ask.of for one, ask in standing_matters(state, Purpose.SECOND_ROUND) if one.result}
         if any(one.id not in asked and next_round(state, one) for one in rounds):
             raise Unlawful("committee_incomplete")
 
@@ -204,7 +213,7 @@ def _official(state: State) -> int:
     return official_members((one.standing for one in state.members.values()), state.rules)
 
 
-def fits(state: State, procedure: Purpose, motion: Motion) -> bool:
+def procedure_applies(state: State, procedure: Purpose, motion: Motion) -> bool:
     """Whether that step of procedure can be asked about this motion now."""
     if procedure is Purpose.SECOND_ROUND:
         return next_round(state, motion) is not None
@@ -224,17 +233,17 @@ def next_round(state: State, motion: Motion) -> Slip | None:
     if not isinstance(motion.result, PaperResult) or motion.matter is None:
         return None
     purpose = motion.matter.purpose
-    taken = any(later.of == motion.id for _, later in motions_for(state, purpose))
+    taken = any(later.of == motion.id for _, later in standing_matters(state, purpose))
     late = purpose is Purpose.COMMITTEE and bool(elected(state, *LEADERS))
     slip = None if taken or late else motion.result.next_round
     if slip and purpose is Purpose.CLASSIFY:
-        done = classed(state)
+        done = classified_members(state)
         left = tuple(p for p in slip.names if p not in done)
         return replace(slip, names=left) if left else None
     return slip
 
 
-def waiting(state: State) -> list[Motion]:
+def waiting_motions(state: State) -> list[Motion]:
     """Motions of the current item that are to be put, or put again, oldest first."""
     return [
         motion
@@ -246,20 +255,22 @@ def waiting(state: State) -> list[Motion]:
 
 
 def question_waiting(state: State) -> Motion | None:
-    return next((m for m in waiting(state) if m.matter and m.matter.purpose in ABOUT_ONE), None)
+    return next(
+        (m for m in waiting_motions(state) if m.matter and m.matter.purpose in ABOUT_ONE), None
+    )
 
 
 def next_to_put(state: State) -> Motion | None:
     """The newest first: an amended text is put before the one that it amends, if that one at all,
     and what prepares a vote before that vote."""
-    left = waiting(state)
+    left = waiting_motions(state)
     first = [one for one in left if one.stage is MotionStage.PROPOSED or one.matter]
     return first[-1] if first else next(iter(left), None)
 
 
 def round_to_ask(state: State) -> Motion | None:
     """A vote of the current item that left something open, until the body was asked about it."""
-    asked = {matter.of for _, matter in motions_for(state, Purpose.SECOND_ROUND)}
+    asked = {matter.of for _, matter in standing_matters(state, Purpose.SECOND_ROUND)}
     motions = state.motions_on(state.current or "")
     return next((m for m in motions if m.id not in asked and next_round(state, m)), None)
 
@@ -267,19 +278,19 @@ def round_to_ask(state: State) -> Motion | None:
 def _overtaken(state: State, matter: Matter | None) -> bool:
     if matter is None or matter.of is None or matter.purpose not in PROCEDURE:
         return False
-    still = fits(state, matter.purpose, state.motions[matter.of])
-    return not (still and set(matter.names) <= set(nameable(state, matter)))
+    still = procedure_applies(state, matter.purpose, state.motions[matter.of])
+    return not (still and set(matter.names) <= set(nameable_members(state, matter)))
 
 
-def nameable(state: State, matter: Matter) -> list[str]:
+def nameable_members(state: State, matter: Matter) -> list[str]:
     """Whom such a matter may name, in the order of the roster."""
     members = state.members
     own = [p for p, m in members.items() if m.line.temporary != "here"]
     about = state.motions[matter.of].matter if matter.of else None
     match matter.purpose:
         case Purpose.BOARD:
-            on_paper = [motion for motion in waiting(state) if motion.slip]
-            named = concerned(state, on_paper[-1]) if on_paper else ()
+            on_paper = [motion for motion in waiting_motions(state) if motion.slip]
+            named = barred_from_counting(state, on_paper[-1]) if on_paper else ()
             return [p for p in in_room(state) if p not in named]
         case Purpose.PRESIDIUM:
             return [p for p in own if members[p].present and members[p].line.official]
@@ -290,7 +301,7 @@ def nameable(state: State, matter: Matter) -> list[str]:
         case Purpose.WITHDRAW if about:
             return list(about.names)
         case Purpose.CLASSIFY:
-            done = classed(state)
+            done = classified_members(state)
             return [p for p in own if not members[p].line.exempt and p not in done]
         case Purpose.STRIKE:
             return [p for p in own if not members[p].line.official]
@@ -314,11 +325,11 @@ def _electable(state: State, office: Purpose) -> list[str]:
     return [p for p in free if members[p].line.title]
 
 
-def following(state: State, motion: Motion) -> Events:
+def consequence_events(state: State, motion: Motion) -> Events:
     """What is written beside the announcement that this motion has passed."""
     match motion.matter:
         case Matter(Purpose.SCRIBE, (person,)) as matter:
-            if person != state.secretary and person in nameable(state, matter):
+            if person != state.secretary and person in nameable_members(state, matter):
                 return [e.SecretaryNamed(person)]
         case Matter(Purpose.SECOND_ROUND, of=str(of)):
             before = state.motions[of]

@@ -12,8 +12,14 @@ from server.session.law.bodies import (
     NameSecretary,
     PersonCommand,
 )
-from server.session.law.case import Case, Events, member_of, nothing_pending, require_here
-from server.session.law.devices import require_living
+from server.session.law.case import (
+    CommandContext,
+    Events,
+    member_of,
+    require_here,
+    require_no_pending_vote,
+)
+from server.session.law.devices import require_not_revoked
 from server.session.law.refusal import Unlawful
 from server.session.law.standing import require_fit_cell
 from server.session.log import events as e
@@ -26,7 +32,7 @@ from voting.electorate import not_expected
 from voting.errors import RuleMissing
 from voting.signing import PublicKey
 
-MOST_NAMED = 4  # more names than this are a list, which the people column has
+MAX_NAMED = 4  # more names than this are a list, which the people column has
 
 
 def waiting_opens_at(state: State) -> datetime:
@@ -45,10 +51,10 @@ def may_open_at(state: State) -> datetime:
     return max(waiting_opens_at(state), state.starts_at - timedelta(minutes=early))
 
 
-def ready_to_open(case: Case) -> None:
+def ready_to_open(case: CommandContext) -> None:
     # First what only a new convening mends: nobody should gather for nothing.
     if names := case.facts.changed:
-        raise Unlawful("roster_changed", count=len(names), names=some(list(names)))
+        raise Unlawful("roster_changed", count=len(names), names=abbreviate_names(list(names)))
     require_fit_cell(case.state)
     opens = may_open_at(case.state)
     if case.now < opens:
@@ -58,11 +64,11 @@ def ready_to_open(case: Case) -> None:
     required = case.state.rules.flag("online.authorisation_required")
     if required and date.fromisoformat(authorisation.valid_until) < today:
         raise Unlawful("authorisation_expired", number=authorisation.number)
-    recording.require(case)
+    recording.require_recording(case)
 
 
-def open_session(case: Case) -> Events:
-    said = recording.require(case)
+def open_session(case: CommandContext) -> Events:
+    said = recording.require_recording(case)
     version = case.state.rules.version
     arrived: Events = [e.WaitingOpened()] if case.state.stage is Stage.CONVENED else []
     if said is None:
@@ -71,7 +77,7 @@ def open_session(case: Case) -> Events:
     return [*arrived, confirmed]
 
 
-def name_secretary(case: Case) -> Events:
+def name_secretary(case: CommandContext) -> Events:
     body: NameSecretary = case.body
     member = member_of(case.state, body.person)
     name = member.line.name
@@ -88,12 +94,12 @@ def name_secretary(case: Case) -> Events:
     return [e.SecretaryNamed(body.person)]
 
 
-def ready_for_roll_call(case: Case) -> None:
+def ready_for_roll_call(case: CommandContext) -> None:
     if case.state.secretary is None:
         raise Unlawful("no_secretary")
 
 
-def start_roll_call(case: Case) -> Events:
+def start_roll_call(case: CommandContext) -> Events:
     return [e.RollCallStarted()]
 
 
@@ -103,7 +109,7 @@ def require_may_attend(member: Member) -> None:
         raise Unlawful("may_not_attend", name=member.line.name, why=member.barred.text_vi)
 
 
-def check_in(case: Case) -> Events:
+def check_in(case: CommandContext) -> Events:
     body: CheckIn = case.body
     member = member_of(case.state, case.actor)
     if member.present and not _goes_remote(member, body.statement):
@@ -123,14 +129,16 @@ def _goes_remote(member: Member, said: CheckInStatement) -> bool:
     return member.place is Place.IN_ROOM and said.seen_seq >= member.arrivals[-1].seq
 
 
-def _check_statement(case: Case, member: Member, said: CheckInStatement, signature: str) -> None:
+def _check_statement(
+    case: CommandContext, member: Member, said: CheckInStatement, signature: str
+) -> None:
     state = case.state
     if said.session != state.session or said.installation != state.convened.installation:
         raise Unlawful("check_in_of_another_session")
     certificate = member.certificate(said.device)
     if said.member != case.actor or certificate is None:
         raise Unlawful("device_not_certified")
-    require_living(certificate)
+    require_not_revoked(certificate)
     if not PublicKey(certificate.spki).verify(said.model_dump(), signature):
         raise Unlawful("signature_invalid")
     if state.ledger.head_hash(said.seen_seq) != said.seen_head:
@@ -141,7 +149,7 @@ def _check_statement(case: Case, member: Member, said: CheckInStatement, signatu
         raise Unlawful("check_in_repeated")
 
 
-def require_factor(case: Case, member: Member) -> None:
+def require_factor(case: CommandContext, member: Member) -> None:
     """The second factor proven on this device recently, or chair and secretary who vouched."""
     if len(set(member.vouched_by)) >= 2:
         return
@@ -151,12 +159,12 @@ def require_factor(case: Case, member: Member) -> None:
         raise Unlawful("factor_stale", minutes=minutes)
 
 
-def ready_with_room(case: Case) -> None:
+def ready_with_room(case: CommandContext) -> None:
     if not case.state.convened.has_room:
         raise Unlawful("no_meeting_room")
 
 
-def check_in_by_code(case: Case) -> Events:
+def check_in_by_code(case: CommandContext) -> Events:
     _body: CheckInByCode = case.body
     member = member_of(case.state, case.actor)
     if member.present and member.place is Place.IN_ROOM:
@@ -167,7 +175,7 @@ def check_in_by_code(case: Case) -> Events:
     return [e.CheckedIn(case.actor, "in_room", "code")]
 
 
-def mark_in_room(case: Case) -> Events:
+def mark_in_room(case: CommandContext) -> Events:
     body: MarkInRoom = case.body
     member = member_of(case.state, body.person)
     require_may_attend(member)
@@ -183,7 +191,7 @@ def mark_in_room(case: Case) -> Events:
     return [e.CheckedIn(body.person, "in_room", "secretary", all_along=body.all_along)]
 
 
-def mark_absent(case: Case) -> Events:
+def mark_absent(case: CommandContext) -> Events:
     body: MarkAbsent = case.body
     member = member_of(case.state, body.person)
     name = member.line.name
@@ -205,7 +213,7 @@ def mark_absent(case: Case) -> Events:
             return [e.MarkedAbsent(body.person, body.with_reason, body.reason.strip())]
 
 
-def strike_check_in(case: Case) -> Events:
+def strike_check_in(case: CommandContext) -> Events:
     """Takes back that somebody was entered in the meeting room who is not there."""
     body: PersonCommand = case.body
     state = case.state
@@ -238,7 +246,7 @@ def _require_idle_since(state: State, member: Member) -> None:
         raise Unlawful("entered_and_spoke", name=member.line.name)
 
 
-def vouch(case: Case) -> Events:
+def vouch(case: CommandContext) -> Events:
     body: PersonCommand = case.body
     state = case.state
     member = member_of(state, body.person)
@@ -261,7 +269,7 @@ def vouch(case: Case) -> Events:
     return [vouched]
 
 
-def ready_to_finish_roll_call(case: Case) -> None:
+def ready_to_finish_roll_call(case: CommandContext) -> None:
     state = case.state
     waiting = [
         m.line.name
@@ -269,17 +277,17 @@ def ready_to_finish_roll_call(case: Case) -> None:
         if m.attendance is Attendance.EXPECTED and m.connected
     ]
     if waiting:
-        raise Unlawful("not_all_checked_in", count=len(waiting), names=some(waiting))
+        raise Unlawful("not_all_checked_in", count=len(waiting), names=abbreviate_names(waiting))
     if not state.members[state.chair].checked_in:
         raise Unlawful("chair_not_checked_in")
     require_half(state)
 
 
-def some(names: list[str]) -> str:
+def abbreviate_names(names: list[str]) -> str:
     """The names in one sentence; of many only the first few, and how many more."""
-    if len(names) <= MOST_NAMED:
+    if len(names) <= MAX_NAMED:
         return ", ".join(names)
-    first = names[: MOST_NAMED - 1]
+    first = names[: MAX_NAMED - 1]
     return say("session.names.others", names=", ".join(first), count=len(names) - len(first))
 
 
@@ -297,7 +305,7 @@ def require_half(state: State) -> None:
         )
 
 
-def finish_roll_call(case: Case) -> Events:
+def finish_roll_call(case: CommandContext) -> Events:
     state = case.state
     absent: Events = [
         _absence(m, case.facts.excuses.get(person, ""))
@@ -321,7 +329,7 @@ def _absence(member: Member, excuse: str) -> e.MarkedAbsent:
     return e.MarkedAbsent(member.line.id, bool(excuse), excuse)
 
 
-def leave(case: Case) -> Events:
+def leave(case: CommandContext) -> Events:
     member = member_of(case.state, case.actor)
     if not member.checked_in:
         return []
@@ -330,10 +338,10 @@ def leave(case: Case) -> Events:
     return [e.Left(case.actor, "")]
 
 
-def approve_agenda(case: Case) -> Events:
+def approve_agenda(case: CommandContext) -> Events:
     return [e.AgendaApproved()]
 
 
-def ready_to_approve_agenda(case: Case) -> None:
-    nothing_pending(case.state)
+def ready_to_approve_agenda(case: CommandContext) -> None:
+    require_no_pending_vote(case.state)
     require_half(case.state)

@@ -9,8 +9,8 @@ from pydantic import Field
 
 from server.http.model import Model
 from server.session.law.bodies import MotionCommand
-from server.session.law.case import Case, Events, motion_of
-from server.session.law.devices import require_living
+from server.session.law.case import CommandContext, Events, motion_of
+from server.session.law.devices import require_not_revoked
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.decided import board_of, in_room, paper_result
@@ -19,9 +19,9 @@ from voting.matter import Purpose
 from voting.paper import CONFIRMATIONS, Sheet, Slip, mismatches
 from voting.signing import PublicKey
 
-MOST_PHOTO = 300_000  # bytes; screens make it so small, and a page stays legible
-MOST_PHOTOS = 60  # in a session: its report must still be deliverable
-MOST_TAKES = 5  # of one sheet
+MAX_PHOTO_BYTES = 300_000  # bytes; screens make it so small, and a page stays legible
+MAX_PHOTOS = 60  # in a session: its report must still be deliverable
+MAX_PHOTO_TAKES = 5  # of one sheet
 SIDES = range(200, 4001)  # pixels
 
 Papers = Annotated[int, Field(strict=True, ge=0, le=100_000)]
@@ -70,7 +70,7 @@ class ConfirmCount(MotionCommand):
     signature: str
 
 
-def concerned(state: State, motion: Motion) -> tuple[str, ...]:
+def barred_from_counting(state: State, motion: Motion) -> tuple[str, ...]:
     """Who may not count this vote. A classification names everybody, and somebody must count."""
     matter = motion.matter
     if matter is None or matter.purpose is Purpose.CLASSIFY:
@@ -80,7 +80,7 @@ def concerned(state: State, motion: Motion) -> tuple[str, ...]:
 
 def counters(state: State, motion: Motion) -> tuple[str, ...]:
     """Those of the elected board who can count this vote: in the room, and not named by it."""
-    free = set(in_room(state)) - set(concerned(state, motion))
+    free = set(in_room(state)) - set(barred_from_counting(state, motion))
     return tuple(person for person in board_of(state) if person in free)
 
 
@@ -94,14 +94,14 @@ def require_board(state: State, motion: Motion) -> None:
         raise Unlawful("board_without_devices", needed=CONFIRMATIONS, names=", ".join(without))
 
 
-def may_count(case: Case) -> bool:
+def may_count(case: CommandContext) -> bool:
     motion = case.state.pending
     closed = motion is not None and motion.stage is MotionStage.CLOSED
     board = motion.counting.board if motion and closed else ()
     return case.actor in board and case.actor in in_room(case.state)
 
 
-def _counted(case: Case) -> tuple[Motion, Slip]:
+def _counted(case: CommandContext) -> tuple[Motion, Slip]:
     """The motion whose papers this member is counting now."""
     motion = motion_of(case.state, case.body.motion)
     if motion.slip is None or motion.stage is not MotionStage.CLOSED:
@@ -111,7 +111,7 @@ def _counted(case: Case) -> tuple[Motion, Slip]:
     return motion, motion.slip
 
 
-def enter_count(case: Case) -> Events:
+def enter_count(case: CommandContext) -> Events:
     body: EnterCount = case.body
     motion, slip = _counted(case)
     sheet = body.sheet.counted()
@@ -121,7 +121,7 @@ def enter_count(case: Case) -> Events:
     return [] if sheet == motion.counting.sheet else [e.CountEntered(motion.id, sheet)]
 
 
-def photograph_sheet(case: Case) -> Events:
+def photograph_sheet(case: CommandContext) -> Events:
     body: PhotographSheet = case.body
     motion, _ = _counted(case)
     digest = hashlib.sha256(_picture(body.jpeg)).hexdigest()
@@ -130,19 +130,21 @@ def photograph_sheet(case: Case) -> Events:
     countings = [one.counting for one in case.state.motions.values()]
     if any(one.photo == digest for one in countings):
         raise Unlawful("photo_of_another")
-    if motion.counting.photos >= MOST_TAKES or sum(c.photos for c in countings) >= MOST_PHOTOS:
-        raise Unlawful("photos_too_many", each=MOST_TAKES, most=MOST_PHOTOS)
+    if motion.counting.photos >= MAX_PHOTO_TAKES or sum(c.photos for c in countings) >= MAX_PHOTOS:
+        raise Unlawful("photos_too_many", each=MAX_PHOTO_TAKES, most=MAX_PHOTOS)
     return [e.SheetPhotographed(motion.id, digest, body.jpeg)]
 
 
 def _picture(text: str) -> bytes:
     from PIL import Image
 
-    unfit = Unlawful("photo_unfit", kilobytes=MOST_PHOTO // 1000, least=SIDES[0], most=SIDES[-1])
+    unfit = Unlawful(
+        "photo_unfit", kilobytes=MAX_PHOTO_BYTES // 1000, least=SIDES[0], most=SIDES[-1]
+    )
     try:
         data = base64.b64decode(text, validate=True)
         with Image.open(io.BytesIO(data), formats=["JPEG"]) as picture:
-            if len(data) > MOST_PHOTO or any(side not in SIDES for side in picture.size):
+            if len(data) > MAX_PHOTO_BYTES or any(side not in SIDES for side in picture.size):
                 raise unfit
             picture.draft("L", (1, 1))  # an eighth of each side shows as well that it is whole
             picture.load()
@@ -151,7 +153,7 @@ def _picture(text: str) -> bytes:
     return data
 
 
-def confirm_count(case: Case) -> Events:
+def confirm_count(case: CommandContext) -> Events:
     body: ConfirmCount = case.body
     state, said = case.state, body.statement
     motion, slip = _counted(case)
@@ -167,7 +169,7 @@ def confirm_count(case: Case) -> Events:
     certificate = state.members[case.actor].certificate(said.device)
     if said.member != case.actor or certificate is None:
         raise Unlawful("device_not_certified")
-    require_living(certificate)
+    require_not_revoked(certificate)
     if state.ledger.head_hash(said.seen_seq) != said.seen_head:
         raise Unlawful("history_differs")
     if not PublicKey(certificate.spki).verify(said.model_dump(), body.signature):

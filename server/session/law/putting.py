@@ -36,7 +36,7 @@ def needs_names(item: AgendaLine, decision: str) -> bool:
     return decision in ON_PAPER and (rows or not item.secret)
 
 
-def doubt(state: State, item: str, text: str, kind: DecisionKind) -> Unlawful | None:
+def wording_warning(state: State, item: str, text: str, kind: DecisionKind) -> Unlawful | None:
     """A warning if the text suggests a graver kind of decision than the one chosen."""
     if not state.rules.flag("vote.wording_checked"):
         return None
@@ -55,20 +55,20 @@ def doubt(state: State, item: str, text: str, kind: DecisionKind) -> Unlawful | 
     return None
 
 
-def why_ordinary(doubted: Unlawful | None, given: str | None) -> str:
+def wording_override_reason(doubted: Unlawful | None, given: str | None) -> str:
     """The chair's reason as it is to stand in the log."""
     if doubted is None or (given is None and doubted.code != "wording_sanctions"):
         return ""
     return _reason(given or "", doubted)
 
 
-def unheard(state: State) -> str:
+def queued_speaker_names(state: State) -> str:
     """The names of those who still wait for the floor."""
     return ", ".join(map(state.name, state.queue)) if state.rules.flag("vote.hears_queue") else ""
 
 
-def why_unheard(state: State, given: str | None) -> str:
-    names = unheard(state)
+def queue_override_reason(state: State, given: str | None) -> str:
+    names = queued_speaker_names(state)
     if not names or given is None:
         return ""
     return _reason(given, Unlawful("queue_unheard", names=names))

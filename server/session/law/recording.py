@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from datetime import datetime, timedelta
 
 from server.recordings.models import Checkpoint
-from server.session.law.case import Case, Events, Facts, RecorderFacts
+from server.session.law.case import CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import RUNNING
@@ -20,10 +20,10 @@ from server.texts import say
 # this much, which covers posting and writing it down.
 LATENESS = timedelta(seconds=2.5)
 CHECKPOINT_EVERY = timedelta(seconds=60)  # at most so far apart in the log
-DISK_FLOOR = 256 * 1024 * 1024  # bytes; about an hour of one camera and all microphones
+MIN_DISK_FREE = 256 * 1024 * 1024  # bytes; about an hour of one camera and all microphones
 
 
-def require(case: Case) -> RecorderFacts | None:
+def require_recording(case: CommandContext) -> RecorderFacts | None:
     """The statement that confirms the recording. Raises Unlawful with what is missing.
 
     The recorder must be in the room and able to write; every camera that is on must be fresh on
@@ -32,20 +32,20 @@ def require(case: Case) -> RecorderFacts | None:
     """
     if not case.state.rules.flag("recording.required"):
         return None
-    refusal = obstacle(case.state, case.facts, case.now)
+    refusal = recording_obstacle(case.state, case.facts, case.now)
     if refusal is not None:
         raise refusal
     return case.facts.recorder
 
 
-def obstacle(state: State, facts: Facts, now: datetime) -> Unlawful | None:
+def recording_obstacle(state: State, facts: ExternalFacts, now: datetime) -> Unlawful | None:
     said = facts.recorder
     limit = timedelta(seconds=state.rules.number("recording.confirm_seconds")) + LATENESS
     if said is None:
         return Unlawful("recorder_absent")
     if now - said.at > limit:
         return Unlawful("recorder_silent", seconds=int((now - said.at).total_seconds()))
-    if said.disk_free < DISK_FLOOR:
+    if said.disk_free < MIN_DISK_FREE:
         return Unlawful("recorder_disk_full", megabytes=said.disk_free // (1024 * 1024))
     # The log must say so too: nothing may stand in it as decided during a gap.
     stopped = state.stage in RUNNING and state.recorder.stage is RecorderStage.STOPPED
@@ -54,7 +54,7 @@ def obstacle(state: State, facts: Facts, now: datetime) -> Unlawful | None:
     return _tracks_obstacle(state, facts, said)
 
 
-def _tracks_obstacle(state: State, facts: Facts, said: RecorderFacts) -> Unlawful | None:
+def _tracks_obstacle(state: State, facts: ExternalFacts, said: RecorderFacts) -> Unlawful | None:
     speaker = state.floor.person if state.floor else state.chair
     sent = [t for t in said.tracks if not t.muted]
     fresh = {(t.person, t.source) for t in sent if t.fresh}
@@ -70,7 +70,7 @@ def _tracks_obstacle(state: State, facts: Facts, said: RecorderFacts) -> Unlawfu
     return None
 
 
-def as_logged(
+def checkpoint_events(
     checkpoint: Checkpoint, posted: str, key_id: str
 ) -> tuple[e.Checkpointed, list[e.RecordingGap]]:
     """A statement as events: itself, of the hash `posted`, and each gap that it tells."""
@@ -128,7 +128,7 @@ def statement_events(
     return changes
 
 
-def silence_events(state: State, heard: datetime | None, now: datetime) -> Events:
+def recorder_timeout_events(state: State, heard: datetime | None, now: datetime) -> Events:
     """The event, logged once, that the recorder has timed out since `heard`."""
     if state.convened.one_room:
         return []
@@ -141,11 +141,11 @@ def silence_events(state: State, heard: datetime | None, now: datetime) -> Event
     return [e.RecorderChanged("stopped", "silent", to_text(since))]
 
 
-def unlogged(state: State, said: RecorderFacts | None, now: datetime) -> str:
+def unlogged_outage_reason(state: State, said: RecorderFacts | None, now: datetime) -> str:
     """Why nothing is recorded although the log, which may not be writable, says that it is."""
     if state.recorder.stage is not RecorderStage.RECORDING:
         return ""
-    if silence_events(state, said.at if said else None, now):
+    if recorder_timeout_events(state, said.at if said else None, now):
         return "silent"
     stopped = state.stage in RUNNING and said is not None and said.state != "recording"
     return (said.problem or "stopped") if said and stopped else ""

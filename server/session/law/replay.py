@@ -16,27 +16,35 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from server.minutes.first_words import first_words
+from server.minutes.first_words import first_version_minutes
 from server.minutes.minutes import text_hash
-from server.session.law.case import Case, Facts, RecorderFacts
+from server.session.law.case import CommandContext, ExternalFacts, RecorderFacts
 from server.session.law.commands import LAWS, decide
 from server.session.law.convened import require_convenable
 from server.session.law.refusal import Unlawful
-from server.session.law.secrets import withholds
+from server.session.law.secrets import secret_item_of
 from server.session.log import events as e
 from server.session.log.chain import Entry
-from server.session.log.events import Event, Logged
-from server.session.log.fold import BrokenLog, apply, begin
-from server.session.log.stages import IllegalMove
+from server.session.log.events import Event, LoggedEvent
+from server.session.log.fold import BrokenLog, apply, initial_state
+from server.session.log.stages import IllegalTransition
 from server.session.log.state import State
 from server.session.log.times import VIETNAM, from_text
-from server.texts import formerly, say
+from server.texts import former_wording, say
 from server.verify.findings import Finding
 from voting.eligibility import MemberCircumstance, eligibility
 from voting.errors import VotingError
 
-MOST_NAMED = 5
-_ODD = (ValueError, KeyError, TypeError, AttributeError, RecursionError, BrokenLog, IllegalMove)
+MAX_NAMED = 5
+_ODD = (
+    ValueError,
+    KeyError,
+    TypeError,
+    AttributeError,
+    RecursionError,
+    BrokenLog,
+    IllegalTransition,
+)
 _ROOM_FOR_ANYTHING = 1 << 50  # bytes
 # By leaders and devices, each by a route of its own; the verifier has rules for them.
 _NO_COMMAND = (
@@ -58,7 +66,7 @@ class Breach:
 
 
 @lru_cache(maxsize=4)  # an officer who has files checked asks again and again
-def findings(log: bytes) -> tuple[Finding, ...]:
+def replay_findings(log: bytes) -> tuple[Finding, ...]:
     """Of a log as reports and exports hold it; nothing of one whose content was destroyed."""
     return tuple(_findings(log))
 
@@ -70,7 +78,7 @@ def _findings(log: bytes) -> Iterator[Finding]:
     try:
         lines = [entry.logged() for entry in entries]
         first = lines[0].event
-        found = list(islice(breaches(entries[0].session, lines), MOST_NAMED))
+        found = list(islice(find_breaches(entries[0].session, lines), MAX_NAMED))
     except (*_ODD, VotingError):
         yield Finding("unchecked", say("session.replay.unreadable"))
         return
@@ -83,9 +91,9 @@ def _findings(log: bytes) -> Iterator[Finding]:
         yield Finding("ok", say("session.replay.lawful"))
 
 
-def breaches(session: str, log: Sequence[Logged]) -> Iterator[Breach]:
+def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
     """In the order of the log, which must fold."""
-    state = begin(session, log[0])
+    state = initial_state(session, log[0])
     if why := _unlawful(state.convened, log[0].time) or _miscounted(state):
         yield Breach(log[0].seq, log[0].event.TYPE, why)
     for _, lines in groupby(log[1:], lambda line: (line.actor, line.command or line.seq)):
@@ -122,7 +130,7 @@ def _miscounted(state: State) -> str:
     return say("session.replay.miscounted", **told, said=said.needed)
 
 
-def _breach(state: State, lines: Sequence[Logged]) -> str:
+def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
     first = lines[0]
     events = [line.event for line in lines]
     if first.actor not in state.members:
@@ -134,27 +142,27 @@ def _breach(state: State, lines: Sequence[Logged]) -> str:
     try:
         name, values = _command(state, first.actor, first.time, events)
         body = LAWS[name].carries.model_validate({"command_id": "00000000", **values})
-        case = Case(state, body, first.actor, first.time, _facts(first.time, events))
+        case = CommandContext(state, body, first.actor, first.time, _facts(first.time, events))
         made = decide(name, case)
         if name == "read-minutes" and made != events:
-            with formerly():  # the release before may have worded them
+            with former_wording():  # the release before may have worded them
                 made = decide(name, case)
     except Unlawful as refused:
         return refused.reason
     except (ValidationError, ValueError, KeyError):
         return say("session.replay.malformed")
     if state.convened.law == 0 and name == "read-minutes" and made != events:
-        text = first_words(state)  # unless the server was renewed before they were read
+        text = first_version_minutes(state)  # unless the server was renewed before they were read
         made = [e.MinutesRead(text, text_hash(text))]
     if list(map(_sure, made)) != list(map(_sure, events)):
         return say("session.replay.differs")
     return ""
 
 
-def _facts(now: datetime, events: Sequence[Event]) -> Facts:
+def _facts(now: datetime, events: Sequence[Event]) -> ExternalFacts:
     excuses = {x.person: x.reason for x in events if isinstance(x, e.MarkedAbsent) and x.reason}
     recorder = RecorderFacts(now, "recording", (), _ROOM_FOR_ANYTHING)
-    return Facts(factor_at=now, code_good=True, recorder=recorder, excuses=excuses)
+    return ExternalFacts(factor_at=now, code_good=True, recorder=recorder, excuses=excuses)
 
 
 def _sure(event: Event) -> Event:
@@ -166,10 +174,10 @@ def _sure(event: Event) -> Event:
 
 _BY_EVENT = {law.makes: name for name, law in LAWS.items() if law.makes}
 
-Told = tuple[str, dict[str, Any]]
+ReplayedCommand = tuple[str, dict[str, Any]]
 
 
-def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -> Told:
+def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -> ReplayedCommand:
     """The name of the command that makes these events, and what it carried."""
     last = events[-1]
     if isinstance(events[0], e.VoteAnnounced | e.CountAnnounced):  # and what follows from it
@@ -183,7 +191,9 @@ def _command(state: State, actor: str, now: datetime, events: Sequence[Event]) -
     raise KeyError(last.TYPE)
 
 
-def _about_people(state: State, actor: str, now: datetime, events: Sequence[Event]) -> Told | None:
+def _about_people(
+    state: State, actor: str, now: datetime, events: Sequence[Event]
+) -> ReplayedCommand | None:
     match events[-1]:
         case e.CheckedIn(_, _, "device", statement, signature):
             return "check-in", {"statement": statement, "signature": signature}
@@ -208,7 +218,9 @@ def _about_people(state: State, actor: str, now: datetime, events: Sequence[Even
             return None
 
 
-def _about_items(state: State, actor: str, now: datetime, events: Sequence[Event]) -> Told | None:
+def _about_items(
+    state: State, actor: str, now: datetime, events: Sequence[Event]
+) -> ReplayedCommand | None:
     match events[-1]:
         case e.ItemStarted(item):
             return "start-item", {"item": item}
@@ -217,7 +229,7 @@ def _about_items(state: State, actor: str, now: datetime, events: Sequence[Event
         case e.FloorEnded():
             return ("end-floor" if actor == state.chair else "leave-floor"), {}
         case e.NoteAdded(_, item, person, text, "reserved") if person == actor and (
-            actor not in (state.chair, state.secretary) or withholds(state, item)
+            actor not in (state.chair, state.secretary) or secret_item_of(state, item)
         ):
             return "reserve-opinion", {"text": text, "item": item}
         case e.NoteAdded(_, item, person, text, kind):
@@ -226,7 +238,9 @@ def _about_items(state: State, actor: str, now: datetime, events: Sequence[Event
             return None
 
 
-def _about_votes(state: State, actor: str, now: datetime, events: Sequence[Event]) -> Told | None:
+def _about_votes(
+    state: State, actor: str, now: datetime, events: Sequence[Event]
+) -> ReplayedCommand | None:
     match events[-1]:
         case e.MotionProposed(item=item, matter=matter) if matter:
             asked = {key: value for key, value in asdict(matter).items() if key != "runoff"}
@@ -258,7 +272,7 @@ def _about_votes(state: State, actor: str, now: datetime, events: Sequence[Event
 
 def _about_the_course(
     state: State, actor: str, now: datetime, events: Sequence[Event]
-) -> Told | None:
+) -> ReplayedCommand | None:
     match events[-1]:
         case e.MinutesAgreed(digest):
             return "agree-minutes", {"minutes_hash": digest}

@@ -3,7 +3,7 @@
 import re
 
 from server.session.law.bodies import CorrectReport
-from server.session.law.case import Case, Events
+from server.session.law.case import CommandContext, Events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import ENDED
@@ -12,7 +12,7 @@ from server.session.log.state import State
 _SECTION = re.compile(r"^\[([^\]\n]{1,40})\] ", re.MULTILINE)
 
 
-def unanswered(note: str, answer: str) -> list[str]:
+def unanswered_parts(note: str, answer: str) -> list[str]:
     """The parts of a return, lines that begin like `[Biên bản] `, that the answer leaves out."""
     _, *parts = (one.strip() for one in _SECTION.split(answer))
     given = {name for name, words in zip(parts[::2], parts[1::2], strict=True) if words}
@@ -20,7 +20,7 @@ def unanswered(note: str, answer: str) -> list[str]:
     return [name for name in named if name not in given]
 
 
-def returned(state: State) -> e.ReportReviewed | None:
+def open_return(state: State) -> e.ReportReviewed | None:
     """The return that asks for a correction now: of the newest report, not answered yet."""
     review = state.review
     if review is None or review.state != "returned" or review.sha256 != state.report_sealed:
@@ -30,38 +30,38 @@ def returned(state: State) -> e.ReportReviewed | None:
     return review
 
 
-def ready_to_correct(case: Case) -> None:
-    if returned(case.state) is None:
+def ready_to_correct(case: CommandContext) -> None:
+    if open_return(case.state) is None:
         raise Unlawful("report_not_returned")
 
 
-def correct_report(case: Case) -> Events:
+def correct_report(case: CommandContext) -> Events:
     """An addendum in the log; the worker seals it with the report as a new version."""
     body: CorrectReport = case.body
-    review = returned(case.state)
+    review = open_return(case.state)
     text = body.text.strip()
     if review is None:
         raise Unlawful("report_not_returned")
     if not text:
         raise Unlawful("text_missing")
-    if body.by_section and (left := unanswered(review.note, text)):
+    if body.by_section and (left := unanswered_parts(review.note, text)):
         raise Unlawful("section_unanswered", section=left[0])
     return [e.ReportCorrected(len(case.state.corrections) + 2, review.sha256, text)]
 
 
-def numbered(state: State, event: e.DocumentsNumbered) -> Events:
+def numbering_events(state: State, event: e.DocumentsNumbered) -> Events:
     """Once, after the end and before anything is sealed. Raises Unlawful."""
     if state.stage not in ENDED or (state.report_sealed and not state.numbers):
         raise Unlawful("not_for_others_to_note")
     return [] if state.numbers else [event]
 
 
-def received(state: State, event: e.ReportReceived) -> Events:
+def receipt_events(state: State, event: e.ReportReceived) -> Events:
     known = state.report_received
     return [] if known is not None and known.sha256 == event.sha256 else [event]
 
 
-def reviewed(state: State, event: e.ReportReviewed) -> Events:
+def review_events(state: State, event: e.ReportReviewed) -> Events:
     """Only of the report that the log names as the newest. Raises Unlawful."""
     if event.sha256 != state.report_sealed:
         raise Unlawful("review_of_another_report")

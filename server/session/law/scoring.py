@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from pydantic import Field
 
 from server.session.law.bodies import Command
-from server.session.law.case import Case, Events
+from server.session.law.case import CommandContext, Events
 from server.session.law.convened import needs_late_reason
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
@@ -30,13 +30,13 @@ class AgreeScore(Command):
     total: int
 
 
-def counted_from(state: State) -> datetime:
+def duration_counted_from(state: State) -> datetime:
     """The opening, later by every recess that is over: a recess makes no session longer."""
     rested = (one.end - one.start for one in state.recesses if one.end)
     return (state.opened_at or state.starts_at) + sum(rested, timedelta())
 
 
-def sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[ScoreLine, ...]:
+def score_sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[ScoreLine, ...]:
     expected = [m for m in state.members.values() if not not_expected(m.standing)]
     unexcused = any(m.attendance is Attendance.ABSENT and not m.attended for m in expected)
     came = {person for person, m in state.members.items() if m.attended}
@@ -46,7 +46,7 @@ def sheet(state: State, now: datetime, claimed: Mapping[str, int]) -> tuple[Scor
         needs_late_reason(state.rules, state.starts_at, from_text(paper.uploaded_at))
         for paper in state.documents
     ]
-    minutes = (now - counted_from(state)) // timedelta(minutes=1)
+    minutes = (now - duration_counted_from(state)) // timedelta(minutes=1)
     measures = {
         "length": Measure(max(0, minutes), least_minutes(state.convened.kind, state.rules)),
         "present": Measure(sum(m.attended for m in expected), len(expected), unexcused),
@@ -65,14 +65,14 @@ def _tasks(state: State) -> Measure:
     return Measure(len(done), len(done | due))
 
 
-def ready_to_score(case: Case) -> None:
+def ready_to_score(case: CommandContext) -> None:
     if case.state.convened.kind not in MONTHLY:
         raise Unlawful("kind_not_scored")
 
 
-def claim_score(case: Case) -> Events:
+def claim_score(case: CommandContext) -> Events:
     body: ClaimScore = case.body
-    lines = sheet(case.state, case.now, body.points)
+    lines = score_sheet(case.state, case.now, body.points)
     judged = [line for line in lines if not line.whole]
     if body.points.keys() - {line.key for line in judged}:
         raise Unlawful("score_is_measured")
@@ -84,18 +84,18 @@ def claim_score(case: Case) -> Events:
     return [] if claim == case.state.work.score else [claim]
 
 
-def to_agree(case: Case) -> bool:
+def score_to_agree(case: CommandContext) -> bool:
     return case.state.work.score is not None and not case.state.work.score_agreed
 
 
-def agree_score(case: Case) -> Events:
+def agree_score(case: CommandContext) -> Events:
     body: AgreeScore = case.body
     work = case.state.work
     if work.score is None or work.score.total != body.total:
         raise Unlawful("score_changed")
     if work.score_agreed:
         return []
-    now = sheet(case.state, case.now, work.score.points)
+    now = score_sheet(case.state, case.now, work.score.points)
     if [line.points for line in now] != [line.points for line in work.score.lines]:
         raise Unlawful("score_changed")
     return [e.ScoreAgreed(body.total)]

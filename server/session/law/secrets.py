@@ -6,7 +6,7 @@ the cell's own book, on paper (Law 117/2025/QH15).
 
 from dataclasses import replace
 
-from server.session.law.case import Case
+from server.session.law.case import CommandContext
 from server.session.law.refusal import Unlawful
 from server.session.log.events import AgendaLine
 from server.session.log.state import State
@@ -17,19 +17,19 @@ _WORDS = ("text", "conclusion", "result")  # of matters that name people, see ma
 _RIGHTS = ("propose-motion", "object", "reserve-opinion")
 
 
-def withholds(state: State, item: str | None) -> AgendaLine | None:
+def secret_item_of(state: State, item: str | None) -> AgendaLine | None:
     """The agenda entry of the current item or of `item`, if that is a state secret."""
     about = (state.items.get(name or "") for name in (state.current, item))
     return next((one.line for one in about if one and one.line.secret), None)
 
 
-def withheld(command: str, case: Case) -> Case:
+def redact_secret_text(command: str, case: CommandContext) -> CommandContext:
     """The command with its text about a secret item redacted.
 
     Raises Unlawful for commands that would be meaningless without the text.
     """
     body = case.body
-    secret = withholds(case.state, getattr(body, "item", None))
+    secret = secret_item_of(case.state, getattr(body, "item", None))
     if secret is None or not any(getattr(body, name, "") for name in _WORDS):
         return case
     if command not in _RIGHTS:

@@ -5,7 +5,7 @@ counts from when. The log entry made here does.
 """
 
 from server.session.law.bodies import NoteStanding
-from server.session.law.case import Case, Events, member_of
+from server.session.law.case import CommandContext, Events, member_of
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import State
@@ -14,13 +14,13 @@ from voting.electorate import can_decide, official_members
 from voting.eligibility import Circumstance, MemberCircumstance, eligibility
 
 
-def ready_to_note_standing(case: Case) -> None:
+def ready_to_note_standing(case: CommandContext) -> None:
     """A vote keeps the base that it was opened with."""
     if motion := case.state.pending:
         raise Unlawful("standing_during_vote", number=case.state.items[motion.item].line.number)
 
 
-def note_standing(case: Case) -> Events:
+def note_standing(case: CommandContext) -> Events:
     body: NoteStanding = case.body
     member = member_of(case.state, body.person)
     if body.person == case.state.chair:

@@ -5,17 +5,17 @@ from datetime import datetime, timedelta
 from server.session.law import report
 from server.session.law.case import Events
 from server.session.law.opening import waiting_opens_at
-from server.session.law.recording import silence_events as silence
+from server.session.law.recording import recorder_timeout_events as silence
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.events import Event
 from server.session.log.stages import ENDED, Stage
 from server.session.log.state import State
 
-__all__ = ["Event", "presence", "silence", "system_note"]
+__all__ = ["Event", "presence_events", "silence", "system_events"]
 
 
-def presence(state: State, alive: frozenset[str], now: datetime) -> Events:
+def presence_events(state: State, alive: frozenset[str], now: datetime) -> Events:
     """Join and drop events, given who holds an unexpired lease now. Idempotent.
 
     Before the waiting room opens, visitors only read: nothing is recorded or logged.
@@ -25,7 +25,7 @@ def presence(state: State, alive: frozenset[str], now: datetime) -> Events:
         return []
     events: Events = []
     for person, member in state.members.items():
-        if member.shut_out:
+        if member.is_excluded:
             continue
         if person in alive and not member.connected:
             events.append(e.Connected(person))
@@ -39,7 +39,7 @@ def presence(state: State, alive: frozenset[str], now: datetime) -> Events:
 WITNESS_EVERY = timedelta(seconds=30)  # the upper committee answers more often than the log needs
 
 
-def system_note(state: State, event: Event, now: datetime) -> Events:
+def system_events(state: State, event: Event, now: datetime) -> Events:
     """The event that another process reports, unless the log does not need it.
 
     Raises Unlawful if it contradicts the log.
@@ -52,11 +52,11 @@ def system_note(state: State, event: Event, now: datetime) -> Events:
         case e.ReportSealed(sha256=digest):
             return [] if digest == state.report_sealed else [event]
         case e.ReportReceived():
-            return report.received(state, event)
+            return report.receipt_events(state, event)
         case e.DocumentsNumbered():
-            return report.numbered(state, event)
+            return report.numbering_events(state, event)
         case e.ReportReviewed():
-            return report.reviewed(state, event)
+            return report.review_events(state, event)
         case e.TranscriptMade() if state.report_sealed:
             return [] if state.transcript else [event]
         case e.RecordingFinished():

@@ -17,24 +17,24 @@ from server.session.law.bodies import (
     VoidVote,
 )
 from server.session.law.case import (
-    Case,
+    CommandContext,
     Events,
     item_of,
     motion_of,
-    nothing_pending,
     present_member,
+    require_no_pending_vote,
 )
-from server.session.law.devices import require_living
+from server.session.law.devices import require_not_revoked
 from server.session.law.refusal import Unlawful
 from server.session.law.standing import require_enough_members
 from server.session.log import events as e
 from server.session.log.attendance import (
     base_now,
+    in_room_without_device,
     not_voted_and_dropped,
     present,
     quorum_now,
     tally_of,
-    unwatched,
 )
 from server.session.log.decided import voters_now
 from server.session.log.state import Motion, MotionStage, Place, State
@@ -49,13 +49,13 @@ from voting.signing import PublicKey
 from voting.threshold import Threshold
 
 
-def propose_motion(case: Case) -> Events:
+def propose_motion(case: CommandContext) -> Events:
     body: ProposeMotion = case.body
     state = case.state
     item = item_of(state, body.item)
     if state.current != body.item:
         raise Unlawful("item_not_current", number=item.line.number)
-    nothing_pending(state)
+    require_no_pending_vote(state)
     if body.decision not in set(DecisionKind):
         raise Unlawful("decision_unknown")
     text = body.text.strip()
@@ -65,18 +65,20 @@ def propose_motion(case: Case) -> Events:
     putting.require_votable(state, kind)
     if putting.needs_names(item.line, kind):
         raise Unlawful("matter_missing")
-    why = putting.why_ordinary(putting.doubt(state, body.item, text, kind), body.why_ordinary)
+    why = putting.wording_override_reason(
+        putting.wording_warning(state, body.item, text, kind), body.why_ordinary
+    )
     return [replace(proposal(state, body.item, text, body.decision), why_ordinary=why)]
 
 
-def doubt_left(state: State, motion: Motion) -> Unlawful | None:
+def unexplained_wording_warning(state: State, motion: Motion) -> Unlawful | None:
     """What the chair has yet to explain: a motion of the agenda was proposed unasked."""
     if motion.matter or motion.why_ordinary:
         return None
-    return putting.doubt(state, motion.item, motion.text, motion.kind)
+    return putting.wording_warning(state, motion.item, motion.text, motion.kind)
 
 
-def open_vote(case: Case) -> Events:
+def open_vote(case: CommandContext) -> Events:
     body: OpenVote = case.body
     motion = motion_of(case.state, body.motion)
     if motion.stage is not MotionStage.PROPOSED:
@@ -87,10 +89,10 @@ def open_vote(case: Case) -> Events:
     return [_opening(case, motion, motion.id)]
 
 
-def require_openable(case: Case, motion: Motion) -> None:
+def require_openable(case: CommandContext, motion: Motion) -> None:
     """All that opening a vote on this motion needs now. Raises Unlawful with the first lack."""
     state = case.state
-    nothing_pending(state)
+    require_no_pending_vote(state)
     number = state.items[motion.item].line.number
     if state.current != motion.item:
         raise Unlawful("item_not_current", number=number)
@@ -107,12 +109,12 @@ def require_openable(case: Case, motion: Motion) -> None:
     matters.require_settled(state, motion)
     if motion.slip is not None:
         paper.require_board(state, motion)
-    recording.require(case)
+    recording.require_recording(case)
 
 
-def to_recount(state: State, motion: Motion) -> list[str]:
+def voters_to_confirm_in_room(state: State, motion: Motion) -> list[str]:
     """Names of those in the room without a device on whom a passing vote depends."""
-    base, gone = base_now(state, motion.rule.base), unwatched(state)
+    base, gone = base_now(state, motion.rule.base), in_room_without_device(state)
     without = quorum(base, set(present(state)) - gone, state.rules)
     if without.can_pass(motion.rule.threshold):
         return []
@@ -133,7 +135,7 @@ def _too_few(motion: Motion, count: Quorum) -> Unlawful:
     return Unlawful(code, missing=missing, present=count.present, base=count.base, needed=needed)
 
 
-def _opening(case: Case, motion: Motion, motion_id: str) -> e.VoteOpened:
+def _opening(case: CommandContext, motion: Motion, motion_id: str) -> e.VoteOpened:
     body: OpenVote = case.body
     base = base_now(case.state, motion.rule.base)
     return e.VoteOpened(
@@ -148,12 +150,14 @@ def _opening(case: Case, motion: Motion, motion_id: str) -> e.VoteOpened:
         base.if_voting,
         motion.slip,
         paper.counters(case.state, motion) if motion.slip else (),
-        putting.why_ordinary(doubt_left(case.state, motion), body.why_ordinary),
-        putting.why_unheard(case.state, body.why_unheard),
+        putting.wording_override_reason(
+            unexplained_wording_warning(case.state, motion), body.why_ordinary
+        ),
+        putting.queue_override_reason(case.state, body.why_unheard),
     )
 
 
-def repeat_vote(case: Case) -> Events:
+def repeat_vote(case: CommandContext) -> Events:
     body: OpenVote = case.body
     state = case.state
     void = motion_of(state, body.motion)
@@ -165,7 +169,7 @@ def repeat_vote(case: Case) -> Events:
     return [again, _opening(case, void, again.motion)]
 
 
-def extend_vote(case: Case) -> Events:
+def extend_vote(case: CommandContext) -> Events:
     body: ExtendVote = case.body
     motion = _open(case.state, body.motion)
     until = max(case.now, motion.closes_at or case.now) + timedelta(seconds=body.seconds)
@@ -199,7 +203,7 @@ def as_opened(state: State, motion: Motion) -> OpenedMotion:
     )
 
 
-def cast_ballot(case: Case) -> Events:
+def cast_ballot(case: CommandContext) -> Events:
     body: CastBallot = case.body
     state = case.state
     try:
@@ -211,7 +215,7 @@ def cast_ballot(case: Case) -> Events:
     motion = motion_of(state, ballot.motion)
     member = present_member(state, case.actor)
     certificate = member.certificate(ballot.device)
-    require_living(certificate)
+    require_not_revoked(certificate)
     key = DeviceKey(case.actor, PublicKey(certificate.spki)) if certificate else None
     signed = SignedBallot(ballot, body.signature)
     verdict = accept(signed, state.ledger, as_opened(state, motion), key, case.now)
@@ -224,7 +228,7 @@ def cast_ballot(case: Case) -> Events:
             raise Unlawful(f"ballot_{verdict.code.value}")
 
 
-def enter_hand(case: Case) -> Events:
+def enter_hand(case: CommandContext) -> Events:
     body: EnterHand = case.body
     state = case.state
     motion = motion_of(state, body.motion)
@@ -239,7 +243,7 @@ def enter_hand(case: Case) -> Events:
     return [e.HandEntered(motion.id, body.person, body.choice)]
 
 
-def close_vote(case: Case) -> Events:
+def close_vote(case: CommandContext) -> Events:
     body: CloseVote = case.body
     motion = _open(case.state, body.motion)
     gone = not_voted_and_dropped(case.state, motion)
@@ -249,7 +253,7 @@ def close_vote(case: Case) -> Events:
     return [e.VoteClosed(motion.id, gone)]
 
 
-def object_to_vote(case: Case) -> Events:
+def object_to_vote(case: CommandContext) -> Events:
     body: Objection = case.body
     motion = motion_of(case.state, body.motion)
     present_member(case.state, case.actor)
@@ -260,7 +264,7 @@ def object_to_vote(case: Case) -> Events:
     return [e.ObjectionRaised(motion.id, case.actor, body.text.strip())]
 
 
-def announce(case: Case) -> Events:
+def announce(case: CommandContext) -> Events:
     body: MotionCommand = case.body
     motion = motion_of(case.state, body.motion)
     require_announceable(case, motion)
@@ -279,21 +283,21 @@ def announce(case: Case) -> Events:
             count.passed,
             count.sentence_vi,
         ),
-        *(matters.following(case.state, motion) if count.passed else ()),
+        *(matters.consequence_events(case.state, motion) if count.passed else ()),
     ]
 
 
-def require_announceable(case: Case, motion: Motion) -> None:
+def require_announceable(case: CommandContext, motion: Motion) -> None:
     if motion.stage is MotionStage.OPEN:
         raise Unlawful("vote_not_closed")
     if motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_announce")
     if motion.slip is not None:
         paper.require_confirmed(case.state, motion)
-    recording.require(case)
+    recording.require_recording(case)
 
 
-def void_vote(case: Case) -> Events:
+def void_vote(case: CommandContext) -> Events:
     body: VoidVote = case.body
     motion = motion_of(case.state, body.motion)
     if motion.stage is MotionStage.ANNOUNCED:

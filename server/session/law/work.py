@@ -6,15 +6,24 @@ from pydantic import Field
 
 from server.session.law.agenda import end_turn
 from server.session.law.bodies import Command, ItemCommand, PersonCommand
-from server.session.law.case import Case, Events, item_of, member_of, motion_of, nothing_pending
+from server.session.law.case import (
+    CommandContext,
+    Events,
+    item_of,
+    member_of,
+    motion_of,
+    require_no_pending_vote,
+)
 from server.session.law.opening import require_may_attend
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.times import VIETNAM
 from server.written import Paragraphs
 
-MOST_ENTERED = 100  # tasks, and petitions, of one session
-FURTHEST = timedelta(days=5 * 366)  # a committee's term; a later deadline is a slip of the hand
+MAX_ENTERED = 100  # tasks, and petitions, of one session
+MAX_DEADLINE_AHEAD = timedelta(
+    days=5 * 366
+)  # a committee's term; a later deadline is a slip of the hand
 
 
 class GiveTask(PersonCommand):
@@ -53,7 +62,7 @@ class CorrectNote(Command):
     text: Paragraphs = Field(max_length=4000)
 
 
-def give_task(case: Case) -> Events:
+def give_task(case: CommandContext) -> Events:
     body: GiveTask = case.body
     state, work = case.state, case.state.work
     require_may_attend(member_of(state, body.person))
@@ -70,28 +79,28 @@ def give_task(case: Case) -> Events:
 
 
 def _words(text: str, entered: int) -> str:
-    if entered >= MOST_ENTERED:
-        raise Unlawful("too_many_entered", most=MOST_ENTERED)
+    if entered >= MAX_ENTERED:
+        raise Unlawful("too_many_entered", most=MAX_ENTERED)
     if not text.strip():
         raise Unlawful("text_missing")
     return text.strip()
 
 
-def _deadline(case: Case, due: date) -> str:
+def _deadline(case: CommandContext, due: date) -> str:
     today = case.now.astimezone(VIETNAM).date()
-    if not today <= due <= today + FURTHEST:
+    if not today <= due <= today + MAX_DEADLINE_AHEAD:
         raise Unlawful("deadline_unfit", day=f"{due:%d/%m/%Y}")
     return due.isoformat()
 
 
-def withdraw_task(case: Case) -> Events:
+def withdraw_task(case: CommandContext) -> Events:
     body: TaskCommand = case.body
     if body.task not in case.state.work.tasks:
         raise Unlawful("entry_unknown")
     return [e.TaskWithdrawn(body.task)]
 
 
-def review_task(case: Case) -> Events:
+def review_task(case: CommandContext) -> Events:
     body: ReviewTask = case.body
     if all(line.id != body.task for line in case.state.convened.tasks):
         raise Unlawful("entry_unknown")
@@ -102,7 +111,7 @@ def review_task(case: Case) -> Events:
     return [] if case.state.work.reviews.get(body.task) == review else [review]
 
 
-def make_petition(case: Case) -> Events:
+def make_petition(case: CommandContext) -> Events:
     body: MakePetition = case.body
     work = case.state.work
     if body.person is not None:
@@ -113,25 +122,25 @@ def make_petition(case: Case) -> Events:
     return [e.PetitionMade(f"k{work.petitions_made + 1}", body.person, text)]
 
 
-def withdraw_petition(case: Case) -> Events:
+def withdraw_petition(case: CommandContext) -> Events:
     body: PetitionCommand = case.body
     if body.petition not in case.state.work.petitions:
         raise Unlawful("entry_unknown")
     return [e.PetitionWithdrawn(body.petition)]
 
 
-def begin_step(case: Case) -> Events:
+def begin_step(case: CommandContext) -> Events:
     body: BeginStep = case.body
     state = case.state
     if state.current != body.item:
         raise Unlawful("item_not_current", number=item_of(state, body.item).line.number)
-    nothing_pending(state)
+    require_no_pending_vote(state)
     if state.work.step_of(body.item) == body.step:
         return []
     return [*end_turn(state), e.StepBegun(body.item, body.step)]
 
 
-def correct_note(case: Case) -> Events:
+def correct_note(case: CommandContext) -> Events:
     body: CorrectNote = case.body
     state, text = case.state, body.text.strip()
     note = next((one for one in state.notes if one.id == body.note), None)

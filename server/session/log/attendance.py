@@ -17,7 +17,7 @@ def present(state: State) -> tuple[str, ...]:
     return tuple(person for person, m in state.members.items() if m.present)
 
 
-def unwatched(state: State) -> frozenset[str]:
+def in_room_without_device(state: State) -> frozenset[str]:
     """Members counted in the meeting room without a connected device.
 
     The system cannot detect when they leave.
@@ -100,7 +100,7 @@ def not_voted_and_dropped(state: State, motion: Motion) -> tuple[str, ...]:
 
 
 @dataclass(frozen=True, slots=True)
-class Figures:
+class AttendanceFigures:
     """Of some of the roster."""
 
     members: int
@@ -113,7 +113,7 @@ class Figures:
 
 
 @dataclass(frozen=True, slots=True)
-class Counts:
+class AttendanceCounts:
     """The attendance figures of minutes and report, of the whole roster with its guests.
 
     Everybody attended, or stands in one of the lists: marked absent, never called because the
@@ -130,7 +130,7 @@ class Counts:
     absent: tuple[str, ...]
     uncalled: tuple[str, ...]
     turned_away: tuple[str, ...]
-    own: Figures  # of this cell's members, whom guests do not add to
+    own: AttendanceFigures  # of this cell's members, whom guests do not add to
 
     @property
     def away_without_reason(self) -> int:
@@ -138,7 +138,7 @@ class Counts:
         return self.members - self.attended - len(self.absent_with_reason)
 
 
-def counts(state: State) -> Counts:
+def count_attendance(state: State) -> AttendanceCounts:
     """Over the whole sitting: whoever was present at some time attended."""
     members = state.members.values()
     away = [m for m in members if not m.attended]
@@ -146,7 +146,7 @@ def counts(state: State) -> Counts:
     def those(kind: Attendance) -> tuple[str, ...]:
         return tuple(m.line.id for m in away if m.attendance is kind)
 
-    return Counts(
+    return AttendanceCounts(
         members=len(members),
         official=sum(m.line.official for m in members),
         probationary=sum(not m.line.official for m in members),
@@ -161,9 +161,9 @@ def counts(state: State) -> Counts:
     )
 
 
-def _figures(members: Sequence[Member]) -> Figures:
+def _figures(members: Sequence[Member]) -> AttendanceFigures:
     away = [m.attendance for m in members if not m.attended]
-    return Figures(
+    return AttendanceFigures(
         members=len(members),
         official=sum(m.line.official for m in members),
         probationary=sum(not m.line.official for m in members),

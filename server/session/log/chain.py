@@ -5,7 +5,7 @@ import json
 from dataclasses import dataclass, replace
 from typing import Any
 
-from server.session.log.events import Event, Logged, from_data, to_data
+from server.session.log.events import Event, LoggedEvent, from_data, to_data
 from server.session.log.times import from_text
 from voting.signing import canonical_bytes, statement_hash
 
@@ -39,9 +39,9 @@ class Entry:
             "payload_hash": self.payload_hash,
         }
 
-    def logged(self) -> Logged:
+    def logged(self) -> LoggedEvent:
         payload = json.loads(self.body)
-        return Logged(
+        return LoggedEvent(
             self.seq,
             from_text(self.time),
             self.actor,
@@ -51,7 +51,7 @@ class Entry:
         )
 
 
-def entry(
+def make_entry(
     session: str,
     seq: int,
     prev: str,

@@ -7,7 +7,7 @@ from voting.paper import Sheet
 
 
 @dataclass(frozen=True, slots=True)
-class Counting:
+class PaperCountProgress:
     voters: frozenset[str] = frozenset()  # of the base, in the room at the opening or the close
     board: tuple[str, ...] = ()
     sheet: Sheet | None = None

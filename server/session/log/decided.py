@@ -34,7 +34,7 @@ def paper_result(state: State, motion: Motion) -> PaperResult | None:
     return method.count(motion.base, motion.rule.threshold, motion.counting.sheet)
 
 
-def motions_for(state: State, *purposes: Purpose) -> Iterator[tuple[Motion, Matter]]:
+def standing_matters(state: State, *purposes: Purpose) -> Iterator[tuple[Motion, Matter]]:
     """In the order proposed, without those that another has taken the place of."""
     for motion in state.motions.values():
         if motion.matter and motion.matter.purpose in purposes and not motion.repeated_by:
@@ -45,7 +45,7 @@ def board_of(state: State) -> tuple[str, ...]:
     """The counting board that was elected last."""
     boards = [
         (motion.opened_seq, matter.names)
-        for motion, matter in motions_for(state, Purpose.BOARD)
+        for motion, matter in standing_matters(state, Purpose.BOARD)
         if motion.result and motion.result.passed
     ]
     return max(boards)[1] if boards else ()
@@ -56,18 +56,18 @@ def elected(state: State, *purposes: Purpose) -> list[str]:
     return [p for one in _results(state, *purposes) for p in one.those(Verdict.ELECTED)]
 
 
-def classed(state: State) -> set[str]:
+def classified_members(state: State) -> set[str]:
     return {p for one in _results(state, Purpose.CLASSIFY) for p in one.those(*CLASSES)}
 
 
 def _results(state: State, *purposes: Purpose) -> list[PaperResult]:
-    results = (motion.result for motion, _ in motions_for(state, *purposes))
+    results = (motion.result for motion, _ in standing_matters(state, *purposes))
     return [one for one in results if isinstance(one, PaperResult)]
 
 
-def round_owed(state: State, item: str) -> Motion | None:
+def pending_election_round(state: State, item: str) -> Motion | None:
     """A further round of an election that the body decided on under this item, until it is held."""
-    rounds = (motion for motion, matter in motions_for(state, *ELECTIONS) if matter.of)
+    rounds = (motion for motion, matter in standing_matters(state, *ELECTIONS) if matter.of)
     return next((one for one in rounds if one.item == item and one.result is None), None)
 
 

@@ -44,7 +44,7 @@ BY_TYPE: dict[str, type[Event]] = {kind.TYPE: kind for kind in Event.__args__}
 
 
 @dataclass(frozen=True, slots=True)
-class Logged:
+class LoggedEvent:
     """An event in its place in the log, with the hash of its header."""
 
     seq: int

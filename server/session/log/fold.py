@@ -10,22 +10,22 @@ from typing import Any
 
 from server.session.log import events as e
 from server.session.log import fold_guests, fold_items, fold_people, fold_votes, fold_work
-from server.session.log.events import Logged
+from server.session.log.events import LoggedEvent
 from server.session.log.ledger import LogLedger
-from server.session.log.stages import Stage, move
+from server.session.log.stages import Stage, checked_transition
 from server.session.log.state import (
+    AttachmentWithdrawal,
+    ChairQuestion,
     Correction,
     Gap,
     Interval,
     Item,
     Message,
-    Move,
     Note,
-    Question,
     Recorder,
     RecorderStage,
+    ScheduleChange,
     State,
-    Withdrawal,
 )
 from server.session.log.times import from_text
 from voting.kinds import held_under
@@ -36,15 +36,15 @@ class BrokenLog(Exception):
     """The log does not begin, continue or name things as it must."""
 
 
-def fold(session: str, log: Iterable[Logged]) -> State | None:
+def fold(session: str, log: Iterable[LoggedEvent]) -> State | None:
     """The state after these events; None for an empty log."""
     state: State | None = None
     for logged in log:
-        state = begin(session, logged) if state is None else apply(state, logged)
+        state = initial_state(session, logged) if state is None else apply(state, logged)
     return state
 
 
-def begin(session: str, logged: Logged) -> State:
+def initial_state(session: str, logged: LoggedEvent) -> State:
     """The state after the first event, which must be a convening."""
     first = logged.event
     if not isinstance(first, e.Convened) or logged.seq != 1:
@@ -64,7 +64,7 @@ def begin(session: str, logged: Logged) -> State:
         place=first.place,
         authorisation=first.authorisation,
         eligibility=first.eligibility,
-        members={line.id: fold_people.convened(line, rules) for line in first.roster},
+        members={line.id: fold_people.member_as_convened(line, rules) for line in first.roster},
         items={line.id: Item(line) for line in sorted(first.items, key=lambda i: i.number)},
         ledger=LogLedger().with_head(logged.hash),
     )
@@ -77,7 +77,7 @@ def _rules(first: e.Convened, data: dict[str, Any], version: str) -> RuleSet:
     return held_under(rules, first.kind, first.mode)
 
 
-def apply(state: State, logged: Logged) -> State:
+def apply(state: State, logged: LoggedEvent) -> State:
     """The next state. Raises BrokenLog when the event is not the next one."""
     if logged.seq != state.seq + 1:
         raise BrokenLog(f"event {logged.seq} after {state.seq}")
@@ -99,19 +99,19 @@ def apply(state: State, logged: Logged) -> State:
     )
 
 
-def _heard(question: Question | None, actor: str) -> Question | None:
+def _heard(question: ChairQuestion | None, actor: str) -> ChairQuestion | None:
     return question and replace(question, heard=question.heard | {actor})
 
 
-def _changed(state: State, logged: Logged) -> State:
+def _changed(state: State, logged: LoggedEvent) -> State:
     for part in (
-        fold_people.changed,
-        fold_items.changed,
-        fold_votes.changed,
+        fold_people.apply_people_event,
+        fold_items.apply_item_event,
+        fold_votes.apply_vote_event,
         _course,
         _record,
-        fold_work.changed,
-        fold_guests.changed,
+        fold_work.apply_work_event,
+        fold_guests.apply_guest_event,
     ):
         if (new := part(state, logged)) is not None:
             return new
@@ -119,10 +119,10 @@ def _changed(state: State, logged: Logged) -> State:
 
 
 def _to(state: State, stage: Stage, **more: Any) -> State:
-    return replace(state, stage=move(state.stage, stage), **more)
+    return replace(state, stage=checked_transition(state.stage, stage), **more)
 
 
-def _course(state: State, logged: Logged) -> State | None:
+def _course(state: State, logged: LoggedEvent) -> State | None:
     """Events that move the session on, or end it."""
     match logged.event:
         case e.WaitingOpened():
@@ -169,7 +169,7 @@ def _course(state: State, logged: Logged) -> State | None:
             ended = _ended(state, Stage.ABANDONED, logged)
             return replace(ended, end_reason=reason, leaderless_since=since)
         case e.ChairAsked():
-            return replace(state, question=Question(logged.time))
+            return replace(state, question=ChairQuestion(logged.time))
         case e.ChairAnswered():
             return state
         case e.ChairTaken(person) | e.ChairHanded(person):
@@ -203,7 +203,7 @@ def _succeeded(state: State, *, chair: bool = False, secretary: bool = False) ->
     return replace(state, minutes_stale=state.minutes_stale or not state.minutes_agreed)
 
 
-def _ended(state: State, stage: Stage, logged: Logged) -> State:
+def _ended(state: State, stage: Stage, logged: LoggedEvent) -> State:
     """Attendance stops at the end, so that intervals are closed for good."""
     return _to(
         state,
@@ -212,17 +212,17 @@ def _ended(state: State, stage: Stage, logged: Logged) -> State:
         ended_by=logged.actor,
         floor=None,
         queue=(),
-        members={p: fold_people.stopped(m, logged.time) for p, m in state.members.items()},
+        members={p: fold_people.stop_presence(m, logged.time) for p, m in state.members.items()},
     )
 
 
-def _record(state: State, logged: Logged) -> State | None:
+def _record(state: State, logged: LoggedEvent) -> State | None:
     """Papers, the appointed time, notes, chat, and what recorder and upper committee said."""
     match logged.event:
         case e.DocumentAdded(document):
             return replace(state, added=(*state.added, document))
         case e.DocumentWithdrawn(document, reason, replaced_by):
-            gone = Withdrawal(document, logged.actor, reason, replaced_by, logged.time)
+            gone = AttachmentWithdrawal(document, logged.actor, reason, replaced_by, logged.time)
             return replace(state, withdrawn=(*state.withdrawn, gone))
         case e.Rescheduled() as to:
             return _moved(state, to, logged)
@@ -277,9 +277,11 @@ def _record(state: State, logged: Logged) -> State | None:
             return None
 
 
-def _moved(state: State, to: e.Rescheduled, logged: Logged) -> State:
+def _moved(state: State, to: e.Rescheduled, logged: LoggedEvent) -> State:
     version = to.rule_version
-    moved = Move(state.starts_at, state.place, logged.actor, to.reason, logged.time, version)
+    moved = ScheduleChange(
+        state.starts_at, state.place, logged.actor, to.reason, logged.time, version
+    )
     return replace(
         state,
         starts_at=from_text(to.starts_at),

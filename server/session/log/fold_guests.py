@@ -3,11 +3,11 @@
 from dataclasses import replace
 
 from server.session.log import events as e
-from server.session.log.events import Logged
+from server.session.log.events import LoggedEvent
 from server.session.log.state import Guest, State
 
 
-def changed(state: State, logged: Logged) -> State | None:
+def apply_guest_event(state: State, logged: LoggedEvent) -> State | None:
     """The next state, or None when the event is about something else."""
     match logged.event:
         case e.GuestAsked(guest, name, committee):

@@ -5,12 +5,12 @@ from datetime import datetime
 from typing import Any
 
 from server.session.log import events as e
-from server.session.log.events import Logged
-from server.session.log.fold_people import off_floor
+from server.session.log.events import LoggedEvent
+from server.session.log.fold_people import remove_from_floor
 from server.session.log.state import Interval, ItemStage, State, Turn
 
 
-def changed(state: State, logged: Logged) -> State | None:
+def apply_item_event(state: State, logged: LoggedEvent) -> State | None:
     """The next state, or None when the event is about something else."""
     now = logged.time
     match logged.event:
@@ -43,7 +43,7 @@ def changed(state: State, logged: Logged) -> State | None:
             given = replace(state, floor=turn, turns=(*state.turns, turn), queue=queue)
             return _asked(given, person, None)
         case e.FloorEnded(person):
-            return off_floor(state, person, now)
+            return remove_from_floor(state, person, now)
         case e.Muted():
             return state  # the engine mutes; the fold keeps no switches of other people's devices
         case _:

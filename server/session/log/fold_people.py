@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from server.session.log import events as e
-from server.session.log.events import Logged
+from server.session.log.events import LoggedEvent
 from server.session.log.state import (
     Arrival,
     Attendance,
@@ -20,7 +20,7 @@ from voting.ruleset import RuleSet
 from voting.signing import from_base64url
 
 
-def changed(state: State, logged: Logged) -> State | None:
+def apply_people_event(state: State, logged: LoggedEvent) -> State | None:
     """The next state, or None when the event is not about people."""
     now = logged.time
     match logged.event:
@@ -52,7 +52,7 @@ def changed(state: State, logged: Logged) -> State | None:
             wrong = Interval(state.members[person].arrivals[-1].at, now)
             told = state.struck if state.roll is None else (*state.struck, (person, wrong))
             after = _with(state, person, _unmarked(state.members[person], now))
-            return off_floor(replace(after, struck=told, minutes_stale=True), person, now)
+            return remove_from_floor(replace(after, struck=told, minutes_stale=True), person, now)
         case e.Vouched(person):
             member = state.members[person]
             return _with(
@@ -64,7 +64,7 @@ def changed(state: State, logged: Logged) -> State | None:
             return _with(state, person, member)
         case e.Left(person, reason):
             gone = replace(
-                stopped(state.members[person], now),
+                stop_presence(state.members[person], now),
                 reason=reason,
                 attendance=Attendance.LEFT,
                 since=now,
@@ -72,24 +72,24 @@ def changed(state: State, logged: Logged) -> State | None:
             # Who goes home once the minutes are agreed changes nothing of what was agreed.
             stale = state.minutes_stale or not state.minutes_agreed
             left = replace(_with(state, person, gone), minutes_stale=stale)
-            return off_floor(left, person, now)
+            return remove_from_floor(left, person, now)
         case e.Removed(person, reason):
             gone = replace(
-                stopped(state.members[person], now),
+                stop_presence(state.members[person], now),
                 reason=reason,
                 connected=False,
                 attendance=Attendance.REMOVED,
                 since=now,
             )
             left = replace(_with(state, person, gone), minutes_stale=True)
-            return off_floor(left, person, now)
+            return remove_from_floor(left, person, now)
         case e.StandingNoted():
             return _standing_noted(state, logged.event, now)
         case _:
             return None
 
 
-def convened(line: e.RosterLine, rules: RuleSet) -> Member:
+def member_as_convened(line: e.RosterLine, rules: RuleSet) -> Member:
     return Member(line, barred=barred_from_attending(standing(line), rules))
 
 
@@ -99,11 +99,11 @@ def _standing_noted(state: State, event: e.StandingNoted, now: datetime) -> Stat
     member = state.members[person]
     line = next(line for line in state.convened.roster if line.id == person)
     if event.standing == "as_convened":
-        barred = convened(line, state.rules).barred
+        barred = member_as_convened(line, state.rules).barred
         member = replace(member, line=line, barred=barred, noted=None)
     else:
         if member.checked_in:
-            gone = stopped(member, now)
+            gone = stop_presence(member, now)
             member = replace(gone, attendance=Attendance.LEFT, since=now, reason="")
         suspended = event.standing == "suspended"
         line = replace(
@@ -115,7 +115,7 @@ def _standing_noted(state: State, event: e.StandingNoted, now: datetime) -> Stat
         member = replace(member, line=line, barred=why, noted=event, connected=False)
     told = (*state.standings, (now, event))
     after = replace(_with(state, person, member), standings=told, minutes_stale=True)
-    return off_floor(after, person, now)
+    return remove_from_floor(after, person, now)
 
 
 def _with(state: State, person: str, member: Member) -> State:
@@ -126,7 +126,7 @@ def _connected(member: Member, now: datetime) -> Member:
     member = replace(member, connected=True, came_at=member.came_at or now)
     if member.attendance is not Attendance.DROPPED:
         return member
-    return started(replace(member, attendance=Attendance.PRESENT, since=now), now)
+    return start_presence(replace(member, attendance=Attendance.PRESENT, since=now), now)
 
 
 def _disconnected(member: Member, now: datetime) -> Member:
@@ -134,10 +134,10 @@ def _disconnected(member: Member, now: datetime) -> Member:
     # Who sits in the meeting room is there whether their own phone is on or not.
     if not member.present or member.place is Place.IN_ROOM:
         return member
-    return replace(stopped(member, now), attendance=Attendance.DROPPED, since=now)
+    return replace(stop_presence(member, now), attendance=Attendance.DROPPED, since=now)
 
 
-def _checked_in(state: State, event: e.CheckedIn, logged: Logged) -> State:
+def _checked_in(state: State, event: e.CheckedIn, logged: LoggedEvent) -> State:
     member, now = state.members[event.person], logged.time
     arrival = Arrival(Place(event.place), event.how, now, logged.seq)
     moved = member.place not in (None, arrival.place)
@@ -162,7 +162,7 @@ def _checked_in(state: State, event: e.CheckedIn, logged: Logged) -> State:
     # Who goes home once the minutes are agreed changes nothing of what was agreed.
     stale = stale or (moved and not state.minutes_agreed)
     since = state.roll_at if event.all_along and state.roll_at else now
-    return replace(_with(state, event.person, started(member, since)), minutes_stale=stale)
+    return replace(_with(state, event.person, start_presence(member, since)), minutes_stale=stale)
 
 
 def _unmarked(member: Member, now: datetime) -> Member:
@@ -181,20 +181,20 @@ def _unmarked(member: Member, now: datetime) -> Member:
     return _connected(before, now) if member.connected else before
 
 
-def started(member: Member, now: datetime) -> Member:
+def start_presence(member: Member, now: datetime) -> Member:
     if member.intervals and member.intervals[-1].end is None:
         return member
     return replace(member, intervals=(*member.intervals, Interval(now, None)))
 
 
-def stopped(member: Member, now: datetime) -> Member:
+def stop_presence(member: Member, now: datetime) -> Member:
     if not member.intervals or member.intervals[-1].end is not None:
         return member
     last = replace(member.intervals[-1], end=now)
     return replace(member, intervals=(*member.intervals[:-1], last), asked_at=None)
 
 
-def off_floor(state: State, person: str, now: datetime) -> State:
+def remove_from_floor(state: State, person: str, now: datetime) -> State:
     """Without that person at the floor or in the queue."""
     queue = tuple(p for p in state.queue if p != person)
     if state.floor is None or state.floor.person != person:

@@ -5,10 +5,10 @@ from typing import Any
 
 from server.session.log import events as e
 from server.session.log.attendance import tally_of
-from server.session.log.counting import Counting
+from server.session.log.counting import PaperCountProgress
 from server.session.log.decided import paper_result, voters_now
-from server.session.log.events import Logged
-from server.session.log.state import Cast, Motion, MotionStage, State
+from server.session.log.events import LoggedEvent
+from server.session.log.state import CastChoice, Motion, MotionStage, State
 from server.session.log.times import from_text
 from voting.ballot import Ballot, Choice
 from voting.decision import BallotForm, DecisionKind, decision_rule
@@ -17,7 +17,7 @@ from voting.matter import Matter, Purpose
 from voting.paper import CONFIRMATIONS, Slip
 
 
-def changed(state: State, logged: Logged) -> State | None:
+def apply_vote_event(state: State, logged: LoggedEvent) -> State | None:
     """The next state, or None when the event is about something else."""
     match logged.event:
         case e.MotionProposed():
@@ -31,7 +31,9 @@ def changed(state: State, logged: Logged) -> State | None:
         case e.HandEntered(motion, person, choice):
             old = state.motions[motion].hands.get(person)
             by_chair = logged.actor == state.chair
-            hand = Cast(Choice(choice), logged.time, logged.seq, None, old is not None, by_chair)
+            hand = CastChoice(
+                Choice(choice), logged.time, logged.seq, None, old is not None, by_chair
+            )
             return _motion(state, motion, hands={**state.motions[motion].hands, person: hand})
         case e.VoteClosed(motion):
             closed = _motion(state, motion, stage=MotionStage.CLOSED, closed_at=logged.time)
@@ -49,7 +51,7 @@ def changed(state: State, logged: Logged) -> State | None:
             return _on_paper(state, logged)
 
 
-def _on_paper(state: State, logged: Logged) -> State | None:
+def _on_paper(state: State, logged: LoggedEvent) -> State | None:
     anew = {"changed_seq": logged.seq, "confirmed": {}}
     match logged.event:
         case e.CountEntered(motion, sheet):
@@ -123,7 +125,7 @@ def _proposed(state: State, event: e.MotionProposed) -> State:
     return replace(state, motions={**state.motions, event.motion: motion})
 
 
-def _opened(state: State, event: e.VoteOpened, logged: Logged) -> State:
+def _opened(state: State, event: e.VoteOpened, logged: LoggedEvent) -> State:
     excluded = tuple((person, Exclusion(why)) for person, why in event.excluded)
     opened = _motion(
         state,
@@ -133,7 +135,7 @@ def _opened(state: State, event: e.VoteOpened, logged: Logged) -> State:
         opened_at=logged.time,
         opened_seq=logged.seq,
         closes_at=from_text(event.closes_at),
-        counting=Counting(board=event.board),
+        counting=PaperCountProgress(board=event.board),
         why_ordinary=event.why_ordinary or state.motions[event.motion].why_ordinary,
         unheard=state.queue if state.rules.flag("vote.hears_queue") else (),
         why_unheard=event.why_unheard,
@@ -141,14 +143,14 @@ def _opened(state: State, event: e.VoteOpened, logged: Logged) -> State:
     return _asking_recorder(_with_voters(opened, event.motion), logged)
 
 
-def _asking_recorder(state: State, logged: Logged) -> State:
+def _asking_recorder(state: State, logged: LoggedEvent) -> State:
     recorder = replace(state.recorder, nonce=logged.hash[:16], nonce_answered=False)
     return replace(state, recorder=recorder)
 
 
-def _cast(state: State, ballot: Ballot, logged: Logged) -> State:
+def _cast(state: State, ballot: Ballot, logged: LoggedEvent) -> State:
     motion = state.motions[ballot.motion]
     changed = motion.cast_of(ballot.member) is not None
-    cast = Cast(Choice(ballot.choice), logged.time, logged.seq, ballot.ballot_hash, changed)
+    cast = CastChoice(Choice(ballot.choice), logged.time, logged.seq, ballot.ballot_hash, changed)
     state = _motion(state, ballot.motion, ballots={**motion.ballots, ballot.member: cast})
     return replace(state, ledger=state.ledger.with_ballot(ballot))

@@ -4,12 +4,12 @@ from dataclasses import replace
 from typing import Any
 
 from server.session.log import events as e
-from server.session.log.events import Logged
+from server.session.log.events import LoggedEvent
 from server.session.log.state import State
 from server.session.log.work import StepTaken
 
 
-def changed(state: State, logged: Logged) -> State | None:
+def apply_work_event(state: State, logged: LoggedEvent) -> State | None:
     """The next state, or None when the event is about something else."""
     work = state.work
     match logged.event:

@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from server.session.log.events import RosterLine
 
 # What of a member's line decides who counts and votes.
-COUNTING = ("official", "exempt", "suspended", "prosecuted", "temporary")
+COUNTED_FIELDS = ("official", "exempt", "suspended", "prosecuted", "temporary")
 
 
 @dataclass(frozen=True, slots=True)
-class Changes:
+class RosterChanges:
     """Names, in the order of the rosters."""
 
     gone: tuple[str, ...]
@@ -18,11 +18,13 @@ class Changes:
     other: tuple[str, ...]  # who stand otherwise
 
 
-def compared(
-    before: Iterable[RosterLine], after: Iterable[RosterLine], fields: Sequence[str] = COUNTING
-) -> Changes:
+def compare_rosters(
+    before: Iterable[RosterLine],
+    after: Iterable[RosterLine],
+    fields: Sequence[str] = COUNTED_FIELDS,
+) -> RosterChanges:
     then, now = ({line.member_id: line for line in lines} for lines in (before, after))
-    return Changes(
+    return RosterChanges(
         tuple(line.name for member, line in then.items() if member not in now),
         tuple(line.name for member, line in now.items() if member not in then),
         tuple(

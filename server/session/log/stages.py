@@ -23,7 +23,7 @@ class Stage(StrEnum):
 
 _BROKEN_OFF = frozenset({Stage.ADJOURNED, Stage.ABANDONED})
 
-MOVES: dict[Stage, frozenset[Stage]] = {
+TRANSITIONS: dict[Stage, frozenset[Stage]] = {
     Stage.CONVENED: frozenset({Stage.WAITING}) | _BROKEN_OFF,
     Stage.WAITING: frozenset({Stage.OPEN}) | _BROKEN_OFF,
     Stage.OPEN: frozenset({Stage.ROLL_CALL}) | _BROKEN_OFF,
@@ -47,12 +47,12 @@ COUNTED = RUNNING - {Stage.OPEN}  # roll call begun: attendance is kept
 CALLED = COUNTED - {Stage.ROLL_CALL}  # the roll was called: who has not answered is not here
 
 
-class IllegalMove(Exception):
+class IllegalTransition(Exception):
     """An event would move the session where the table has no way; a fault, never a refusal."""
 
 
-def move(old: Stage, new: Stage) -> Stage:
-    """`new`, if the table has the move. Raises IllegalMove."""
-    if new not in MOVES[old]:
-        raise IllegalMove(f"{old} → {new}")
+def checked_transition(old: Stage, new: Stage) -> Stage:
+    """`new`, if the table has the move. Raises IllegalTransition."""
+    if new not in TRANSITIONS[old]:
+        raise IllegalTransition(f"{old} → {new}")
     return new

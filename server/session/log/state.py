@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
-from server.session.log.counting import Counting
+from server.session.log.counting import PaperCountProgress
 from server.session.log.events import (
     AgendaLine,
     Authorisation,
@@ -115,7 +115,7 @@ class Member:
     noted: StandingNoted | None = None  # since the convening; `line` has it
 
     @property
-    def shut_out(self) -> bool:
+    def is_excluded(self) -> bool:
         """May not be in the session, whatever else they lead."""
         return self.barred is not None or self.attendance is Attendance.REMOVED
 
@@ -191,7 +191,7 @@ class MotionStage(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Cast:
+class CastChoice:
     """A choice that counts now: the member's own ballot, or a hand entered by name."""
 
     choice: Choice
@@ -216,15 +216,15 @@ class Motion:
     opened_seq: int = 0
     closes_at: datetime | None = None
     closed_at: datetime | None = None
-    ballots: Mapping[str, Cast] = field(default_factory=dict)  # by person
-    hands: Mapping[str, Cast] = field(default_factory=dict)
+    ballots: Mapping[str, CastChoice] = field(default_factory=dict)  # by person
+    hands: Mapping[str, CastChoice] = field(default_factory=dict)
     objections: tuple[tuple[str, str], ...] = ()  # person, text
     void_reason: str = ""
     result: Tally | PaperResult | None = None  # once announced
     repeated_by: str | None = None
     matter: Matter | None = None
     slip: Slip | None = None  # it is voted on paper
-    counting: Counting = field(default_factory=Counting)
+    counting: PaperCountProgress = field(default_factory=PaperCountProgress)
     why_ordinary: str = ""
     unheard: tuple[str, ...] = ()  # waited for the floor when it opened
     why_unheard: str = ""
@@ -233,7 +233,7 @@ class Motion:
     def kind(self) -> DecisionKind:
         return self.rule.kind
 
-    def cast_of(self, person: str) -> Cast | None:
+    def cast_of(self, person: str) -> CastChoice | None:
         """What counts for that person: their own ballot before a hand."""
         return self.ballots.get(person) or self.hands.get(person)
 
@@ -309,7 +309,7 @@ class Recorder:
 
 
 @dataclass(frozen=True, slots=True)
-class Move:
+class ScheduleChange:
     """The session was put off: from when and where, by whom and why."""
 
     starts_at: datetime
@@ -321,7 +321,7 @@ class Move:
 
 
 @dataclass(frozen=True, slots=True)
-class Withdrawal:
+class AttachmentWithdrawal:
     """A paper taken back before the opening."""
 
     document: DocumentLine
@@ -332,7 +332,7 @@ class Withdrawal:
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
+class ChairQuestion:
     """Whether the chair is still there, and who has done anything since it was asked."""
 
     at: datetime
@@ -360,8 +360,8 @@ class State:
     items: Mapping[str, Item]  # in the order of the agenda
     ledger: LogLedger
     added: tuple[DocumentLine, ...] = ()  # documents that came after the convening
-    withdrawn: tuple[Withdrawal, ...] = ()
-    moves: tuple[Move, ...] = ()
+    withdrawn: tuple[AttachmentWithdrawal, ...] = ()
+    moves: tuple[ScheduleChange, ...] = ()
     secretary: str | None = None
     chairs: tuple[str, ...] = ()  # who presided before, in order
     secretaries: tuple[str, ...] = ()  # who wrote the minutes before
@@ -378,7 +378,7 @@ class State:
     resume_to: Stage | None = None
     chair_away_since: datetime | None = None
     chair_acted_at: datetime | None = None
-    question: Question | None = None  # until the chair does anything
+    question: ChairQuestion | None = None  # until the chair does anything
     current: str | None = None
     floor: Turn | None = None
     turns: tuple[Turn, ...] = ()
@@ -427,7 +427,7 @@ class State:
             and member.intervals[0].start > self.roll_at
         )
 
-    def misnoted(self, member: Member) -> datetime | None:
+    def absence_corrected_at(self, member: Member) -> datetime | None:
         """When the roll's word that somebody was absent, who was there, was put right."""
         late = self.roll_at is not None and member.arrivals and member.arrivals[0].at > self.roll_at
         return member.arrivals[0].at if late and not self.came_late(member) else None

@@ -5,13 +5,13 @@ from starlette.websockets import WebSocket
 from server.http.call import Call
 from server.http.model import Done
 from server.http.routing import Handler
-from server.session.law.case import As, Case, check_role, member_of
+from server.session.law.case import CommandContext, RequiredRole, check_role, member_of
 from server.session.law.opening import waiting_opens_at
 from server.session.law.refusal import Unlawful
 from server.session.log.stages import ENDED, Stage
 from server.session.running import hall
 from server.session.running import live as live_socket
-from server.session.running.media import device_of, member_token
+from server.session.running.media import device_id_of, member_token
 from server.session.view import models as m
 from server.session.view.motions import still_to_vote
 from server.session.view.signed import header_of
@@ -25,7 +25,7 @@ async def show_view(call: Call) -> m.SessionView:
 
 
 async def live(call: Call, socket: WebSocket) -> None:
-    await live_socket.serve(call, socket, call.services.session)
+    await live_socket.serve_websocket(call, socket, call.services.session)
 
 
 async def show_chain(call: Call) -> m.ChainView:
@@ -43,15 +43,19 @@ async def show_chain(call: Call) -> m.ChainView:
 
 async def certify_device(call: Call) -> m.DeviceCertificate:
     session_id = call.path["session_id"]
-    return await call.services.session.certify(session_id, call.body, call.principal, call.now)
+    return await call.services.session.certify_device_key(
+        session_id, call.body, call.principal, call.now
+    )
 
 
-def giving(command: str) -> Handler:
+def command_handler(command: str) -> Handler:
     """The handler of that command's route."""
 
     async def give_command(call: Call) -> m.Ack:
         session, session_id = call.services.session, call.path["session_id"]
-        return await session.give(session_id, command, call.body, call.principal, call.now)
+        return await session.execute_command(
+            session_id, command, call.body, call.principal, call.now
+        )
 
     return give_command
 
@@ -65,7 +69,7 @@ async def media_token(call: Call) -> m.MediaToken:
     early = state.stage is Stage.CONVENED and call.now < waiting_opens_at(state)
     if state.stage in ENDED or early:
         raise Unlawful("media_not_open")
-    identity = f"{person}.{device_of(call.principal.sign_in_id or '')}"
+    identity = f"{person}.{device_id_of(call.principal.sign_in_id or '')}"
     return _media(call, session_id, identity)
 
 
@@ -81,7 +85,7 @@ async def remind(call: Call) -> Done:
     services, session_id = call.services, call.path["session_id"]
     me = await services.session.person(session_id, call.principal)
     state = await services.session.state(session_id)
-    check_role(As.CHAIR_OR_SECRETARY, Case(state, None, me, call.now))
+    check_role(RequiredRole.CHAIR_OR_SECRETARY, CommandContext(state, None, me, call.now))
     if state.pending is None or body.person not in still_to_vote(state.pending):
         raise Unlawful("nobody_to_remind")
     if not member_of(state, body.person).connected:
@@ -92,20 +96,20 @@ async def remind(call: Call) -> Done:
 
 
 async def pair_room(call: Call) -> m.RoomPairing:
-    return await hall.make_code(call)
+    return await hall.create_pairing_code(call)
 
 
 async def list_rooms(call: Call) -> m.PairedRooms:
-    return await hall.paired(call)
+    return await hall.list_hall_devices(call)
 
 
 async def end_room(call: Call) -> Done:
-    return await hall.end(call)
+    return await hall.unpair_hall_device(call)
 
 
 async def join_as_room(call: Call) -> m.RoomDevice:
-    return await hall.pair(call)
+    return await hall.pair_hall_device(call)
 
 
 async def show_room(call: Call) -> m.RoomDevice:
-    return await hall.screen(call)
+    return await hall.hall_device_view(call)

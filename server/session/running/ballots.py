@@ -7,14 +7,14 @@ from starlette.responses import Response
 from server.http.call import Call
 from server.http.errors import NotFound
 from server.session.log.events import SheetPhotographed
-from server.session.view.paper import offers, sees_count
+from server.session.view.paper import matter_offers, may_see_count
 from server.session.view.paper_models import KindProposed, MatterOffers, MotionWords
 from voting.wording import read
 
 
 async def list_matters(call: Call) -> MatterOffers:
     state = await call.services.session.state(call.path["session_id"])
-    return MatterOffers(offers=list(offers(state)))
+    return MatterOffers(offers=list(matter_offers(state)))
 
 
 async def propose_kind(call: Call) -> KindProposed:
@@ -28,7 +28,7 @@ async def show_sheet(call: Call) -> Response:
     session, session_id = call.services.session, call.path["session_id"]
     me = await session.person(session_id, call.principal)
     for motion in (await session.state(session_id)).motions.values():
-        if motion.counting.photo == call.path["file"] and sees_count(motion, me):
+        if motion.counting.photo == call.path["file"] and may_see_count(motion, me):
             lines = await session.log.entries(session_id, motion.counting.photo_seq - 1)
             event = lines[0].logged().event
             assert isinstance(event, SheetPhotographed)

@@ -8,17 +8,17 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
-from server.convening.preparation import changed_since, prepare
+from server.convening.preparation import load_preparation, members_changed_since
 from server.keys import Keyring
 from server.session.law.case import RecorderFacts, TrackFact
-from server.session.log.rosters import COUNTING
+from server.session.log.rosters import COUNTED_FIELDS
 from server.session.log.state import State
 from server.session.view.surroundings import (
+    ConnectionQuality,
     DeliveryFacts,
     DocumentShown,
-    Line,
-    PersonLive,
-    Surroundings,
+    PersonConnection,
+    ViewContext,
 )
 from server.store import convening, presence
 from server.store import sessions as store
@@ -26,29 +26,29 @@ from server.store.database import Connection, RowMapping
 
 ROOM_CODE_STEP = 30  # seconds that one code of the meeting room holds
 WITNESS_FRESH = timedelta(seconds=75)  # the log takes a countersignature about every 30 s
-_BEST: tuple[Line, ...] = ("good", "fair", "poor", "none")
+_BEST: tuple[ConnectionQuality, ...] = ("good", "fair", "poor", "none")
 
 
-def gather(conn: Connection, session_id: str, ended: bool) -> Surroundings:
+def load_view_context(conn: Connection, session_id: str, ended: bool) -> ViewContext:
     """The part of the view context that comes from the database."""
     devices = presence.devices(conn, [session_id])
     delivery = _delivery(conn, session_id) if ended else DeliveryFacts()
-    return Surroundings(
+    return ViewContext(
         people=_people(devices),
         recorder=recorder_facts(store.last_checkpoint(conn, session_id)),
         documents=_documents(conn, session_id),
         delivery=delivery,
         certified=store.certified_sign_ins(conn, session_id),
-        reminded={} if ended else presence.reminded(conn, session_id),
+        reminded={} if ended else presence.last_reminders(conn, session_id),
         excuses={} if ended else store.excuses(conn, session_id),
     )
 
 
-def recounted(conn: Connection, state: State) -> tuple[str, ...]:
+def roster_changes_since_convening(conn: Connection, state: State) -> tuple[str, ...]:
     """Names of members whom the roster now counts differently than at convening."""
     session = convening.session_by_id(conn, state.session)
     assert session is not None
-    return tuple(changed_since(prepare(conn, session), state, COUNTING))
+    return tuple(members_changed_since(load_preparation(conn, session), state, COUNTED_FIELDS))
 
 
 def recorder_facts(row: Mapping[str, Any] | RowMapping | None) -> RecorderFacts | None:
@@ -69,12 +69,12 @@ def person_of(identity: str) -> str:
     return identity.partition(".")[0]
 
 
-def _people(devices: Iterable[presence.Device]) -> dict[str, PersonLive]:
-    people: dict[str, PersonLive] = {}
+def _people(devices: Iterable[presence.Device]) -> dict[str, PersonConnection]:
+    people: dict[str, PersonConnection] = {}
     for device in devices:
-        seen = people.get(device.person, PersonLive(0, "none", False, False))
+        seen = people.get(device.person, PersonConnection(0, "none", False, False))
         lines = {seen.line, device.line}
-        people[device.person] = PersonLive(
+        people[device.person] = PersonConnection(
             seen.devices + 1,
             next(line for line in _BEST if line in lines or line == "none"),
             seen.microphone or device.microphone,
@@ -118,11 +118,11 @@ def room_code(keys: Keyring, session_id: str, now: datetime, steps_ago: int = 0)
     return f"{int(mac[:12], 16) % 1_000_000:06d}"
 
 
-def room_code_holds(keys: Keyring, session_id: str, code: str, now: datetime) -> bool:
+def is_room_code_valid(keys: Keyring, session_id: str, code: str, now: datetime) -> bool:
     """Whether the code is that of this half minute or, for slow typists, the last."""
     given = "".join(c for c in code if c.isdecimal())
     return given in (room_code(keys, session_id, now, ago) for ago in (0, 1))
 
 
-def witnessed_lately(state: State, now: datetime) -> bool:
+def recently_witnessed(state: State, now: datetime) -> bool:
     return state.witnessed_at is not None and now - state.witnessed_at < WITNESS_FRESH

@@ -14,28 +14,28 @@ import segno
 from server.http.call import Call
 from server.http.errors import NotFound
 from server.http.model import Done
-from server.http.sources import source_of
+from server.http.sources import client_address
 from server.identity import throttling as slow
 from server.identity import ways
 from server.keys import Keyring
-from server.session.law.case import ROOM, As, Case, check_role
+from server.session.law.case import ROOM, CommandContext, RequiredRole, check_role
 from server.session.law.refusal import Unlawful
 from server.session.log.stages import COUNTED, ENDED
 from server.session.log.state import State
 from server.session.running.gathering import ROOM_CODE_STEP, room_code
-from server.session.running.media import member_token, pairing_holds
+from server.session.running.media import is_pairing_valid, member_token
 from server.session.view import models as m
 from server.store import sessions as store
 from server.store.database import Connection, RowMapping
 
-PAIRING_LIFE = timedelta(minutes=10)
+PAIRING_CODE_TTL = timedelta(minutes=10)
 
 
 def code_hash(code: str) -> str:
     return hashlib.sha256(code.encode()).hexdigest()
 
 
-async def make_code(call: Call) -> m.RoomPairing:
+async def create_pairing_code(call: Call) -> m.RoomPairing:
     """A one-time code that makes a device the meeting room's camera and microphone."""
     services, session_id = call.services, call.path["session_id"]
     state, person = await _keeper(call)
@@ -47,7 +47,7 @@ async def make_code(call: Call) -> m.RoomPairing:
         raise Unlawful("media_not_open")
     device = services.new_id()
     code = f"{int(services.keys.mac('pairing', device.encode())[:12], 16) % 10**8:08d}"
-    expires, giver = call.now + PAIRING_LIFE, call.actor
+    expires, giver = call.now + PAIRING_CODE_TTL, call.actor
     row = {
         "id": device,
         "session_id": session_id,
@@ -57,7 +57,7 @@ async def make_code(call: Call) -> m.RoomPairing:
     }
 
     def add(conn: Connection) -> None:
-        ways.require_fresh(conn, giver)
+        ways.require_recent_factor(conn, giver)
         store.add_pairing(conn, row, call.now)
 
     await services.database.write(add)
@@ -69,11 +69,11 @@ async def _keeper(call: Call) -> tuple[State, str]:
     session = call.services.session
     person = await session.person(call.path["session_id"], call.principal)
     state = await session.state(call.path["session_id"])
-    check_role(As.CHAIR_OR_SECRETARY, Case(state, None, person, call.now))
+    check_role(RequiredRole.CHAIR_OR_SECRETARY, CommandContext(state, None, person, call.now))
     return state, person
 
 
-async def paired(call: Call) -> m.PairedRooms:
+async def list_hall_devices(call: Call) -> m.PairedRooms:
     """The paired hall devices, and who paired each."""
     state, _ = await _keeper(call)
     rows = await call.services.database.read(store.paired_rooms, call.path["session_id"])
@@ -81,12 +81,12 @@ async def paired(call: Call) -> m.PairedRooms:
         devices=[
             m.PairedRoom(id=row["id"], at=row["paired_at"], by=state.name(row["person"] or ""))
             for row in rows
-            if pairing_holds(state, row["person"])
+            if is_pairing_valid(state, row["person"])
         ]
     )
 
 
-async def end(call: Call) -> Done:
+async def unpair_hall_device(call: Call) -> Done:
     """Unpairs the device: its key stops working and it leaves the room within seconds."""
     await _keeper(call)
     session_id, device = call.path["session_id"], call.path["device_id"]
@@ -95,20 +95,20 @@ async def end(call: Call) -> Done:
     return Done()
 
 
-async def pair(call: Call) -> m.RoomDevice:
+async def pair_hall_device(call: Call) -> m.RoomDevice:
     """Pairs the device that enters a valid code, and consumes the code. Rate limited."""
     services = call.services
-    tries = [slow.key(services.keys, slow.LINK, "pairing", source_of(call.request))]
-    await services.database.write(slow.attempt, tries, call.now)
+    tries = [slow.key(services.keys, slow.LINK, "pairing", client_address(call.request))]
+    await services.database.write(slow.count_attempt, tries, call.now)
     code = "".join(c for c in call.body.code if c.isdecimal())
     row = await services.database.write(store.use_pairing, code_hash(code), call.now)
     if row is None:
         raise Unlawful("pairing_code_wrong")
-    await services.database.write(slow.succeeded, tries, call.now)
+    await services.database.write(slow.record_success, tries, call.now)
     return await _screen(call, row)
 
 
-async def screen(call: Call) -> m.RoomDevice:
+async def hall_device_view(call: Call) -> m.RoomDevice:
     """What a paired device shows now, with a fresh token for its camera and microphone."""
     device, _, mac = call.body.key.partition(".")
     keys = call.services.keys
@@ -126,7 +126,7 @@ async def _screen(call: Call, row: RowMapping) -> m.RoomDevice:
     state = await services.session.state(session_id)
     if state.stage in ENDED:
         raise Unlawful("media_not_open")
-    if not pairing_holds(state, row["person"]):
+    if not is_pairing_valid(state, row["person"]):
         raise Unlawful("pairing_code_wrong")
     code, picture = None, ""
     if state.stage in COUNTED:

@@ -16,42 +16,49 @@ import structlog
 from server.http.errors import Unavailable
 from server.keys import Keyring
 from server.session.law import recording, system
-from server.session.law.case import Facts
-from server.session.law.chair import ask_at, free_at
-from server.session.law.leaderless import lapse_of, lapsed
+from server.session.law.case import ExternalFacts
+from server.session.law.chair import question_allowed_at, takeover_allowed_at
+from server.session.law.leaderless import leaderless_deadlines, leaderless_timeout_events
 from server.session.law.opening import may_open_at
 from server.session.log.events import SYSTEM
 from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import State
-from server.session.running.gathering import gather, recounted, room_code, witnessed_lately
+from server.session.running.gathering import (
+    load_view_context,
+    recently_witnessed,
+    room_code,
+    roster_changes_since_convening,
+)
 from server.session.running.writer import SessionLog
-from server.session.view.surroundings import Line, Surroundings
+from server.session.view.surroundings import ConnectionQuality, ViewContext
 from server.store import notices, presence
 from server.store import sessions as store
 from server.store.database import Connection, Database
 
-TURN = 0.5  # seconds
-GATHER_EVERY = 2  # turns
-LEASES_EVERY = 5  # turns
+TICK_SECONDS = 0.5  # seconds
+CONTEXT_EVERY_TICKS = 2  # turns
+LEASES_EVERY_TICKS = 5  # turns
 LEASES_OVERDUE = 3.5  # seconds, from which they are renewed out of turn
 ROSTER_EVERY = 4.0  # seconds, until the opening: leaders change it by hand
-HEADS_EVERY = 10  # turns between looks at other processes' events while they tell us themselves
-LISTEN_AGAIN = 1.0  # seconds after the line to the database was lost
+POLL_HEADS_EVERY_TICKS = (
+    10  # turns between looks at other processes' events while they tell us themselves
+)
+LISTEN_RETRY_SECONDS = 1.0  # seconds after the line to the database was lost
 log = structlog.get_logger()
 
 
 @dataclass(slots=True)
-class Heard:
+class DeviceHeartbeat:
     """The last heartbeat of a device that has a WebSocket to this process."""
 
     at: float  # monotonic
-    line: Line = "none"
+    line: ConnectionQuality = "none"
     microphone: bool = False
     camera: bool = False
 
 
 @dataclass(eq=False, slots=True)
-class Watch:
+class SessionSubscription:
     """One socket's subscription to a session; `dirty` is set on every change."""
 
     session: str
@@ -60,24 +67,24 @@ class Watch:
 
 @dataclass(slots=True)
 class _Seen:
-    around: Surroundings
+    around: ViewContext
     clock: tuple[object, ...]  # what the passing of time alone has changed
     roster_at: float = 0.0  # monotonic: when it was last compared with the convening
 
 
-class Hub:
+class SessionHub:
     """Tracks subscriptions and presence for all sessions. One per process."""
 
     def __init__(
         self, database: Database, keys: Keyring, instance: str, clock: Callable[[], datetime]
     ) -> None:
-        self.log = SessionLog(database, self.wake)
+        self.log = SessionLog(database, self.notify_subscribers)
         self._database = database
         self._keys = keys
         self._instance = instance
         self._clock = clock
-        self._watches: dict[str, set[Watch]] = {}
-        self._devices: dict[tuple[str, str, str], Heard] = {}
+        self._watches: dict[str, set[SessionSubscription]] = {}
+        self._devices: dict[tuple[str, str, str], DeviceHeartbeat] = {}
         self._seen: dict[str, _Seen] = {}
         self._versions: dict[str, int] = {}  # of the views of watched sessions
         self._tasks: list[asyncio.Task[None]] = []
@@ -98,8 +105,8 @@ class Hub:
         self._tasks = []
 
     @contextlib.contextmanager
-    def watch(self, session_id: str) -> Iterator[Watch]:
-        watch = Watch(session_id)
+    def subscribe(self, session_id: str) -> Iterator[SessionSubscription]:
+        watch = SessionSubscription(session_id)
         self._watches.setdefault(session_id, set()).add(watch)
         try:
             yield watch
@@ -114,17 +121,17 @@ class Hub:
         """A counter that rises whenever the session's views may have changed."""
         return self._versions.get(session_id, 0)
 
-    def wake(self, session_id: str) -> None:
+    def notify_subscribers(self, session_id: str) -> None:
         self._versions[session_id] = self.version(session_id) + 1
         for watch in self._watches.get(session_id, ()):
             watch.dirty.set()
 
-    def wake_some(self, session_id: str | None) -> None:
+    def notify_one_or_all(self, session_id: str | None) -> None:
         """Notifies the subscribers of one session, or of all if it is None."""
         for watched in [session_id] if session_id else list(self._watches):
-            self.wake(watched)
+            self.notify_subscribers(watched)
 
-    async def around(self, session_id: str) -> Surroundings:
+    async def view_context(self, session_id: str) -> ViewContext:
         """The cached view context; loaded now if the session has no subscribers."""
         seen = self._seen.get(session_id)
         if seen is None or session_id not in self._watches:
@@ -134,10 +141,10 @@ class Hub:
     async def gather_now(self, session_id: str) -> None:
         """Reloads the view context now, without waiting for the next tick."""
         await self._gather(session_id)
-        self.wake(session_id)
+        self.notify_subscribers(session_id)
 
-    async def heard(
-        self, session_id: str, person: str, device: str, heard: Heard, renew: bool = False
+    async def record_heartbeat(
+        self, session_id: str, person: str, device: str, heard: DeviceHeartbeat, renew: bool = False
     ) -> None:
         """Records a heartbeat. The first creates the lease and may log a join."""
         key = (session_id, person, device)
@@ -147,14 +154,16 @@ class Hub:
             if renew or not known:
                 await self._renew([key])
             if not known:
-                await self.look_at(session_id)
+                await self.reconcile_presence(session_id)
 
-    def silent(self, session_id: str, person: str, device: str, heard: Heard) -> None:
+    def forget_device(
+        self, session_id: str, person: str, device: str, heard: DeviceHeartbeat
+    ) -> None:
         """Stops renewing a closed socket's lease, which expires unless the device reconnects."""
         if self._devices.get((session_id, person, device)) is heard:
             del self._devices[session_id, person, device]
 
-    async def look_at(self, session_id: str) -> None:
+    async def reconcile_presence(self, session_id: str) -> None:
         """Logs joins, drops and a recorder timeout; ends a session leaderless for too long."""
         state = await self.log.state(session_id)
         if state.stage in ENDED:
@@ -163,10 +172,10 @@ class Hub:
         if decide(state, self._clock()):
             await self.log.append(session_id, SYSTEM, None, self._clock(), decide)
         state = self.log.cached(session_id) or state
-        if lapsed(state, self.serving_since, self._clock()):
+        if leaderless_timeout_events(state, self.serving_since, self._clock()):
             await self.lapsed(session_id)
 
-    async def forget_person(self, session_id: str, person: str) -> None:
+    async def drop_leases(self, session_id: str, person: str) -> None:
         await self._database.write(presence.drop_person, session_id, person)
 
     async def _run(self) -> None:
@@ -181,10 +190,10 @@ class Hub:
             except Exception as error:  # no fault must end the watching
                 log.error("hub_turn_failed", exc_info=error)
             # While nothing can be written the log cannot say that the recorder has stopped.
-            if self._database.trouble != told or (told and turn % GATHER_EVERY == 0):
+            if self._database.trouble != told or (told and turn % CONTEXT_EVERY_TICKS == 0):
                 told = self._database.trouble
-                self.wake_some(None)
-            await asyncio.sleep(max(0.05, TURN - (time.monotonic() - started)))
+                self.notify_one_or_all(None)
+            await asyncio.sleep(max(0.05, TICK_SECONDS - (time.monotonic() - started)))
 
     async def _listen(self) -> None:
         """Catches up as soon as the database notifies of another instance's append.
@@ -193,26 +202,28 @@ class Hub:
         """
         while True:
             try:
-                async for session_id, seq in notices.grown(self._database, self._listening):
-                    if self.log.lacks(session_id, seq) and session_id in self._watches:
-                        await self.log.moved([session_id])
+                async for session_id, seq in notices.listen_for_appends(
+                    self._database, self._listening
+                ):
+                    if self.log.is_behind(session_id, seq) and session_id in self._watches:
+                        await self.log.refresh_stale([session_id])
             except Exception as error:
                 log.warning("not_listening", reason=type(error).__name__)
             self._told = False
-            await asyncio.sleep(LISTEN_AGAIN)
+            await asyncio.sleep(LISTEN_RETRY_SECONDS)
 
     async def _listening(self) -> None:
         self._told = True
         if self._watches:
-            await self.log.moved(list(self._watches))
+            await self.log.refresh_stale(list(self._watches))
 
     async def _turn(self, turn: int) -> None:
         watched = list(self._watches)
-        if watched and (turn % HEADS_EVERY == 0 or not self._told):
-            await self.log.moved(watched)
-        if turn % GATHER_EVERY == 0 and watched:
+        if watched and (turn % POLL_HEADS_EVERY_TICKS == 0 or not self._told):
+            await self.log.refresh_stale(watched)
+        if turn % CONTEXT_EVERY_TICKS == 0 and watched:
             await self._gather_all(watched)
-        if turn % LEASES_EVERY == 0:
+        if turn % LEASES_EVERY_TICKS == 0:
             await self._renew_all()
             if going_on := await self._database.write(_going_on):
                 await self._look_at_all(sorted(going_on))
@@ -223,8 +234,8 @@ class Hub:
         signs = await self._database.read(lambda conn: [_signs(conn, one) for one in session_ids])
         now = self._clock()
         for state, decide in zip(states, signs, strict=True):
-            if decide(state, now) or lapsed(state, self.serving_since, now):
-                await self.look_at(state.session)
+            if decide(state, now) or leaderless_timeout_events(state, self.serving_since, now):
+                await self.reconcile_presence(state.session)
 
     async def _keep_leases(self) -> None:
         """Renews overdue leases independently of the ticks.
@@ -232,7 +243,7 @@ class Hub:
         Under load a tick can outlast a lease, and connected members would be logged as gone.
         """
         while True:
-            await asyncio.sleep(TURN)
+            await asyncio.sleep(TICK_SECONDS)
             if time.monotonic() - self._renewed > LEASES_OVERDUE:
                 try:
                     await self._renew_all()
@@ -269,27 +280,29 @@ class Hub:
         states = [self.log.cached(one) or await self.log.state(one) for one in session_ids]
         known = dict(self._seen)
         found = await self._database.read(
-            lambda conn: [gather(conn, state.session, state.stage in ENDED) for state in states]
+            lambda conn: [
+                load_view_context(conn, state.session, state.stage in ENDED) for state in states
+            ]
         )
         for state, around in zip(states, found, strict=True):
             before = known.get(state.session)
             if self._seen.get(state.session) is before:  # else something newer is there by now
                 after = await self._note(self.log.cached(state.session) or state, around)
                 if before is None or _shown(after) != _shown(before):
-                    self.wake(state.session)
+                    self.notify_subscribers(state.session)
 
     async def _gather(self, session_id: str) -> _Seen:
         state = self.log.cached(session_id) or await self.log.state(session_id)
-        found = await self._database.read(gather, session_id, state.stage in ENDED)
+        found = await self._database.read(load_view_context, session_id, state.stage in ENDED)
         return await self._note(state, found)
 
-    async def _note(self, state: State, found: Surroundings) -> _Seen:
+    async def _note(self, state: State, found: ViewContext) -> _Seen:
         now = self._clock()
         changed, roster_at = await self._recounted(state)
         around = replace(
             found,
             changed=changed,
-            upper_connected=witnessed_lately(state, now),
+            upper_connected=recently_witnessed(state, now),
             serving_since=self.serving_since,
             room_code=self._room_code(state, now),
         )
@@ -305,7 +318,7 @@ class Hub:
         last, now = self._seen.get(state.session), time.monotonic()
         if last is not None and now - last.roster_at < ROSTER_EVERY:
             return last.around.changed, last.roster_at
-        return await self._database.read(recounted, state), now
+        return await self._database.read(roster_changes_since_convening, state), now
 
     def _room_code(self, state: State, now: datetime) -> str | None:
         if not state.convened.has_room or state.stage in ENDED | GATHERING:
@@ -320,12 +333,15 @@ def _shown(seen: _Seen) -> tuple[object, ...]:
     return (replace(seen.around, recorder=None), drawn, seen.clock)
 
 
-def _by_clock(state: State, facts: Facts, now: datetime) -> tuple[object, ...]:
+def _by_clock(state: State, facts: ExternalFacts, now: datetime) -> tuple[object, ...]:
     """What on a screen changes with time alone: the recorder, the chair, the hour."""
-    obstacle = recording.obstacle(state, facts, now)
-    turns = tuple(at is not None and now >= at for at in (free_at(state), ask_at(state)))
+    obstacle = recording.recording_obstacle(state, facts, now)
+    turns = tuple(
+        at is not None and now >= at
+        for at in (takeover_allowed_at(state), question_allowed_at(state))
+    )
     early = state.stage in GATHERING and now < may_open_at(state)
-    lapse = lapse_of(state)
+    lapse = leaderless_deadlines(state)
     late = () if lapse is None else (now >= lapse.since, now >= lapse.secretary_at)
     hindered = obstacle and (obstacle.code, obstacle.params.get("name"))
     return (hindered, turns, early, late)
@@ -342,7 +358,7 @@ def _signs(conn: Connection, session_id: str) -> Callable[[State, datetime], lis
     heard = last["received_at"] if last else None
 
     def decide(state: State, now: datetime) -> list[system.Event]:
-        return [*system.presence(state, alive, now), *system.silence(state, heard, now)]
+        return [*system.presence_events(state, alive, now), *system.silence(state, heard, now)]
 
     return decide
 

@@ -15,21 +15,23 @@ from starlette.websockets import WebSocket, WebSocketDisconnect
 from server.caller import Principal
 from server.http.call import Call
 from server.http.model import Model
-from server.http.rates import SAID, take
-from server.http.sockets import barred, close
+from server.http.rates import SOCKET_MESSAGE_RATE, take_token
+from server.http.sockets import close, wait_for_revocation
 from server.session.log.state import State
-from server.session.running.hub import Heard
-from server.session.running.media import device_of
+from server.session.running.hub import DeviceHeartbeat
+from server.session.running.media import device_id_of
 from server.session.running.service import SessionService
-from server.session.view.editions import Edition
+from server.session.view.editions import ViewVersion
 from server.session.view.surroundings import Viewer
 
-BEAT_EVERY = 5.0  # seconds
-RENEW_AT_MOST = 1.0  # seconds between leases written out of turn, however often a device flickers
-SILENCE = 20.0  # seconds without a word from the device: the line is dead
-SLOW_LINE = 0.02  # seconds: a send that took longer waited for the line and cost us nothing
-REMOVED = 4403  # close codes: as HTTP 403
-GONE = 4408
+HEARTBEAT_INTERVAL = 5.0  # seconds
+MIN_RENEWAL_INTERVAL = (
+    1.0  # seconds between leases written out of turn, however often a device flickers
+)
+HEARTBEAT_TIMEOUT = 20.0  # seconds without a word from the device: the line is dead
+SLOW_SEND_SECONDS = 0.02  # seconds: a send that took longer waited for the line and cost us nothing
+CLOSE_REMOVED = 4403  # close codes: as HTTP 403
+CLOSE_TIMED_OUT = 4408
 
 
 class Beat(Model):
@@ -42,15 +44,15 @@ class Beat(Model):
 _BEAT = TypeAdapter(Beat)
 
 
-async def serve(call: Call, socket: WebSocket, service: SessionService) -> None:
+async def serve_websocket(call: Call, socket: WebSocket, service: SessionService) -> None:
     """Serves one device's WebSocket, from accepting it to closing it."""
     viewer = await service.viewer(call.path["session_id"], call.principal)
     await socket.accept()
-    live = Live(call, socket, service, viewer)
+    live = LiveConnection(call, socket, service, viewer)
     await live.run()
 
 
-class Live:
+class LiveConnection:
     """One WebSocket connection, with backpressure.
 
     At most one message is queued, so a slow connection skips view versions.
@@ -64,20 +66,20 @@ class Live:
         self.service = service
         self.viewer = viewer
         self.session = call.path["session_id"]
-        self.heard = Heard(time.monotonic())
-        self.shown: Edition | None = None
+        self.heard = DeviceHeartbeat(time.monotonic())
+        self.shown: ViewVersion | None = None
         self.shown_as = viewer
         self.sending = asyncio.Lock()  # beats and updates share one socket
 
     async def run(self) -> None:
-        device = device_of(self.viewer.sign_in_id or "")
+        device = device_id_of(self.viewer.sign_in_id or "")
         hub, person = self.service.hub, self.viewer.person
         parts = (
             self._send(),
             self._receive(person, device),
             self._keep(),
             self._removal(),
-            barred(self.call, self.socket, self._admitted),
+            wait_for_revocation(self.call, self.socket, self._admitted),
         )
         tasks = [asyncio.create_task(part) for part in parts]
         try:
@@ -91,17 +93,17 @@ class Live:
                 task.cancel()
             await asyncio.gather(*tasks, return_exceptions=True)
             if person is not None:
-                hub.silent(self.session, person, device, self.heard)
+                hub.forget_device(self.session, person, device, self.heard)
         if code is not None:
             await close(self.socket, code)
 
     async def _receive(self, person: str | None, device: str) -> None:
         hub = self.service.hub
         if person is not None:
-            await hub.heard(self.session, person, device, self.heard)
+            await hub.record_heartbeat(self.session, person, device, self.heard)
         written, bucket = time.monotonic(), None
         while True:
-            bucket, wait = take(bucket, SAID, time.monotonic())
+            bucket, wait = take_token(bucket, SOCKET_MESSAGE_RATE, time.monotonic())
             if wait:  # nothing more is read from a device that says so much
                 await asyncio.sleep(wait)
             message = await self.socket.receive()
@@ -115,17 +117,17 @@ class Live:
             changed = told != (self.heard.line, self.heard.microphone, self.heard.camera)
             self.heard.line, self.heard.microphone, self.heard.camera = told
             self.heard.at = now = time.monotonic()
-            at_once = changed and now - written >= RENEW_AT_MOST
+            at_once = changed and now - written >= MIN_RENEWAL_INTERVAL
             written = now if at_once else written
             if person is not None:
-                await hub.heard(self.session, person, device, self.heard, renew=at_once)
+                await hub.record_heartbeat(self.session, person, device, self.heard, renew=at_once)
 
     async def _keep(self) -> int:
         """Sends heartbeats until the device's own heartbeats time out."""
         while True:
-            await asyncio.sleep(BEAT_EVERY)
-            if time.monotonic() - self.heard.at > SILENCE:
-                return GONE
+            await asyncio.sleep(HEARTBEAT_INTERVAL)
+            if time.monotonic() - self.heard.at > HEARTBEAT_TIMEOUT:
+                return CLOSE_TIMED_OUT
             await self._say('{"kind":"beat"}')
 
     def _admitted(self, principal: Principal) -> None:
@@ -144,7 +146,7 @@ class Live:
                 watch.dirty.clear()
                 state = self.service.log.cached(self.session)
                 if state is not None and self._removed(state):
-                    return REMOVED
+                    return CLOSE_REMOVED
 
     async def _send(self) -> int:
         with self.service.subscribe(self.session) as watch:
@@ -154,15 +156,15 @@ class Live:
                 watch.dirty.clear()
                 edition = await self.service.screens.newest(self.session)
                 if self._removed(edition.state):
-                    return REMOVED
+                    return CLOSE_REMOVED
                 await self._show(edition)
 
     def _removed(self, state: State) -> bool:
         member = state.member(self.viewer.person or "")
-        return member is not None and member.shut_out
+        return member is not None and member.is_excluded
 
-    async def _show(self, edition: Edition) -> None:
-        with edition.working():
+    async def _show(self, edition: ViewVersion) -> None:
+        with edition.measure_cost():
             if self.shown is None:
                 message: str | None = self._snapshot(edition)
             else:
@@ -171,7 +173,7 @@ class Live:
         if message is not None:
             await self._say(message, edition)
 
-    def _snapshot(self, edition: Edition) -> str:
+    def _snapshot(self, edition: ViewVersion) -> str:
         state = edition.state
         after = self.socket.query_params.get("after", "")
         since = int(after) if after.isdecimal() and len(after) < 10 else state.seq - 1
@@ -182,10 +184,10 @@ class Live:
             first = 0
         return edition.snapshot(self.viewer, first, self.call.services.clock())
 
-    async def _say(self, text: str, edition: Edition | None = None) -> None:
+    async def _say(self, text: str, edition: ViewVersion | None = None) -> None:
         async with self.sending:
             begun = time.perf_counter()
             await self.socket.send_text(text)
             took = time.perf_counter() - begun
-            if edition is not None and took < SLOW_LINE:
+            if edition is not None and took < SLOW_SEND_SECONDS:
                 edition.cost += took

@@ -28,13 +28,17 @@ from server.store import sessions
 from server.store.database import Connection, Database
 from signaling.client.localhost import tls_context
 
-TOKEN_LIFE = timedelta(seconds=60)
-LIST_EVERY = 3.0  # seconds; a removed member's old token is good for no longer than this
-ANSWERS = 10.0  # seconds after which an engine counts as hung
-AWAY = 0.5  # seconds between two looks for an engine that is down: it comes back knowing nobody
-LISTING_HOLDS = timedelta(seconds=6)  # older listings say nothing about who publishes
+TOKEN_TTL = timedelta(seconds=60)
+RECONCILE_INTERVAL = 3.0  # seconds; a removed member's old token is good for no longer than this
+ENGINE_TIMEOUT = 10.0  # seconds after which an engine counts as hung
+ENGINE_RETRY_INTERVAL = (
+    0.5  # seconds between two looks for an engine that is down: it comes back knowing nobody
+)
+LISTING_TTL = timedelta(seconds=6)  # older listings say nothing about who publishes
 RECORDER = "recorder"  # identity of the hidden subscriber
-RECORDER_LEAVES = timedelta(seconds=20)  # after the end, unless it says before that it is done
+RECORDER_GRACE_PERIOD = timedelta(
+    seconds=20
+)  # after the end, unless it says before that it is done
 SOURCES = ["camera", "microphone", "screen_share", "screen_share_audio"]
 _SOURCE_OF = {
     "microphone": api.TrackSource.MICROPHONE,
@@ -44,7 +48,7 @@ _SOURCE_OF = {
 log = structlog.get_logger()
 
 
-def device_of(sign_in_id: str) -> str:
+def device_id_of(sign_in_id: str) -> str:
     """An opaque id of eight characters that tells a person's devices apart."""
     return hashlib.sha256(sign_in_id.encode()).hexdigest()[:8]
 
@@ -60,7 +64,7 @@ def member_token(config: Config, session_id: str, identity: str) -> str:
         can_update_own_metadata=False,
         can_publish_sources=SOURCES,
     )
-    return _token(config, identity, grants, TOKEN_LIFE)
+    return _token(config, identity, grants, TOKEN_TTL)
 
 
 def guest_token(config: Config, session_id: str, guest: str) -> str:
@@ -68,7 +72,7 @@ def guest_token(config: Config, session_id: str, guest: str) -> str:
     grants = api.VideoGrants(
         room_join=True, room=session_id, can_publish=False, can_publish_data=False
     )
-    return _token(config, f"{guests.GUEST}.{guest}", grants, TOKEN_LIFE)
+    return _token(config, f"{guests.GUEST}.{guest}", grants, TOKEN_TTL)
 
 
 def recorder_token(config: Config, session_id: str) -> str:
@@ -83,7 +87,7 @@ def recorder_token(config: Config, session_id: str) -> str:
         hidden=True,
         recorder=True,
     )
-    return _token(config, RECORDER, grants, TOKEN_LIFE)
+    return _token(config, RECORDER, grants, TOKEN_TTL)
 
 
 def _token(config: Config, identity: str, grants: api.VideoGrants, life: timedelta) -> str:
@@ -93,22 +97,22 @@ def _token(config: Config, identity: str, grants: api.VideoGrants, life: timedel
 
 
 @dataclass(frozen=True, slots=True)
-class Devices:
+class AuthorisedDevices:
     """The devices that may be in the media room, if the log admits their owner."""
 
     members: frozenset[str]  # identities `<person>.<device>` of living sign-ins
     rooms: Mapping[str, str | None]  # paired devices of the meeting room, and who paired them
 
 
-def devices(conn: Connection, session_id: str, now: datetime) -> Devices:
-    living = sessions.living_sign_ins(conn, session_id, now)
-    return Devices(
-        frozenset(f"{person}.{device_of(sign_in_id)}" for person, sign_in_id in living),
+def load_authorised_devices(conn: Connection, session_id: str, now: datetime) -> AuthorisedDevices:
+    living = sessions.active_sign_ins(conn, session_id, now)
+    return AuthorisedDevices(
+        frozenset(f"{person}.{device_id_of(sign_in_id)}" for person, sign_in_id in living),
         {row["id"]: row["person"] for row in sessions.paired_rooms(conn, session_id)},
     )
 
 
-def admitted(state: State, identity: str, known: Devices) -> bool:
+def may_join_media_room(state: State, identity: str, known: AuthorisedDevices) -> bool:
     """Whether whoever bears this identity may be in the session's media room now."""
     if state.convened.one_room:
         return False
@@ -120,11 +124,11 @@ def admitted(state: State, identity: str, known: Devices) -> bool:
     if person == guests.GUEST:
         return guests.stage_of(state, device) == "in"
     if person == ROOM:
-        return device in known.rooms and pairing_holds(state, known.rooms[device])
+        return device in known.rooms and is_pairing_valid(state, known.rooms[device])
     return _takes_part(state, person) and identity in known.members
 
 
-def pairing_holds(state: State, by: str | None) -> bool:
+def is_pairing_valid(state: State, by: str | None) -> bool:
     """Whether the member who paired a hall device still takes part.
 
     Otherwise a removed member could keep watching through that device.
@@ -134,7 +138,7 @@ def pairing_holds(state: State, by: str | None) -> bool:
 
 def _takes_part(state: State, person: str) -> bool:
     member = state.member(person)
-    return member is not None and not member.shut_out
+    return member is not None and not member.is_excluded
 
 
 _FOR_THE_ENGINE = (
@@ -148,7 +152,7 @@ _FOR_THE_ENGINE = (
 )
 
 
-class MediaKeeper:
+class MediaReconciler:
     """Reconciles the media engine's rooms with the sessions every few seconds.
 
     It removes participants who are not admitted, applies mutes, and deletes the rooms of
@@ -193,13 +197,13 @@ class MediaKeeper:
             await self._http.close()
             self._http = self._api = None
 
-    def switched_on(self, session_id: str) -> frozenset[tuple[str, str]]:
+    def unmuted_sources(self, session_id: str) -> frozenset[tuple[str, str]]:
         """The unmuted (person, camera or microphone) pairs, if the last listing is fresh."""
         at, found = self._published.get(session_id, (None, frozenset[tuple[str, str]]()))
-        fresh = at is not None and self._clock() - at <= LISTING_HOLDS
+        fresh = at is not None and self._clock() - at <= LISTING_TTL
         return found if fresh else frozenset()
 
-    def after(self, session_id: str, events: Events) -> None:
+    def apply_events(self, session_id: str, events: Events) -> None:
         """Triggers a reconciliation at once if these events affect the media room."""
         for event in events:
             if isinstance(event, e.Muted):
@@ -216,7 +220,9 @@ class MediaKeeper:
             except Exception as error:  # the engine may be down; it is asked again
                 self._reached(False, type(error).__name__)
             with contextlib.suppress(TimeoutError):
-                await asyncio.wait_for(self._now.wait(), LIST_EVERY if not self.down else AWAY)
+                await asyncio.wait_for(
+                    self._now.wait(), RECONCILE_INTERVAL if not self.down else ENGINE_RETRY_INTERVAL
+                )
 
     def _reached(self, reached: bool, reason: str) -> None:
         if self.down is not reached:
@@ -255,9 +261,9 @@ class MediaKeeper:
             await engine.room.delete_room(api.DeleteRoomRequest(room=session_id))
             return
         listed = await engine.room.list_participants(api.ListParticipantsRequest(room=session_id))
-        known = await self._database.read(devices, session_id, self._clock())
+        known = await self._database.read(load_authorised_devices, session_id, self._clock())
         for person in listed.participants:
-            if not admitted(state, person.identity, known):
+            if not may_join_media_room(state, person.identity, known):
                 who = api.RoomParticipantIdentity(
                     room=session_id,
                     identity=person.identity,
@@ -279,7 +285,7 @@ class MediaKeeper:
 
     def _recorder_done(self, state: State) -> bool:
         ended = state.ended_at
-        late = ended is not None and self._clock() - ended > RECORDER_LEAVES
+        late = ended is not None and self._clock() - ended > RECORDER_GRACE_PERIOD
         return state.recording_finished or late
 
     async def _mute(
@@ -313,7 +319,7 @@ async def _in_time(
     request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
 ) -> aiohttp.ClientResponse:
     """Applies a timeout per request; `livekit-api` disables that of the HTTP session."""
-    async with asyncio.timeout(ANSWERS):
+    async with asyncio.timeout(ENGINE_TIMEOUT):
         answer = await send(request)
         await answer.read()
         return answer

@@ -8,22 +8,24 @@ import time
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 
-from server.session.view.editions import Edition
+from server.session.view.editions import ViewVersion
 
-COALESCE = 0.1  # seconds: at most ten editions a second
-SHARE = 4  # what the last editions took to make and send is followed by this many times the pause
-LONGEST = 1.0  # seconds: however many there are, the pause is no longer than this
-LET_PASS = 2.0  # seconds more, at most, while requests queue
+MIN_PAUSE = 0.1  # seconds: at most ten editions a second
+PAUSE_PER_COST = (
+    4  # what the last editions took to make and send is followed by this many times the pause
+)
+MAX_PAUSE = 1.0  # seconds: however many there are, the pause is no longer than this
+MAX_BACKPRESSURE_WAIT = 2.0  # seconds more, at most, while requests queue
 
 
 @dataclass(slots=True)
 class _Shown:
-    edition: Edition | None = None
+    edition: ViewVersion | None = None
     at: float = 0.0  # monotonic
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
 
-class Screens:
+class ViewThrottle:
     """Limits the rate at which new view versions are built.
 
     `version` returns a session's change counter, `make` builds a `ViewVersion`, and
@@ -33,7 +35,7 @@ class Screens:
     def __init__(
         self,
         version: Callable[[str], int],
-        make: Callable[[str, int], Awaitable[Edition]],
+        make: Callable[[str, int], Awaitable[ViewVersion]],
         crowded: Callable[[], bool] = lambda: False,
     ) -> None:
         self._version = version
@@ -41,7 +43,7 @@ class Screens:
         self._crowded = crowded
         self._shown: dict[str, _Shown] = {}
 
-    async def newest(self, session_id: str) -> Edition:
+    async def newest(self, session_id: str) -> ViewVersion:
         """The view version with all changes so far.
 
         It waits if the last one is too recent, so that building and sending views leaves most
@@ -61,15 +63,15 @@ class Screens:
 
     async def _let_pass(self) -> None:
         """Backpressure: queued ballots are acknowledged first, then shown in one update."""
-        until = time.monotonic() + LET_PASS
+        until = time.monotonic() + MAX_BACKPRESSURE_WAIT
         while self._crowded() and time.monotonic() < until:  # noqa: ASYNC110
-            await asyncio.sleep(COALESCE)
+            await asyncio.sleep(MIN_PAUSE)
 
     def _pause(self) -> float:
         """By the cost of all sessions that were shown lately: they share one process."""
-        since = time.monotonic() - LONGEST
+        since = time.monotonic() - MAX_PAUSE
         lately = (s.edition.cost for s in self._shown.values() if s.edition and s.at >= since)
-        return min(LONGEST, max(COALESCE, SHARE * sum(lately)))
+        return min(MAX_PAUSE, max(MIN_PAUSE, PAUSE_PER_COST * sum(lately)))
 
     def forget(self, session_id: str) -> None:
         """Drops the cached version of a session that has no subscribers left."""

@@ -11,7 +11,7 @@ from typing import Any, Literal
 
 from server.caller import Actor, Principal
 from server.config import Config
-from server.convening.telling import tell_ending
+from server.convening.telling import notify_session_ending
 from server.http.errors import Forbidden, NotFound
 from server.identity import throttling as slow
 from server.keys import Keyring
@@ -19,27 +19,31 @@ from server.recordings.models import Checkpoint
 from server.session.law import bodies as cm
 from server.session.law import system
 from server.session.law.bodies import Command
-from server.session.law.case import Ask, Case, Events, Facts, RecorderFacts
+from server.session.law.case import CommandContext, Events, ExternalFacts, Lookup, RecorderFacts
 from server.session.law.commands import LAWS, decide_once
 from server.session.law.convened import require_convenable
-from server.session.law.devices import require_living, require_room, revocations
-from server.session.law.leaderless import lapsed
+from server.session.law.devices import require_below_key_limit, require_not_revoked, revocations
+from server.session.law.leaderless import leaderless_timeout_events
 from server.session.law.opening import require_factor
-from server.session.law.recording import as_logged, statement_events
+from server.session.law.recording import checkpoint_events, statement_events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import ENDED
 from server.session.log.state import State
 from server.session.log.times import to_text
-from server.session.running.gathering import recorder_facts, recounted, room_code_holds
-from server.session.running.hub import Hub, Watch
-from server.session.running.media import MediaKeeper
-from server.session.running.screens import Screens
+from server.session.running.gathering import (
+    is_room_code_valid,
+    recorder_facts,
+    roster_changes_since_convening,
+)
+from server.session.running.hub import SessionHub, SessionSubscription
+from server.session.running.media import MediaReconciler
+from server.session.running.screens import ViewThrottle
 from server.session.view import models as m
-from server.session.view.editions import Edition
-from server.session.view.parts import Parts
-from server.session.view.signed import ack_of, certificate_of, head_of, header_of
-from server.session.view.surroundings import Surroundings, Viewer
+from server.session.view.editions import ViewVersion
+from server.session.view.parts import SharedViewParts
+from server.session.view.signed import header_of, sign_ack, sign_device_certificate, sign_head
+from server.session.view.surroundings import ViewContext, Viewer
 from server.session.view.view import view
 from server.store import events as event_store
 from server.store import sessions as store
@@ -48,7 +52,7 @@ from voting.errors import VotingError
 from voting.signing import PublicKey, statement_hash, to_base64url
 
 # Those who are not there must hear of these as well.
-ENDING = ("adjourn", "abandon", "end-leaderless")
+ENDING_COMMANDS = ("adjourn", "abandon", "end-leaderless")
 
 
 class SessionService:
@@ -65,10 +69,10 @@ class SessionService:
     ) -> None:
         self.config = config
         self.keys = keys
-        self.hub = Hub(database, keys, config.instance, clock)
+        self.hub = SessionHub(database, keys, config.instance, clock)
         self.log = self.hub.log
-        self.media = MediaKeeper(config, database, self.log, clock, self.hub.wake_some)
-        self.screens = Screens(self.hub.version, self._edition, database.crowded)
+        self.media = MediaReconciler(config, database, self.log, clock, self.hub.notify_one_or_all)
+        self.screens = ViewThrottle(self.hub.version, self._edition, database.is_congested)
         self.hub.unwatched = self._unwatched
         self.hub.lapsed = self._end_leaderless
         self._database = database
@@ -100,17 +104,17 @@ class SessionService:
         around = await self._around(session_id)
         return view(state, around, viewer, now, self.head(state))
 
-    async def _edition(self, session_id: str, number: int) -> Edition:
+    async def _edition(self, session_id: str, number: int) -> ViewVersion:
         state = self.log.cached(session_id) or await self.log.state(session_id)
         around = await self._around(session_id)
         begun = time.perf_counter()
-        parts = Parts(state, around, self._clock(), self.head(state))
-        lines = partial(self.log.entries_now, session_id)
-        return Edition(number, parts, lines, time.perf_counter() - begun)
+        parts = SharedViewParts(state, around, self._clock(), self.head(state))
+        lines = partial(self.log.cached_entries, session_id)
+        return ViewVersion(number, parts, lines, time.perf_counter() - begun)
 
-    async def _around(self, session_id: str) -> Surroundings:
-        around = await self.hub.around(session_id)
-        sending = self.media.switched_on(session_id)
+    async def _around(self, session_id: str) -> ViewContext:
+        around = await self.hub.view_context(session_id)
+        sending = self.media.unmuted_sources(session_id)
         said = [one for one in (around.recorder, self._said.get(session_id)) if one]
         return replace(
             around,
@@ -124,15 +128,15 @@ class SessionService:
         """The signed head; signed once, so that all members hold the same."""
         head = self._heads.get(state.session)
         if head is None or head.seq != state.seq:
-            head = self._heads[state.session] = head_of(self.keys, state)
+            head = self._heads[state.session] = sign_head(self.keys, state)
         return head
 
     async def headers(self, session_id: str, after_seq: int = 0) -> list[m.EventHeader]:
         return [header_of(line) for line in await self.log.entries(session_id, after_seq)]
 
-    def subscribe(self, session_id: str) -> AbstractContextManager[Watch]:
+    def subscribe(self, session_id: str) -> AbstractContextManager[SessionSubscription]:
         """While this is entered, its `dirty` is set whenever the session's views may change."""
-        return self.hub.watch(session_id)
+        return self.hub.subscribe(session_id)
 
     async def viewer(self, session_id: str, caller: Principal) -> Viewer:
         person = (await self.log.state(session_id)).person_of(caller.member_id or "")
@@ -140,7 +144,7 @@ class SessionService:
 
     # ---- commanding
 
-    async def give(
+    async def execute_command(
         self, session_id: str, command: str, body: Command, caller: Principal, now: datetime
     ) -> m.Ack:
         """Executes one command on the current fold and acknowledges it once it is durable."""
@@ -152,16 +156,16 @@ class SessionService:
         facts = await self._facts(command, body, caller, known, now)
 
         def decided(fresh: State, time: datetime) -> Events:
-            return decide_once(command, Case(fresh, body, actor, time, facts))
+            return decide_once(command, CommandContext(fresh, body, actor, time, facts))
 
         def tell(conn: Connection, state: State) -> None:
-            tell_ending(conn, Actor(caller.account_id, now, self._new_id), state)
+            notify_session_ending(conn, Actor(caller.account_id, now, self._new_id), state)
 
-        beside = tell if command in ENDING else None  # which would keep it from company
+        beside = tell if command in ENDING_COMMANDS else None  # which would keep it from company
         done = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
-        self.media.after(session_id, [line.logged().event for line in done.lines])
+        self.media.apply_events(session_id, [line.logged().event for line in done.lines])
         if isinstance(body, cm.RemovePerson | cm.NoteStanding):
-            await self.hub.forget_person(session_id, body.person)
+            await self.hub.drop_leases(session_id, body.person)
         seq = done.state.commands.get(key) or _standing_seq(done.state, actor, body)
         return self._ack(session_id, seq, body)
 
@@ -174,25 +178,25 @@ class SessionService:
         person = state.person_of(caller.member_id or "")
         if person is None:
             raise NotFound
-        if state.members[person].shut_out:
+        if state.members[person].is_excluded:
             barred = state.members[person].barred is not None
             raise Forbidden("barred_from_session" if barred else "removed_from_session")
         return person
 
     async def _facts(
         self, command: str, body: Command, caller: Principal, known: State, now: datetime
-    ) -> Facts:
+    ) -> ExternalFacts:
         good = False
         if isinstance(body, cm.CheckInByCode):
             good = await self._room_code_good(known.session, body.code, caller, now)
-        facts, asks = Facts(), LAWS[command].asks
+        facts, asks = ExternalFacts(), LAWS[command].asks
         if asks:
             facts = await self._database.read(_asked, asks, known)
         return replace(
             facts,
             factor_at=caller.factor_at,
             code_good=good,
-            switched_on=self.media.switched_on(known.session),
+            switched_on=self.media.unmuted_sources(known.session),
         )
 
     async def _room_code_good(
@@ -200,20 +204,20 @@ class SessionService:
     ) -> bool:
         """Whether it is the meeting room's code; guessing it is slowed."""
         tries = [slow.key(self.keys, slow.SIGN_IN, caller.sign_in_id or "", "room-code")]
-        await self._database.write(slow.attempt, tries, now)
-        good = room_code_holds(self.keys, session_id, code, now)
+        await self._database.write(slow.count_attempt, tries, now)
+        good = is_room_code_valid(self.keys, session_id, code, now)
         if good:
-            await self._database.write(slow.succeeded, tries, now)
+            await self._database.write(slow.record_success, tries, now)
         return good
 
     def _ack(self, session_id: str, seq: int, body: Command) -> m.Ack:
-        line = self.log.entries_now(session_id, seq - 1, seq)[0]
+        line = self.log.cached_entries(session_id, seq - 1, seq)[0]
         subject = body.command_id
         if isinstance(body, cm.CastBallot):
             subject = statement_hash(body.ballot.model_dump())
-        return ack_of(self.keys, line, subject)
+        return sign_ack(self.keys, line, subject)
 
-    async def certify(
+    async def certify_device_key(
         self, session_id: str, body: m.DeviceKeyBody, caller: Principal, now: datetime
     ) -> m.DeviceCertificate:
         """Certifies a device key for this session, on a fresh second factor or vouching."""
@@ -222,18 +226,18 @@ class SessionService:
             key = PublicKey.from_text(body.spki)
         except VotingError:
             raise Unlawful("device_key_unusable") from None
-        facts = Facts(factor_at=caller.factor_at)
+        facts = ExternalFacts(factor_at=caller.factor_at)
 
         def decided(state: State, time: datetime) -> Events:
             member = state.members[person]
             known = member.certificate(key.key_id)
-            require_living(known)
+            require_not_revoked(known)
             if known is not None:
                 return []
             if state.stage in ENDED:
                 raise Unlawful("media_not_open")
-            require_room(member.certificates)
-            case = Case(state, None, person, time, facts)
+            require_below_key_limit(member.certificates)
+            case = CommandContext(state, None, person, time, facts)
             require_factor(case, member)
             vouched = len(set(member.vouched_by)) >= 2
             given = None if caller.factor_at is None else to_text(caller.factor_at)
@@ -255,7 +259,7 @@ class SessionService:
         }
         await self._database.write(store.add_device_key, kept)
         await self.hub.gather_now(session_id)
-        return certificate_of(self.keys, done.state, person, certificate)
+        return sign_device_certificate(self.keys, done.state, person, certificate)
 
     # ---- what other parts of the application tell
 
@@ -264,14 +268,14 @@ class SessionService:
         now = self._clock()
 
         def decided(state: State, time: datetime) -> Events:
-            return lapsed(state, self.hub.serving_since, time)
+            return leaderless_timeout_events(state, self.hub.serving_since, time)
 
         def tell(conn: Connection, state: State) -> None:
             if state.stage in ENDED:
-                tell_ending(conn, Actor(None, now, self._new_id), state)
+                notify_session_ending(conn, Actor(None, now, self._new_id), state)
 
         done = await self.log.append(session_id, e.SYSTEM, None, now, decided, tell)
-        self.media.after(session_id, [line.logged().event for line in done.lines])
+        self.media.apply_events(session_id, [line.logged().event for line in done.lines])
 
     async def revoke_keys(
         self,
@@ -327,7 +331,7 @@ class SessionService:
         done = await self.log.append(
             session_id, actor, None, now, lambda state, _: decided(state, actor), beside
         )
-        self.media.after(session_id, [line.logged().event for line in done.lines])
+        self.media.apply_events(session_id, [line.logged().event for line in done.lines])
         await self.hub.gather_now(session_id)
         return done.state
 
@@ -358,14 +362,14 @@ class SessionService:
         assert facts is not None
         self._said[session_id] = facts
         await self._database.write(store.add_checkpoint, kept)
-        point, gaps = as_logged(checkpoint, hashlib.sha256(posted).hexdigest(), key_id)
+        point, gaps = checkpoint_events(checkpoint, hashlib.sha256(posted).hexdigest(), key_id)
 
         def decided(state: State, _now: datetime) -> Events:
             return statement_events(state, facts, checkpoint.problem, point, gaps)
 
         await self.log.append(session_id, e.RECORDER, None, now, decided)
 
-    async def note_system(
+    async def append_system_event(
         self, session_id: str, event_type: str, payload: dict[str, Any], now: datetime
     ) -> bool:
         """Logs head-witnessed, recording-finished, report-sealed, report-received.
@@ -378,7 +382,7 @@ class SessionService:
         actor = e.UPPER if by_upper else e.SYSTEM
 
         def decided(state: State, time: datetime) -> Events:
-            return system.system_note(state, event, time)
+            return system.system_events(state, event, time)
 
         done = await self.log.append(session_id, actor, None, now, decided)
         if isinstance(event, e.HeadWitnessed):
@@ -386,15 +390,15 @@ class SessionService:
         return bool(done.lines)
 
 
-def _asked(conn: Connection, asks: frozenset[Ask], state: State) -> Facts:
+def _asked(conn: Connection, asks: frozenset[Lookup], state: State) -> ExternalFacts:
     """What a law asks beside the log."""
-    facts = Facts()
-    if Ask.RECORDING in asks:
+    facts = ExternalFacts()
+    if Lookup.RECORDING in asks:
         said = recorder_facts(store.last_checkpoint(conn, state.session))
         facts = replace(facts, recorder=said)
-    if Ask.ROSTER in asks:
-        facts = replace(facts, changed=recounted(conn, state))
-    if Ask.EXCUSES in asks:
+    if Lookup.ROSTER in asks:
+        facts = replace(facts, changed=roster_changes_since_convening(conn, state))
+    if Lookup.EXCUSES in asks:
         facts = replace(facts, excuses=store.excuses(conn, state.session))
     return facts
 

@@ -14,25 +14,27 @@ from typing import Any
 from pydantic_core import to_json
 
 from server.session.log.chain import Entry
-from server.session.view.parts import Parts
+from server.session.view.parts import SharedViewParts
 from server.session.view.patch import UNCHANGED, diff
 from server.session.view.signed import header_of
 from server.session.view.surroundings import Viewer
 from server.session.view.view import view_of
 
-Lines = Callable[[int, int], list[Entry]]  # the log's lines after the first up to the second
+EntryReader = Callable[[int, int], list[Entry]]  # the log's lines after the first up to the second
 _CLOCK = "now"  # it comes with every message, and is no news by itself
 
 
-class Edition:
+class ViewVersion:
     """Version `number` of all views. `cost` is the time spent on it so far, in seconds."""
 
-    def __init__(self, number: int, parts: Parts, lines: Lines, cost: float = 0.0) -> None:
+    def __init__(
+        self, number: int, parts: SharedViewParts, lines: EntryReader, cost: float = 0.0
+    ) -> None:
         self.number = number
         self.state = parts.state
         self.cost = cost
         self._parts = parts
-        self._fields = set(parts.alike)  # those that are the same for all
+        self._fields = set(parts.shared_fields)  # those that are the same for all
         self._lines = lines
         self._alike: dict[str, Any] | None = None
         self._views: dict[Viewer, dict[str, Any]] = {}
@@ -41,7 +43,7 @@ class Edition:
         self._messages: dict[tuple[int, Viewer], str | None] = {}
 
     @contextmanager
-    def working(self) -> Iterator[None]:
+    def measure_cost(self) -> Iterator[None]:
         """Adds the block's duration to `cost`. The block must not wait for anything."""
         begun = time.perf_counter()
         try:
@@ -65,7 +67,7 @@ class Edition:
         view = self.view(viewer) | {_CLOCK: now}
         return _text({"kind": "snapshot", "view": view, "headers": self._told_after(after)})
 
-    def update(self, since: "Edition", viewer: Viewer, then: Viewer) -> str | None:
+    def update(self, since: "ViewVersion", viewer: Viewer, then: Viewer) -> str | None:
         """The patch message from the older version `since`, which was sent for viewer `then`.
 
         None if nothing changed.
@@ -75,7 +77,7 @@ class Edition:
             self._messages[key] = self._update(since, viewer, then)
         return self._messages[key]
 
-    def _update(self, since: "Edition", viewer: Viewer, then: Viewer) -> str | None:
+    def _update(self, since: "ViewVersion", viewer: Viewer, then: Viewer) -> str | None:
         patch = self._patch(since, since.view(then), self.view(viewer))
         if not patch and self.state.seq == since.state.seq:
             return None
@@ -83,7 +85,9 @@ class Edition:
         headers = self._told_after(since.state.seq)
         return _text({"kind": "update", "patch": patch, "headers": headers})
 
-    def _patch(self, since: "Edition", old: dict[str, Any], new: dict[str, Any]) -> dict[str, Any]:
+    def _patch(
+        self, since: "ViewVersion", old: dict[str, Any], new: dict[str, Any]
+    ) -> dict[str, Any]:
         if since.number not in self._alike_changed:
             self._alike_changed[since.number] = _changes(old, new, self._fields - {_CLOCK})
         own = _changes(old, new, new.keys() - self._fields)

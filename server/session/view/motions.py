@@ -6,11 +6,11 @@ from enum import Enum, auto
 from server.session.log.attendance import base_now, not_voted_and_dropped, tally_of
 from server.session.log.state import Motion, MotionStage, State
 from server.session.view import models as m
-from server.session.view.paper import paper_seen, rule_text, sees_count
+from server.session.view.paper import may_see_count, paper_vote_view, rule_text
 from voting.paper import needed_on
 
 
-class Sight(Enum):
+class MotionVisibility(Enum):
     """How much of a motion somebody may see."""
 
     TEXT = auto()  # and how many have voted
@@ -18,18 +18,18 @@ class Sight(Enum):
     NAMES = auto()  # and who
 
 
-def sight_of(motion: Motion, me: str | None, presides: bool) -> Sight:
+def visibility_for(motion: Motion, me: str | None, presides: bool) -> MotionVisibility:
     """Names to all once the vote is closed; before that to chair and secretary. Whoever has voted
     sees the counts."""
     if motion.slip is not None:
-        return Sight.COUNTS if sees_count(motion, me) else Sight.TEXT
+        return MotionVisibility.COUNTS if may_see_count(motion, me) else MotionVisibility.TEXT
     if presides or motion.stage not in (MotionStage.PROPOSED, MotionStage.OPEN):
-        return Sight.NAMES
+        return MotionVisibility.NAMES
     voted = me is not None and motion.cast_of(me) is not None
-    return Sight.COUNTS if voted else Sight.TEXT
+    return MotionVisibility.COUNTS if voted else MotionVisibility.TEXT
 
 
-def matters(state: State) -> str | None:
+def current_motion_id(state: State) -> str | None:
     """The motion that is put, or the last one on the current item."""
     if state.pending is not None:
         return state.pending.id
@@ -43,10 +43,10 @@ def matters(state: State) -> str | None:
     return (last if last.slip and motions[-1].opened_seq else motions[-1]).id
 
 
-def motion_seen(state: State, motion: Motion, sight: Sight) -> m.Motion:
+def motion_view(state: State, motion: Motion, sight: MotionVisibility) -> m.Motion:
     """Without the viewer's own ballot."""
     counted = tally_of(motion) if motion.base and motion.slip is None else None
-    knows = counted is not None and sight is not Sight.TEXT
+    knows = counted is not None and sight is not MotionVisibility.TEXT
     base = counted.base if counted else (motion.base or base_now(state, motion.rule.base)).size
     threshold, slip = motion.rule.threshold, motion.slip
     return m.Motion(
@@ -70,7 +70,7 @@ def motion_seen(state: State, motion: Motion, sight: Sight) -> m.Motion:
         cast=base - counted.not_voted if counted else 0,
         passed=motion.result.passed if motion.result else None,
         arithmetic=motion.result.sentence_vi if motion.result else "",
-        ballots=_ballots(motion) if sight is Sight.NAMES else [],
+        ballots=_ballots(motion) if sight is MotionVisibility.NAMES else [],
         disconnected=list(not_voted_and_dropped(state, motion)),
         objections=[f"{state.name(person)}: {text}" for person, text in motion.objections],
         void_reason=motion.void_reason,
@@ -78,7 +78,7 @@ def motion_seen(state: State, motion: Motion, sight: Sight) -> m.Motion:
         my_ballot_hash=None,
         my_ballot_seq=None,
         my_ballot_at=None,
-        paper=paper_seen(state, motion, sight is not Sight.TEXT),
+        paper=paper_vote_view(state, motion, sight is not MotionVisibility.TEXT),
     )
 
 

@@ -20,19 +20,24 @@ from typing import Any
 from server.session.law import matters, putting
 from server.session.law import votes as decide_votes
 from server.session.law.agenda import next_item
-from server.session.law.case import Case, check
+from server.session.law.case import CommandContext, check_preconditions
 from server.session.law.commands import LAWS
-from server.session.law.opening import some
+from server.session.law.opening import abbreviate_names
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import not_voted_and_dropped
-from server.session.log.decided import elected, item_decided, motions_for, round_owed
+from server.session.log.decided import (
+    elected,
+    item_decided,
+    pending_election_round,
+    standing_matters,
+)
 from server.session.log.stages import CALLED, ENDED, Stage
 from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
 from server.session.view.models import Act, NextStep, Refusal
 from server.texts import say
 from voting.matter import KINDS, Purpose
 
-MOST_OFFERED = 3  # items that were put off, as second buttons; the agenda has them all
+MAX_OFFERED = 3  # items that were put off, as second buttons; the agenda has them all
 _TO_MEND = {
     "board_without_devices": Purpose.BOARD,
     "list_too_short": Purpose.NOMINATE,
@@ -40,14 +45,14 @@ _TO_MEND = {
 }
 
 
-def next_step(case: Case) -> NextStep:
+def next_step(case: CommandContext) -> NextStep:
     """For the chair the step, for others what they may do now or what they wait for."""
     state = case.state
     if state.stage in ENDED:
         return NextStep(act=None, blocked=None, others=[])
     if case.actor == state.chair:
         step = _chair(case)
-        successor = [act("name_secretary", "name-secretary")] if _nobody_writes(state) else []
+        successor = [make_act("name_secretary", "name-secretary")] if _nobody_writes(state) else []
         return step.model_copy(update={"others": [*step.others, *successor]})
     return _other(case)
 
@@ -62,7 +67,7 @@ def _nobody_writes(state: State) -> bool:
     return writer is None or not (writer.present if due else writer.checked_in)
 
 
-def act(code: str, command: str, body: dict[str, Any] | None = None, **params: Any) -> Act:
+def make_act(code: str, command: str, body: dict[str, Any] | None = None, **params: Any) -> Act:
     return Act(code=code, command=command, body=body or {}, params=params)
 
 
@@ -85,7 +90,9 @@ def waiting_for(code: str, **params: str | int) -> Refusal:
     )
 
 
-def _step(case: Case, shown: Act, others: list[Act], obstacle: Callable[[], None]) -> NextStep:
+def _step(
+    case: CommandContext, shown: Act, others: list[Act], obstacle: Callable[[], None]
+) -> NextStep:
     try:
         obstacle()
     except Unlawful as refused:
@@ -100,15 +107,15 @@ def _switching_off(refused: Unlawful) -> list[Act]:
         return []
     told = refused.params
     body = {"person": told["person"], "source": told["source"]}
-    return [act(f"mute_{told['source']}", "mute", body, name=told["name"])]
+    return [make_act(f"mute_{told['source']}", "mute", body, name=told["name"])]
 
 
-def _plain(case: Case, code: str, command: str, *others: Act, **body: Any) -> NextStep:
-    shown = act(code, command, body)
-    return _step(case, shown, list(others), lambda: check(LAWS[command], case))
+def _plain(case: CommandContext, code: str, command: str, *others: Act, **body: Any) -> NextStep:
+    shown = make_act(code, command, body)
+    return _step(case, shown, list(others), lambda: check_preconditions(LAWS[command], case))
 
 
-def _chair(case: Case) -> NextStep:
+def _chair(case: CommandContext) -> NextStep:
     state = case.state
     match state.stage:
         case Stage.CONVENED | Stage.WAITING:
@@ -118,9 +125,11 @@ def _chair(case: Case) -> NextStep:
         case Stage.OPEN:
             return _plain(case, "start_roll_call", "start-roll-call")
         case Stage.ROLL_CALL:
-            return _plain(case, "finish_roll_call", "finish-roll-call", act("adjourn", "adjourn"))
+            return _plain(
+                case, "finish_roll_call", "finish-roll-call", make_act("adjourn", "adjourn")
+            )
         case Stage.AGENDA:
-            return _plain(case, "approve_agenda", "approve-agenda", act("adjourn", "adjourn"))
+            return _plain(case, "approve_agenda", "approve-agenda", make_act("adjourn", "adjourn"))
         case Stage.ITEMS:
             return _item_step(case)
         case Stage.CONCLUDING:
@@ -133,7 +142,7 @@ def _chair(case: Case) -> NextStep:
             return NextStep(act=None, blocked=None, others=[])
 
 
-def _minutes_step(case: Case) -> NextStep:
+def _minutes_step(case: CommandContext) -> NextStep:
     state = case.state
     if state.minutes_stale:
         return _plain(case, "read_minutes", "read-minutes")
@@ -142,9 +151,9 @@ def _minutes_step(case: Case) -> NextStep:
     return _plain(case, "close", "close")
 
 
-def _item_step(case: Case) -> NextStep:
+def _item_step(case: CommandContext) -> NextStep:
     state = case.state
-    recess = act("recess", "recess")
+    recess = make_act("recess", "recess")
     if state.pending is not None:
         return _pending_step(case, state.pending)
     if state.current is not None:
@@ -152,13 +161,15 @@ def _item_step(case: Case) -> NextStep:
     item = next_item(state)
     if item is None:
         return _last_step(case, recess)
-    return _step(case, _start(item), [recess], lambda: check(LAWS["start-item"], case))
+    return _step(
+        case, _start(item), [recess], lambda: check_preconditions(LAWS["start-item"], case)
+    )
 
 
-def _last_step(case: Case, recess: Act) -> NextStep:
+def _last_step(case: CommandContext, recess: Act) -> NextStep:
     """The conclusion, which names what was put off and would go undiscussed."""
     later = [i for i in case.state.items.values() if i.stage is ItemStage.POSTPONED]
-    step = _plain(case, "conclude", "conclude", *map(_start, later[:MOST_OFFERED]), recess)
+    step = _plain(case, "conclude", "conclude", *map(_start, later[:MAX_OFFERED]), recess)
     if step.act is not None and later:
         step.act.params["postponed"] = ", ".join(str(i.line.number) for i in later)
     return step
@@ -166,25 +177,27 @@ def _last_step(case: Case, recess: Act) -> NextStep:
 
 def _start(item: Item) -> Act:
     line = item.line
-    return act("start_item", "start-item", {"item": line.id}, number=line.number)
+    return make_act("start_item", "start-item", {"item": line.id}, number=line.number)
 
 
-def _pending_step(case: Case, motion: Motion) -> NextStep:
+def _pending_step(case: CommandContext, motion: Motion) -> NextStep:
     state, body = case.state, {"motion": motion.id}
-    void = act("void_vote", "void-vote", body)
+    void = make_act("void_vote", "void-vote", body)
     if motion.stage is MotionStage.CLOSED:
         code = "announce_paper" if motion.slip else "announce"
-        shown = act(code, "announce", body, objections=len(motion.objections))
+        shown = make_act(code, "announce", body, objections=len(motion.objections))
         return _step(case, shown, [void], lambda: decide_votes.require_announceable(case, motion))
     if motion.slip:
-        return NextStep(act=act("close_paper", "close-vote", body), blocked=None, others=[void])
+        return NextStep(
+            act=make_act("close_paper", "close-vote", body), blocked=None, others=[void]
+        )
     gone = not_voted_and_dropped(state, motion)
     here = [
         state.name(p)
         for p in (motion.base.members if motion.base else ())
         if motion.cast_of(p) is None and state.members[p].present
     ]
-    shown = act(
+    shown = make_act(
         "close_vote",
         "close-vote",
         {**body, "despite_disconnected": bool(gone)},
@@ -192,24 +205,24 @@ def _pending_step(case: Case, motion: Motion) -> NextStep:
         not_voted=len(here),
         names=", ".join(here),
     )
-    extend = act("extend_vote", "extend-vote", {**body, "seconds": 60})
+    extend = make_act("extend_vote", "extend-vote", {**body, "seconds": 60})
     return NextStep(act=shown, blocked=None, others=[extend, void])
 
 
-def _current_step(case: Case, item: Item) -> NextStep:
+def _current_step(case: CommandContext, item: Item) -> NextStep:
     state, line = case.state, item.line
     due = line.kind == "vote" and not item_decided(state, line.id)
-    postpone = act("postpone_item", "postpone-item", {"item": line.id}, number=line.number)
+    postpone = make_act("postpone_item", "postpone-item", {"item": line.id}, number=line.number)
     others = [*_floor_acts(state), postpone]
-    finish = act("finish_item", "finish-item", {"item": line.id}, number=line.number)
+    finish = make_act("finish_item", "finish-item", {"item": line.id}, number=line.number)
     if motion := matters.next_to_put(state):
-        bound = due or round_owed(state, line.id)
+        bound = due or pending_election_round(state, line.id)
         return _vote_step(case, motion, others if bound else [*others, finish])
     if again := matters.round_to_ask(state):
         shown = _matter(state, Purpose.SECOND_ROUND, of=again.id)
         return NextStep(act=shown, blocked=None, others=[*others, finish])
     if putting.needs_names(line, line.decision):
-        shown = act("propose_matter", "propose-matter", {"item": line.id})
+        shown = make_act("propose_matter", "propose-matter", {"item": line.id})
         if due:
             return NextStep(act=shown, blocked=None, others=others)
         others.insert(0, shown)
@@ -217,13 +230,13 @@ def _current_step(case: Case, item: Item) -> NextStep:
         shown = _matter(state, Purpose.SECRETARY)
         return NextStep(act=shown, blocked=None, others=[*_floor_acts(state), postpone, finish])
     if due:
-        shown = act(
+        shown = make_act(
             "propose_motion",
             "propose-motion",
             {"item": line.id, "text": line.motion or line.title, "decision": line.decision},
             number=line.number,
         )
-        return _step(case, shown, others, lambda: check(LAWS["propose-motion"], case))
+        return _step(case, shown, others, lambda: check_preconditions(LAWS["propose-motion"], case))
     return NextStep(act=finish, blocked=None, others=others)
 
 
@@ -236,28 +249,28 @@ def _secretary_next(state: State) -> bool:
     ]
     if state.convened.kind != "congress" or left != [state.current]:
         return False
-    held = any(motion.result for motion, _ in motions_for(state, Purpose.SECRETARY))
+    held = any(motion.result for motion, _ in standing_matters(state, Purpose.SECRETARY))
     return bool(elected(state, Purpose.COMMITTEE)) and not held
 
 
 def _matter(state: State, purpose: Purpose, **body: str) -> Act:
     asked = {"item": state.current, "purpose": purpose.value, **body}
-    return act(f"propose_{purpose}", "propose-matter", asked)
+    return make_act(f"propose_{purpose}", "propose-matter", asked)
 
 
-def _vote_step(case: Case, motion: Motion, others: list[Act]) -> NextStep:
+def _vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextStep:
     state, number = case.state, case.state.items[motion.item].line.number
     verb = "repeat" if motion.stage is MotionStage.VOID else "open"
     code = f"{verb}_paper" if motion.slip else f"{verb}_vote"
-    shown = act(code, f"{verb}-vote", {"motion": motion.id}, number=number)
+    shown = make_act(code, f"{verb}-vote", {"motion": motion.id}, number=number)
     step = _step(case, shown, others, lambda: decide_votes.require_openable(case, motion))
     if step.blocked is None:
-        doubt = decide_votes.doubt_left(state, motion)
-        names = decide_votes.to_recount(state, motion)
+        doubt = decide_votes.unexplained_wording_warning(state, motion)
+        names = decide_votes.voters_to_confirm_in_room(state, motion)
         asked = {
-            "recount": some(names) if names else "",
+            "recount": abbreviate_names(names) if names else "",
             "doubt": doubt.reason if doubt else "",
-            "unheard": putting.unheard(state),
+            "unheard": putting.queued_speaker_names(state),
         }
         shown.params.update({key: words for key, words in asked.items() if words})
     elif step.blocked.code == "board_missing":
@@ -269,28 +282,28 @@ def _vote_step(case: Case, motion: Motion, others: list[Act]) -> NextStep:
 
 def _floor_acts(state: State) -> list[Act]:
     if state.floor is not None:
-        return [act("end_floor", "end-floor")]
+        return [make_act("end_floor", "end-floor")]
     if state.queue:
         first = state.queue[0]
-        return [act("give_floor", "give-floor", {"person": first}, name=state.name(first))]
+        return [make_act("give_floor", "give-floor", {"person": first}, name=state.name(first))]
     return []
 
 
-def _other(case: Case) -> NextStep:
+def _other(case: CommandContext) -> NextStep:
     state = case.state
     member = state.members[case.actor]
-    take = _if_lawful(case, act("take_chair", "take-chair", name=state.name(state.chair)))
+    take = _if_lawful(case, make_act("take_chair", "take-chair", name=state.name(state.chair)))
     # The session secretary's, once nobody entitled to the chair has been here long enough.
-    end = _if_lawful(case, act("end_leaderless", "end-leaderless"))
+    end = _if_lawful(case, make_act("end_leaderless", "end-leaderless"))
     others = [*take, *end]
     may_check_in = state.roll_seq > 0 and not member.checked_in
-    if may_check_in and not member.shut_out:
-        return NextStep(act=act("check_in", "check-in"), blocked=None, others=others)
+    if may_check_in and not member.is_excluded:
+        return NextStep(act=make_act("check_in", "check-in"), blocked=None, others=others)
     motion = state.pending
     if motion is not None and motion.base and case.actor in motion.base:
         if motion.stage is MotionStage.OPEN and motion.slip is None:
             code = "cast_ballot" if motion.cast_of(case.actor) is None else "change_ballot"
-            shown = act(code, "cast-ballot", {"motion": motion.id})
+            shown = make_act(code, "cast-ballot", {"motion": motion.id})
             return NextStep(act=shown, blocked=None, others=others)
         waits = waiting_for("paper" if motion.stage is MotionStage.OPEN else "announcement")
         return NextStep(act=None, blocked=waits, others=others)
@@ -299,9 +312,9 @@ def _other(case: Case) -> NextStep:
     return NextStep(act=None, blocked=_what_for(state), others=others)
 
 
-def _if_lawful(case: Case, shown: Act) -> list[Act]:
+def _if_lawful(case: CommandContext, shown: Act) -> list[Act]:
     try:
-        check(LAWS[shown.command], case)
+        check_preconditions(LAWS[shown.command], case)
     except Unlawful:
         return []
     return [shown]

@@ -21,12 +21,12 @@ def rule_text(rule: DecisionRule) -> str:
     return f"{say(f'session.threshold.{rule.threshold}')} {say(f'session.base.{rule.base}')}"
 
 
-def sees_count(motion: Motion, me: str | None) -> bool:
+def may_see_count(motion: Motion, me: str | None) -> bool:
     """Whether the viewer may see the figures; a board's typo must not spread as a result."""
     return me in motion.counting.board or len(motion.counting.confirmed) >= CONFIRMATIONS
 
 
-def paper_seen(state: State, motion: Motion, figures: bool) -> PaperVote | None:
+def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | None:
     slip, counting = motion.slip, motion.counting
     if slip is None:
         return None
@@ -58,7 +58,7 @@ def paper_seen(state: State, motion: Motion, figures: bool) -> PaperVote | None:
     )
 
 
-def offers(state: State) -> Iterator[MatterOffer]:
+def matter_offers(state: State) -> Iterator[MatterOffer]:
     """A step of procedure only where there is a motion for it, the newest."""
     for purpose in Purpose:
         if purpose not in PROCEDURE:
@@ -68,7 +68,7 @@ def offers(state: State) -> Iterator[MatterOffer]:
             motion.id
             for motion in state.motions.values()
             if (motion.item == state.current or motion.result)
-            and matters.fits(state, purpose, motion)
+            and matters.procedure_applies(state, purpose, motion)
         ]
         if about:
             yield _offer(state, Matter(purpose, of=about[-1]))
@@ -83,7 +83,7 @@ def _offer(state: State, matter: Matter) -> MatterOffer:
     else:
         found = decision_rule(KINDS[purpose], state.rules)
         rule = say(f"ballots.method.{found.ballot}", rule=rule_text(found))
-    fewest, most = matters.names_wanted(purpose)
+    fewest, most = matters.name_count_limits(purpose)
     about = state.motions[matter.of].text if matter.of else ""
     who = say(f"ballots.who.{purpose}", about=about)
     if purpose in ABOUT_ONE and (before := matters.question_waiting(state)):
@@ -96,7 +96,7 @@ def _offer(state: State, matter: Matter) -> MatterOffer:
         rule=rule,
         who=who,
         refused=refused,
-        people=[] if refused else matters.nameable(state, matter),
+        people=[] if refused else matters.nameable_members(state, matter),
         fewest=fewest,
         most=most,
         asks_seats=purpose in SEVERAL_SEATS,

@@ -6,11 +6,11 @@ from functools import cached_property
 from typing import Any
 
 from server.convening.models import AgendaItem
-from server.minutes.minutes import read_out
+from server.minutes.minutes import minutes_to_read_out
 from server.session.law import recording
 from server.session.law.chair import answer_due, chair_away_since
-from server.session.law.leaderless import sentence
-from server.session.law.report import returned
+from server.session.law.leaderless import leaderless_notice
+from server.session.law.report import open_return
 from server.session.log.attendance import needed_now, quorum_now
 from server.session.log.events import to_data
 from server.session.log.stages import ENDED, GATHERING
@@ -18,27 +18,27 @@ from server.session.log.state import Attendance, ItemStage, Member, Motion, Stat
 from server.session.log.times import from_text
 from server.session.view import models as m
 from server.session.view.evidence_models import CorrectionShown, Review, Witnessed
-from server.session.view.motions import Sight, motion_seen
-from server.session.view.surroundings import PersonLive, Surroundings
-from server.session.view.work import work_shown
+from server.session.view.motions import MotionVisibility, motion_view
+from server.session.view.surroundings import PersonConnection, ViewContext
+from server.session.view.work import work_view
 from server.texts import say
 from voting.electorate import may_vote
 
-_NOT_LIVE = PersonLive(0, "none", False, False)
+_NOT_LIVE = PersonConnection(0, "none", False, False)
 _CHAT_SHOWN = 200
 _HEARD_LATELY = timedelta(seconds=15)
 _DISK_STEP = 100 * 1024 * 1024  # rounded down to this, or every checkpoint would change the view
 
 
-class Parts:
+class SharedViewParts:
     """The parts of the views of one state and its surroundings, each made when first asked for."""
 
-    def __init__(self, state: State, around: Surroundings, now: datetime, head: m.Head) -> None:
+    def __init__(self, state: State, around: ViewContext, now: datetime, head: m.Head) -> None:
         self.state, self.around, self.now, self.head = state, around, now, head
-        self._motions: dict[tuple[str, Sight], m.Motion] = {}
+        self._motions: dict[tuple[str, MotionVisibility], m.Motion] = {}
 
     @cached_property
-    def alike(self) -> dict[str, Any]:
+    def shared_fields(self) -> dict[str, Any]:
         """The fields of a view that do not depend on the viewer."""
         state, around, told = self.state, self.around, self.state.convened
         return {
@@ -48,7 +48,7 @@ class Parts:
             "title": told.title,
             "mode": told.mode,
             "kind": told.kind,
-            "stage": word(state.stage),
+            "stage": enum_value(state.stage),
             "starts_at": state.starts_at,
             "opened_at": state.opened_at,
             "closed_at": state.ended_at,
@@ -59,7 +59,7 @@ class Parts:
             "secretary": state.secretary,
             "chair_away_since": chair_away_since(state) if state.stage not in ENDED else None,
             "chair_asked_until": answer_due(state) if state.stage not in ENDED else None,
-            "leaderless": sentence(state, around.serving_since, self.now),
+            "leaderless": leaderless_notice(state, around.serving_since, self.now),
             "people": [_person(state, member, around) for member in state.members.values()],
             "quorum": _quorum(state),
             "items": _items(state),
@@ -69,7 +69,7 @@ class Parts:
             "spoke_on_item": len({t.person for t in state.turns if t.item == state.current}),
             "contributions": _contributions(state),
             "recorder": _recorder(state, around, self.now),
-            "work": work_shown(state),
+            "work": work_view(state),
             "guests": _guests(state),
             "chat_allowed": state.chat_allowed,
             "chat": _chat(state),
@@ -86,17 +86,17 @@ class Parts:
     @cached_property
     def minutes(self) -> str:
         """As they grow, for the two who see them."""
-        return read_out(self.state)
+        return minutes_to_read_out(self.state)
 
-    def motion(self, motion: Motion, sight: Sight) -> m.Motion:
+    def motion(self, motion: Motion, sight: MotionVisibility) -> m.Motion:
         """The motion as all see it who may see as much."""
         key = (motion.id, sight)
         if key not in self._motions:
-            self._motions[key] = motion_seen(self.state, motion, sight)
+            self._motions[key] = motion_view(self.state, motion, sight)
         return self._motions[key]
 
 
-def word(value: StrEnum) -> Any:
+def enum_value(value: StrEnum) -> Any:
     """The enum's value, for a Literal field that pydantic validates."""
     return value.value
 
@@ -106,7 +106,7 @@ def _title(state: State, member: Member) -> str:
     return say("session.title.secretary") if takes_minutes else member.line.title
 
 
-def _person(state: State, member: Member, around: Surroundings) -> m.Person:
+def _person(state: State, member: Member, around: ViewContext) -> m.Person:
     line = member.line
     live = around.people.get(line.id, _NOT_LIVE) if member.connected else _NOT_LIVE
     barred = member.barred if member.noted else None
@@ -117,8 +117,8 @@ def _person(state: State, member: Member, around: Surroundings) -> m.Person:
         honour=line.honour,
         official=line.official,
         votes=may_vote(member.standing, state.rules),
-        attendance="absent_reason" if barred else word(member.attendance),
-        place=word(member.place) if member.place else None,
+        attendance="absent_reason" if barred else enum_value(member.attendance),
+        place=enum_value(member.place) if member.place else None,
         connected=member.connected,
         devices=live.devices,
         since=member.since,
@@ -135,7 +135,7 @@ def _person(state: State, member: Member, around: Surroundings) -> m.Person:
     )
 
 
-def _excuse(member: Member, around: Surroundings) -> str:
+def _excuse(member: Member, around: ViewContext) -> str:
     """Until the roll is finished: then it stands in the log."""
     waited_for = member.attendance is Attendance.EXPECTED
     return around.excuses.get(member.line.id, "") if waited_for else ""
@@ -182,7 +182,7 @@ def _items(state: State) -> list[m.ItemState]:
         shown.append(
             m.ItemState(
                 item=agenda,
-                state=word(item.stage),
+                state=enum_value(item.stage),
                 started_at=begun,
                 seconds=int(spent),
                 expected_at=at,
@@ -203,14 +203,14 @@ def _floor(state: State) -> m.Speaking | None:
     )
 
 
-def _recorder(state: State, around: Surroundings, now: datetime) -> m.RecorderState:
+def _recorder(state: State, around: ViewContext, now: datetime) -> m.RecorderState:
     said = around.recorder
     kept = state.recorder
-    stage = word(kept.stage)
+    stage = enum_value(kept.stage)
     if state.stage in GATHERING and said is not None and now - said.at < _HEARD_LATELY:
         stage = said.state  # before the opening nothing of it is in the log yet
     reason = kept.reason
-    if unlogged := recording.unlogged(state, said, now):
+    if unlogged := recording.unlogged_outage_reason(state, said, now):
         stage, reason = "stopped", unlogged
     return m.RecorderState(
         state=stage,
@@ -225,7 +225,7 @@ def _recorder(state: State, around: Surroundings, now: datetime) -> m.RecorderSt
     )
 
 
-def _delivery(state: State, around: Surroundings) -> m.Delivery:
+def _delivery(state: State, around: ViewContext) -> m.Delivery:
     facts = around.delivery
     receipt = None
     if state.report_received is not None:
@@ -275,7 +275,7 @@ def _review(state: State) -> Review | None:
         state=found.state,
         note=found.note,
         at=from_text(found.reviewed_at),
-        asks=returned(state) is not None,
+        asks=open_return(state) is not None,
     )
 
 

@@ -31,7 +31,7 @@ def diff(old: Any, new: Any) -> Patch:
     return {WHOLE: new} if isinstance(new, dict) else new
 
 
-def patched(old: Any, patch: Patch) -> Any:
+def apply_patch(old: Any, patch: Patch) -> Any:
     """The new value. What did not change is shared with `old`, which is left as it was."""
     if not isinstance(patch, dict):
         return patch
@@ -44,7 +44,9 @@ def patched(old: Any, patch: Patch) -> Any:
         lines[patch["line"] : patch["line"] + patch["cut"]] = patch["put"]
         return _LINES.join(lines)
     kept = {name: value for name, value in old.items() if name not in patch.get(GONE, ())}
-    changed = {name: patched(old.get(name), part) for name, part in patch.items() if name != GONE}
+    changed = {
+        name: apply_patch(old.get(name), part) for name, part in patch.items() if name != GONE
+    }
     return kept | changed
 
 
@@ -138,7 +140,7 @@ def _patched_list(old: list[Any], patch: dict[str, Any]) -> list[Any]:
     for place, each in enumerate(old):
         name = str(place) if by == BY_PLACE else each if by == BY_ITSELF else each[by]
         if name not in drop:
-            found.append(patched(each, change[name]) if name in change else each)
+            found.append(apply_patch(each, change[name]) if name in change else each)
     for place, each in patch.get("add", ()):
         found.insert(place, each)
     return found

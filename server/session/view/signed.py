@@ -10,7 +10,7 @@ from server.session.view.models import Ack, DeviceCertificate, EventHeader, Head
 from voting.signing import to_base64url
 
 
-def head_of(keys: Keyring, state: State) -> Head:
+def sign_head(keys: Keyring, state: State) -> Head:
     """The signed head; clients keep it and so witness the log up to here."""
     time = to_text(state.time)
     statement = {"session": state.session, "seq": state.seq, "hash": state.head, "time": time}
@@ -35,7 +35,7 @@ def header_of(line: Entry) -> EventHeader:
     )
 
 
-def ack_of(keys: Keyring, line: Entry, subject: str) -> Ack:
+def sign_ack(keys: Keyring, line: Entry, subject: str) -> Ack:
     """To be given only once the line is durable."""
     statement: dict[str, Any] = {
         "purpose": "ack",
@@ -55,7 +55,7 @@ def ack_of(keys: Keyring, line: Entry, subject: str) -> Ack:
     )
 
 
-def certificate_of(
+def sign_device_certificate(
     keys: Keyring, state: State, person: str, certificate: Certificate
 ) -> DeviceCertificate:
     """Over {purpose, installation, session, member, key_id, spki, certified_at, seq}."""

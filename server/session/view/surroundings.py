@@ -9,17 +9,17 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal
 
-from server.session.law.case import Facts, RecorderFacts
+from server.session.law.case import ExternalFacts, RecorderFacts
 
-Line = Literal["good", "fair", "poor", "none"]
+ConnectionQuality = Literal["good", "fair", "poor", "none"]
 
 
 @dataclass(frozen=True, slots=True)
-class PersonLive:
+class PersonConnection:
     """A connected person across devices: best connection, any microphone, any camera."""
 
     devices: int
-    line: Line
+    line: ConnectionQuality
     microphone: bool
     camera: bool
 
@@ -46,10 +46,10 @@ class DeliveryFacts:
 
 
 @dataclass(frozen=True, slots=True)
-class Surroundings:
+class ViewContext:
     """What views need besides the log; reloaded about every second while subscribed."""
 
-    people: Mapping[str, PersonLive] = field(default_factory=dict)
+    people: Mapping[str, PersonConnection] = field(default_factory=dict)
     recorder: RecorderFacts | None = None
     documents: tuple[DocumentShown, ...] = ()
     delivery: DeliveryFacts = field(default_factory=DeliveryFacts)
@@ -64,8 +64,8 @@ class Surroundings:
     media_down: bool = False
     trouble: str = ""  # why nothing can be written now: a code of `Database.trouble`
 
-    def facts(self, factor_at: datetime | None = None) -> Facts:
-        return Facts(factor_at, False, self.recorder, self.switched_on, self.changed)
+    def facts(self, factor_at: datetime | None = None) -> ExternalFacts:
+        return ExternalFacts(factor_at, False, self.recorder, self.switched_on, self.changed)
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,43 +4,43 @@ from datetime import datetime, timedelta
 
 from server.convening.models import Document
 from server.minutes.minutes import text_hash
-from server.session.law.case import Case
-from server.session.law.commands import allowed
+from server.session.law.case import CommandContext
+from server.session.law.commands import allowed_commands
 from server.session.log.stages import ENDED
 from server.session.log.state import Note, State
 from server.session.view import models as m
 from server.session.view.evidence_models import DeviceKeyShown
-from server.session.view.motions import matters, own_ballot, sight_of, still_to_vote
+from server.session.view.motions import current_motion_id, own_ballot, still_to_vote, visibility_for
 from server.session.view.next_step import next_step
-from server.session.view.parts import Parts
-from server.session.view.surroundings import Surroundings, Viewer
+from server.session.view.parts import SharedViewParts
+from server.session.view.surroundings import ViewContext, Viewer
 
 
 def view(
-    state: State, around: Surroundings, viewer: Viewer, now: datetime, head: m.Head
+    state: State, around: ViewContext, viewer: Viewer, now: datetime, head: m.Head
 ) -> m.SessionView:
     """All that this viewer's screen draws, and nothing that they may not know."""
-    return view_of(Parts(state, around, now, head), viewer)
+    return view_of(SharedViewParts(state, around, now, head), viewer)
 
 
-def view_of(parts: Parts, viewer: Viewer) -> m.SessionView:
+def view_of(parts: SharedViewParts, viewer: Viewer) -> m.SessionView:
     """The same, for one of many viewers."""
     state, around = parts.state, parts.around
     me = viewer.person if viewer.person in state.members else None
     presides = me is not None and me in (state.chair, state.secretary)
     text = _minutes(parts, presides)
-    case = Case(state, None, me or "", parts.now, around.facts(viewer.factor_at))
+    case = CommandContext(state, None, me or "", parts.now, around.facts(viewer.factor_at))
     shown = [
-        parts.motion(motion, sight_of(motion, me, presides)).model_copy(
+        parts.motion(motion, visibility_for(motion, me, presides)).model_copy(
             update=own_ballot(motion, me)
         )
         for motion in state.motions.values()
     ]
     return m.SessionView(
-        **parts.alike,
+        **parts.shared_fields,
         me=me,
         my_roles=_roles(state, me),
-        motion=next((s for s in shown if s.id == matters(state)), None),
+        motion=next((s for s in shown if s.id == current_motion_id(state)), None),
         motions=shown,
         notes=[_note(state, n) for n in state.notes if presides or n.person == me],
         documents=_documents(around, state.members[me].line.member_id if me else None),
@@ -48,7 +48,7 @@ def view_of(parts: Parts, viewer: Viewer) -> m.SessionView:
         minutes_draft=text,
         minutes_hash=text_hash(text) if text else "",
         next=next_step(case) if me else m.NextStep(act=None, blocked=None, others=[]),
-        may=allowed(case) if me else [],
+        may=allowed_commands(case) if me else [],
         my_counter=_my_counter(state, me),
         my_last_ballot=_my_last_ballot(state, me),
         reminded_at=_reminded_at(state, me, around),
@@ -88,7 +88,7 @@ def _note(state: State, note: Note) -> m.Note:
     )
 
 
-def _documents(around: Surroundings, member_id: str | None) -> list[Document]:
+def _documents(around: ViewContext, member_id: str | None) -> list[Document]:
     return [
         Document(
             id=d.id,
@@ -106,7 +106,7 @@ def _documents(around: Surroundings, member_id: str | None) -> list[Document]:
     ]
 
 
-def _minutes(parts: Parts, presides: bool) -> str:
+def _minutes(parts: SharedViewParts, presides: bool) -> str:
     """To the chair and the secretary as it grows, to all once it is read out."""
     state = parts.state
     read = state.minutes_text
@@ -127,7 +127,7 @@ def _my_last_ballot(state: State, me: str | None) -> str | None:
     return last.ballot_hash if last else None
 
 
-def _reminded_at(state: State, me: str | None, around: Surroundings) -> datetime | None:
+def _reminded_at(state: State, me: str | None, around: ViewContext) -> datetime | None:
     """Of the vote that is open now; an older reminder was about another one."""
     motion, at = state.pending, around.reminded.get(me or "")
     if at is None or motion is None or me not in still_to_vote(motion):
@@ -141,7 +141,7 @@ def _fresh_until(state: State, viewer: Viewer) -> datetime | None:
     return viewer.factor_at + timedelta(minutes=state.rules.number("factor.fresh_minutes"))
 
 
-def _certified(state: State, me: str | None, viewer: Viewer, around: Surroundings) -> bool:
+def _certified(state: State, me: str | None, viewer: Viewer, around: ViewContext) -> bool:
     member = state.member(me or "")
     keys = member.certificates if member else ()
     living = (c.key_id for c in keys if c.revoked_at is None)

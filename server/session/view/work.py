@@ -4,7 +4,7 @@ from datetime import datetime
 
 from server.http.model import Model
 from server.minutes import course_facts as told
-from server.session.law.scoring import counted_from, sheet
+from server.session.law.scoring import duration_counted_from, score_sheet
 from server.session.log.events import AnswerLine, Step
 from server.session.log.stages import Stage
 from server.session.log.state import State
@@ -25,7 +25,7 @@ class WorkShown(Model):
     secretary_unelected: bool  # by a congress
 
 
-def work_shown(state: State) -> WorkShown:
+def work_view(state: State) -> WorkShown:
     facts, kind = told.course_facts(state), state.convened.kind
     scoring = kind in MONTHLY and state.stage in (Stage.CONCLUDING, Stage.MINUTES)
     return WorkShown(
@@ -35,8 +35,8 @@ def work_shown(state: State) -> WorkShown:
         tasks=list(facts.tasks),
         petitions=list(facts.petitions),
         score=facts.score,
-        sheet=list(sheet(state, state.time, {})) if scoring else [],
+        sheet=list(score_sheet(state, state.time, {})) if scoring else [],
         least_minutes=least_minutes(kind, state.rules),
-        counted_from=counted_from(state),
+        counted_from=duration_counted_from(state),
         secretary_unelected=facts.secretary_unelected,
     )

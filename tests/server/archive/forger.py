@@ -11,8 +11,8 @@ from typing import Any, Self
 from recording.manifest import Chain
 from recording.signing import Signer
 from server.archive.bagging import Bag
-from server.reports.bundle import packed, unpacked
-from server.signatures.authority import Authority
+from server.reports.bundle import pack_report, unpack_report
+from server.signatures.authority import CertificateAuthority
 from tests.server.issuing.authorities import Authorities
 from voting.rules import rules_of_log
 from voting.signing import PrivateKey, canonical_bytes, statement_hash, to_base64url
@@ -37,7 +37,7 @@ class Truth:
     keys: dict[str, PrivateKey]
     device: PrivateKey
     recorder: Signer
-    authority: Authority  # the cell's own
+    authority: CertificateAuthority  # the cell's own
     others: Authorities
 
 
@@ -80,7 +80,7 @@ class Forger:
             bag = Bag(file, "ho-so")
             for name, data in self.data.items():
                 bag.add(name, data)
-            bag.seal({}, self.seal["record"] | record, key or self.key)
+            bag.sign_and_finish({}, self.seal["record"] | record, key or self.key)
         return out.getvalue()
 
     def put(self, name: str, data: bytes) -> Self:
@@ -207,12 +207,12 @@ def redacted(f: Forger) -> bytes:
 
 
 def report_resealed(f: Forger) -> Forger:
-    package = unpacked(f.data[REPORT])
+    package = unpack_report(f.data[REPORT])
     package.files["minutes.pdf"] = f.flip("report/minutes.pdf").data["report/minutes.pdf"]
     for file in package.manifest["files"]:
         file["sha256"] = sha256(package.files[file["name"]])
     package = replace(package, signature=f.key.sign(package.manifest))
-    return f.put(REPORT, packed(package, f.key.public.spki))
+    return f.put(REPORT, pack_report(package, f.key.public.spki))
 
 
 def document_resealed(f: Forger) -> Forger:

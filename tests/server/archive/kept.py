@@ -12,9 +12,9 @@ from server.session.log.times import to_text
 from server.store import convening, handovers, recordings, sessions, submission
 from server.submission.app_client import AppClient
 from server.submission.client import PeerClient
-from server.submission.papers import Forwarding
-from server.submission.reviews import ask_reviews
-from server.vault.destroying import Destroyer
+from server.submission.papers import AttachmentSender
+from server.submission.reviews import poll_reviews
+from server.vault.destroying import RecordingDestroyer
 from tests.server.issuing.office import Person, people_of
 from tests.server.recordings.conftest import Recorded
 from tests.server.session.meeting import Meeting
@@ -39,7 +39,7 @@ async def acknowledged(cell: Installation, reports: int) -> bool:
 
 async def forwarded(cell: Installation) -> None:
     async with PeerClient(cell.services.keys, cell.services.clock) as client:
-        await Forwarding(cell.services, client, lambda: 0.0).when_due()
+        await AttachmentSender(cell.services, client, lambda: 0.0).run_if_due()
 
 
 async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
@@ -76,7 +76,7 @@ async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
     await services.database.write(recordings.finish, SESSION, end, m.now)
 
     async def handed_over() -> bool:
-        row = await services.database.read(handovers.of_session, SESSION)
+        row = await services.database.read(handovers.get_handover, SESSION)
         return row["state"] == "done" and bool(await cell.events("head-witnessed"))
 
     async with cell.worker():
@@ -92,9 +92,9 @@ async def destroy_recording(cell: Installation, committee: Installation, chair: 
         await without_term(side)
     async with escort_of(cell) as escort:
         app = AppClient(cell.config, cell.services.keys)
-        await ask_reviews(cell.services, escort.client, app)
+        await poll_reviews(cell.services, escort.client, app)
         await app.close()
         asked = {"act": "ask", "reason": "Theo 12-QĐ/ĐU"}
         ok(await chair("POST", f"/api/sessions/{SESSION}/keeping", json=asked))
         await seconded(cell)
-        await Destroyer(cell.services, escort).step()
+        await RecordingDestroyer(cell.services, escort).step()

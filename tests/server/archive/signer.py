@@ -10,11 +10,11 @@ from unittest.mock import patch
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.pdf_utils.reader import PdfFileReader
 
-from server.issuing.comparing import document_of, entries_in
-from server.issuing.kinds import course_of
+from server.issuing.comparing import document_of, parse_log_entries
+from server.issuing.kinds import fold_history
 from server.issuing.record import Record
 from server.signatures import checking
-from server.signatures.signing import preserve, sign
+from server.signatures.signing import add_archive_timestamp, add_signature
 from tests.server.archive.forger import LOG, MINUTES, RESOLUTION, Forger, flipped, redacted
 from tests.server.issuing.authorities import in_years
 from tests.server.issuing.samples import OTHER_LAYOUT, set_otherwise
@@ -24,7 +24,7 @@ PDF = f"{RESOLUTION}.pdf"
 
 
 def record_of(f: Forger, stem: str = RESOLUTION) -> Record:
-    return Record.of({"sealed": f.data[f"{stem}.json"]})
+    return Record.from_row({"sealed": f.data[f"{stem}.json"]})
 
 
 def unsigned(f: Forger) -> bytes:
@@ -35,13 +35,19 @@ def signed(f: Forger, pdf: bytes, at: datetime | None = None, name: str = "") ->
     """As the resolution, by the cell's own authority, which signs for any name at any date."""
     at, own, record = at or datetime.now(UTC), f.truth.authority, record_of(f)
     who = replace(record.signers[0], name=name or record.signers[0].name)
-    expected = replace(record.expected(at, None), unsigned_size=len(pdf), signers=(who,))
-    done = asyncio.run(sign(pdf, expected, own.stamping("", at), 0, own.personal(who.name, at)))
+    expected = replace(
+        record.signature_expectations(at, None), unsigned_size=len(pdf), signers=(who,)
+    )
+    done = asyncio.run(
+        add_signature(
+            pdf, expected, own.timestamp_source("", at), 0, own.issue_personal_key(who.name, at)
+        )
+    )
     return f.put(PDF, done.pdf).record(RESOLUTION, unsigned_size=len(pdf))
 
 
 def reset(f: Forger, rules: str) -> Forger:
-    document = document_of(record_of(f), course_of(entries_in(f.data[LOG])))
+    document = document_of(record_of(f), fold_history(parse_log_entries(f.data[LOG])))
     return signed(f, set_otherwise(document, rules))
 
 
@@ -77,11 +83,13 @@ def outside(
 ) -> Forger:
     """With an RSA key and a stamp of the independent authority, on a server that takes anything."""
     others, at = f.truth.others, at or datetime.now(UTC)
-    expected = record_of(f).expected(at, others.trusted(others.folder / "forger", at))
-    stamping = f.truth.authority.stamping(f"{others.url}/tsa", at)
+    expected = record_of(f).signature_expectations(at, others.trusted(others.folder / "forger", at))
+    stamping = f.truth.authority.timestamp_source(f"{others.url}/tsa", at)
     pdf = edit(asyncio.run(others.signs(unsigned(f), label, **how)))
     with patch.object(others, "now", at), patch.object(checking, "_require_whole"):
-        return f.put(PDF, asyncio.run(preserve(pdf, expected, stamping, 0)).pdf).record(RESOLUTION)
+        return f.put(
+            PDF, asyncio.run(add_archive_timestamp(pdf, expected, stamping, 0)).pdf
+        ).record(RESOLUTION)
 
 
 def without_the_key(pdf: bytes) -> bytes:

@@ -7,12 +7,12 @@ from datetime import UTC, date, datetime
 import pytest
 from python_calamine import CalamineWorkbook
 
-from server.archive.describing import retention
-from server.archive.rounds import check_due
+from server.archive.describing import retention_schedule
+from server.archive.rounds import run_due_fixity_checks
 from server.convening.files import file_blob
 from server.dispatches import envelopes
-from server.operations.condition import alarms_of
-from server.operations.looking import Senses, look
+from server.operations.condition import evaluate_alarms
+from server.operations.looking import ProbeState, check_health
 from server.store import tables as t
 from server.store import transcripts
 from server.store.desk_tables import dispatch
@@ -38,7 +38,7 @@ def rows_of(sheet: bytes) -> list[list]:
 def test_all_is_kept_for_ever_until_a_body_gives_a_term():
     ruled = {"archive.papers_permanent": False, "archive.papers_years": 5}
     rules = rules_at(date(2026, 12, 1)).adjusted(ruled, "7-QĐ/ĐU")
-    record, _, papers, _ = retention(rules, datetime(2026, 12, 31, 18, tzinfo=UTC))
+    record, _, papers, _ = retention_schedule(rules, datetime(2026, 12, 31, 18, tzinfo=UTC))
     assert (record.words, record.until, record.uncertain) == ("Vĩnh viễn", None, True)
     assert (papers.until, papers.source) == (date(2032, 12, 31), "7-QĐ/ĐU")  # 2027 in Vietnam
 
@@ -74,14 +74,14 @@ async def test_documents_are_carried_elsewhere_and_that_is_written_down(pair):
 async def faults(site: Installation) -> str:
     async with await site.officer("administrator") as administrator:
         assert ok(await administrator.post(CHECKS))["waiting"] == 1
-        await check_due(site.services)
+        await run_due_fixity_checks(site.services)
         found = ok(await administrator.get(CHECKS))
     return " ".join(fault for one in (found, *found["damaged"]) for fault in one["faults"])
 
 
 async def alarmed(site: Installation) -> bool:
     now = site.services.clock()
-    alarms = alarms_of(await look(site.services, Senses(), now), now)
+    alarms = evaluate_alarms(await check_health(site.services, ProbeState(), now), now)
     return "archive_damaged" in [one.code for one in alarms]
 
 
@@ -108,14 +108,14 @@ async def test_damage_is_found_on_schedule_and_the_alarm_ends_with_it(pair, tmp_
     assert (verdict.word, "không còn tệp này" in verdict.reasons[0]) == ("gaps", True)
     salted = t.event_payload.update().where(t.event_payload.c.seq == 9).values(salt="00")
     await cell.services.database.write(lambda conn: conn.execute(salted))
-    await check_due(later(cell, days=29))
+    await run_due_fixity_checks(later(cell, days=29))
     assert not await alarmed(cell)
-    await check_due(later(cell, days=31))
+    await run_due_fixity_checks(later(cell, days=31))
     log, paper = ok(await chair("GET", f"{OURS}/archive"))["faults"]
     assert ("nhật ký buổi họp" in log, file_blob("d1") in paper) == (True, True)
 
     now = cell.services.clock()
-    notice = envelopes.signed(
+    notice = envelopes.sign_dispatch(
         committee.services.keys,
         now,
         kind="notice",

@@ -12,7 +12,7 @@ from server.store import issuing
 from server.store import tables as t
 from server.store.peer_tables import followed
 from server.submission.client import PeerClient
-from server.submission.comparing import Comparing
+from server.submission.comparing import ReportReconciler
 from server.submission.fingerprints import fingerprint
 from server.verify.command import verify_dossier
 from server.verify.dossier import Means
@@ -108,7 +108,7 @@ async def test_two_people_destroy_a_kind_after_its_term_and_nothing_else(pair, t
         assert await left(committee) == [0, 0]
         await forwarded(cell)
         async with PeerClient(cell.services.keys, cell.services.clock) as client:
-            await Comparing(cell.services, client).compare()
+            await ReportReconciler(cell.services, client).reconcile()
         assert not await cell.services.database.read(issuing.to_send, cell.services.clock())
         assert (await left(committee), await left(cell)) == ([0, 0], [0, 3])  # the resolution's
 

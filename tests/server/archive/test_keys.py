@@ -4,12 +4,12 @@ from datetime import UTC, datetime
 
 import pytest
 
-from server.archive.dossier import holdings_of, write_dossier
+from server.archive.dossier import load_dossier_source, write_dossier
 from server.issuing.record import Record
 from server.keys import rotate
 from server.store import issuing, submission
 from server.verify.command import verify_dossier
-from server.verify.dossier import Means, Verdict
+from server.verify.dossier import DossierVerdict, Means
 from server.verify.findings import fingerprint
 from tests.server.issuing.office import reported, tended
 from tests.server.submission.installations import SESSION, Installation, ok
@@ -18,9 +18,9 @@ from tests.server.submission.test_rotation import keys, new_unsigned_key, tell
 pytestmark = pytest.mark.real_time
 
 
-async def verdict_of(side: Installation, *known: Installation) -> Verdict:
+async def verdict_of(side: Installation, *known: Installation) -> DossierVerdict:
     row = await side.services.database.read(submission.received, SESSION)
-    held = await holdings_of(side.services, SESSION, row, datetime.now(UTC))
+    held = await load_dossier_source(side.services, SESSION, row, datetime.now(UTC))
     path = await write_dossier(held, with_recording=False)
     try:
         return verify_dossier(path, Means(known=[fingerprint(keys(s).seal.public) for s in known]))
@@ -52,7 +52,9 @@ async def test_a_changed_key_is_followed_and_a_lost_one_is_no_alteration(pair):
 
     database = cell.services.database
     (row,) = await database.read(issuing.versions, issuing.OURS, SESSION)
-    anew = Record.of(row).columns(issuing.OURS, Record.of(row).sealed(keys(cell).seal))
+    anew = Record.from_row(row).columns(
+        issuing.OURS, Record.from_row(row).signed_json(keys(cell).seal)
+    )
     assert await database.write(issuing.put, row, anew)
     verdict = await verdict_of(cell)
     assert (verdict.word, "Báo cáo, bản 1 không khớp" in verdict.reasons[-1]) == ("unknown", True)

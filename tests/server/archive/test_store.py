@@ -5,11 +5,11 @@ from types import SimpleNamespace
 
 from sqlalchemy import LargeBinary
 
-from server.archive.checking import ROWS
-from server.archive.rounds import check_due
+from server.archive.checking import TABLE_CHECKS
+from server.archive.rounds import run_due_fixity_checks
 from server.blobs import LocalBlobs
-from server.issuing.owed import sum_up
-from server.ledger import Ledger
+from server.issuing.owed import update_signature_summary
+from server.ledger import InventoriedBlobs
 from server.store import archive, disposals, films, issuing
 from server.store import tables as t
 from server.store.database import Connection, Database
@@ -25,26 +25,31 @@ async def test_what_is_damaged_is_due_sooner_and_twice_is_once(database: Databas
         held = dict.fromkeys(("starts_at", "created_at", "closed_at"), NOW)
         held |= {"id": "s", "cell_id": "c", "mode": "online", "stage": "closed"}
         conn.execute(t.session.insert(), held)
-        assert archive.unchecked(conn, NOW, LATER, LATER) == []
-        assert archive.unchecked(conn, LATER, NOW, NOW) == ["s"]
-        archive.checked(conn, "s", 3, [], NOW)
-        assert archive.unchecked(conn, LATER, NOW, LATER) == []
-        archive.checked(conn, "s", 3, ["Mất."], NOW)
-        assert archive.unchecked(conn, LATER, NOW, LATER) == ["s"]
+        assert archive.due_for_fixity_check(conn, NOW, LATER, LATER) == []
+        assert archive.due_for_fixity_check(conn, LATER, NOW, NOW) == ["s"]
+        archive.record_fixity_check(conn, "s", 3, [], NOW)
+        assert archive.due_for_fixity_check(conn, LATER, NOW, LATER) == []
+        archive.record_fixity_check(conn, "s", 3, ["Mất."], NOW)
+        assert archive.due_for_fixity_check(conn, LATER, NOW, LATER) == ["s"]
         assert (archive.count_damaged(conn), archive.damaged(conn)[0]["faults"]) == (1, ["Mất."])
-        assert archive.sums(conn, None) == {"sessions": 1, "waiting": 0, "files": 3, "last_at": NOW}
+        assert archive.archive_totals(conn, None) == {
+            "sessions": 1,
+            "waiting": 0,
+            "files": 3,
+            "last_at": NOW,
+        }
         assert [len(archive.sessions(conn, cell)) for cell in ("c", "other")] == [1, 0]
         for at in (NOW, LATER):
             archive.add_filing(conn, "s", {"place": "archive", "reference": "3", "at": at})
-            films.ask(conn, "s", "video", "Chung", at)
-        assert archive.transferred(conn)["s"]["at"] == films.first_in_line(conn)["asked_at"] == NOW
+            films.request_film(conn, "s", "video", "Chung", at)
+        assert archive.transferred(conn)["s"]["at"] == films.next_queued(conn)["asked_at"] == NOW
 
         for values in ({"asked": {"name": "Chung"}}, {"hold": None}):
             disposals.change(conn, "s", "papers", values)
         assert [row["asked"] for row in disposals.pending(conn)] == [{"name": "Chung"}]
         assert disposals.on_hold(conn, "peer") == disposals.without_documents(conn, "peer") == []
         issuing.put_owed(conn, "s", {"minutes": 1}, NOW)
-        sum_up(conn, "peer", "s")
+        update_signature_summary(conn, "peer", "s")
         assert issuing.owed(conn, "s")["signatures"] == "missing"
 
     await database.write(work)
@@ -59,24 +64,26 @@ def test_no_table_with_sealed_or_signed_rows_goes_unread():
     passing = {"caption", "parcel_piece"}
     replaceable = {"factor", "passkey", "signing_key"}  # their owners make new ones
     found = {name for name, table in t.metadata.tables.items() if any(map(sealed, table.c))}
-    assert found == {*ROWS, *otherwise, *passing, *replaceable}
-    assert all(say(f"archive.part.{name}") for name in ROWS)
+    assert found == {*TABLE_CHECKS, *otherwise, *passing, *replaceable}
+    assert all(say(f"archive.part.{name}") for name in TABLE_CHECKS)
 
 
 async def test_a_file_of_any_kind_is_read_again_until_it_is_deleted(database: Database, tmp_path):
     disk = LocalBlobs(tmp_path / "blobs")
-    blobs = Ledger(disk, database)
+    blobs = InventoriedBlobs(disk, database)
 
     async def found(days: int) -> list[str]:
         now = NOW + timedelta(days=days)
-        await check_due(SimpleNamespace(database=database, blobs=blobs, clock=lambda: now))
-        return (await database.read(archive.swept))["faults"]
+        await run_due_fixity_checks(
+            SimpleNamespace(database=database, blobs=blobs, clock=lambda: now)
+        )
+        return (await database.read(archive.last_full_fixity_check))["faults"]
 
     await disk.put("document/d1/1.webp", b"of an earlier version")
     await disk.put("others/file", b"not ours")
     for name in ("novel/a/1", "novel/A/1", "novel/replaced", "novel/deleted"):
         await blobs.put(name, b"first")
-    await blobs.put_new("novel/once", b"first")
+    await blobs.put_if_absent("novel/once", b"first")
     assert await found(0) == []
 
     await blobs.put("novel/replaced", b"second")
@@ -85,7 +92,7 @@ async def test_a_file_of_any_kind_is_read_again_until_it_is_deleted(database: Da
     await disk.delete("novel/A/1")
     for name in ("document/d1/1.webp", "others/file", "novel/once"):
         await disk.put(name, b"rot")
-    await blobs.put_new("novel/once", b"second")
+    await blobs.put_if_absent("novel/once", b"second")
     assert await found(29) == []
     named = [fault.split()[-1] for fault in await found(31)]
     assert named == ["document/d1/1.webp.", "novel/A/1.", "novel/once."]

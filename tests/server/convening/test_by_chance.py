@@ -16,11 +16,11 @@ from hypothesis import settings
 
 from server.caller import Principal
 from server.session.law import system
-from server.session.law.case import Case
+from server.session.law.case import CommandContext
 from server.session.law.commands import LAWS
 from server.session.law.refusal import Unlawful
-from server.session.law.replay import breaches
-from server.session.law.scoring import sheet
+from server.session.law.replay import find_breaches
+from server.session.law.scoring import score_sheet
 from server.session.log import events as e
 from server.session.log.stages import Stage
 from server.session.log.state import State
@@ -60,7 +60,9 @@ class Walk:
         async def give(instance: SessionService, actor: str) -> None:
             who = Principal("account", member_id=self.state.members[actor].line.member_id)
             try:
-                ack = await instance.give(self.state.session, command, given, who, self.now)
+                ack = await instance.execute_command(
+                    self.state.session, command, given, who, self.now
+                )
             except Unlawful:
                 return
             self.acknowledged.add(ack.hash)
@@ -77,11 +79,15 @@ class Walk:
         if chance.random() < 0.2:
             alive = frozenset(p for p in state.members if chance.random() < 0.6)
             await self.instances[0].log.append(
-                state.session, e.SYSTEM, None, self.now, lambda s, at: system.presence(s, alive, at)
+                state.session,
+                e.SYSTEM,
+                None,
+                self.now,
+                lambda s, at: system.presence_events(s, alive, at),
             )
         if chance.random() < 0.5:
             return await self.press(leaders, *chance.choice(self.asides()))
-        step = next_step(Case(state, None, state.chair, self.now))
+        step = next_step(CommandContext(state, None, state.chair, self.now))
         assert step.act is not None
         away = [p for p, member in state.members.items() if not member.present]
         if step.blocked and away:
@@ -97,7 +103,7 @@ class Walk:
         state, pick = self.state, self.chance.choice
         person, text = pick(list(state.members)), f"Việc {self.chance.randrange(9)}"
         earlier = pick([line.id for line in state.convened.tasks] or [""])
-        judged = [line for line in sheet(state, self.now, {}) if not line.whole]
+        judged = [line for line in score_sheet(state, self.now, {}) if not line.whole]
         found: list[tuple[str, dict[str, Any]]] = [
             ("take-chair", {}),
             ("mark-in-room", {"person": person}),
@@ -137,6 +143,6 @@ async def test_every_kind_comes_to_its_close_with_nothing_lost_or_written_twice(
         assert walk.acknowledged <= {line.hash for line in log}
         presses = [key for key, _ in groupby((x.actor, x.command or x.seq) for x in log)]
         assert len(presses) == len(set(presses))
-        assert list(breaches(first.session, log)) == []
+        assert list(find_breaches(first.session, log)) == []
         # Both judge a line by those before it alone; only the verifier's last word could differ.
         assert faults(entries) == faults(entries[: chance.randrange(1, len(log))]) == []

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from server.desk.indexing import Indexer
-from server.followup.calendar import Sitting, duties
+from server.followup.calendar import CalendarSession, calendar_duties
 from server.followup.roll import Absent, Roll
 from server.session.log.state import State
 from tests.server.convening.conftest import SESSION, STARTS, Cell
@@ -18,14 +18,16 @@ def at(month: int, day: int = 3) -> datetime:
     return datetime(2026, month, day, 12, tzinfo=UTC)
 
 
-def held(month: int, day: int = 3, kind: str = "monthly", came: str = "", **away: bool) -> Sitting:
+def held(
+    month: int, day: int = 3, kind: str = "monthly", came: str = "", **away: bool
+) -> CalendarSession:
     absent = {name: Absent(name=name, excused=excused) for name, excused in away.items()}
     roll = Roll(kind=kind, ended_at=at(month, day), came=came.split(), absent=absent)
-    return Sitting("Họp", kind, at(month, day), "closed", True, roll)
+    return CalendarSession("Họp", kind, at(month, day), "closed", True, roll)
 
 
-def told(topic: str, now: datetime, *sittings: Sitting) -> list[tuple[str, str]]:
-    found = duties(sittings, rules_at(now.date()), now)
+def told(topic: str, now: datetime, *sittings: CalendarSession) -> list[tuple[str, str]]:
+    found = calendar_duties(sittings, rules_at(now.date()), now)
     return [(one.urgency, one.sentence) for one in found if one.topic == topic]
 
 

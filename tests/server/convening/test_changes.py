@@ -270,9 +270,9 @@ async def test_once_people_gather_the_hour_stands(cell: Cell, held: str) -> None
 
 
 def system_presence(state: Any, now: datetime) -> Any:
-    from server.session.law.system import presence
+    from server.session.law.system import presence_events
 
-    return presence(state, frozenset({"p03"}), now)
+    return presence_events(state, frozenset({"p03"}), now)
 
 
 async def test_a_cancelled_session_is_over_and_everybody_knows_why(cell: Cell, held: str) -> None:

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from server.convening.crowding import Span, has_room, other_hours
+from server.convening.crowding import CapacitySlot, alternative_start_times, has_capacity
 from server.http.errors import Conflict
 from tests.server.conftest import NOW
 from tests.server.convening.conftest import SESSION, STARTS, Cell, draft_body
@@ -17,20 +17,27 @@ HOUR = timedelta(hours=1)
 
 
 def test_sessions_count_only_while_they_need_the_machine() -> None:
-    held = [Span.of(EVENING, 60), Span.of(EVENING + 2 * HOUR, 60)]
-    assert not has_room(held, EVENING, 60, 1)
-    assert not has_room(held, EVENING + HOUR, 60, 1), "would last into the next one"
-    assert has_room(held, EVENING + HOUR, 60, 2), "the two never run together"
-    assert has_room(held, EVENING - 2 * HOUR, 60, 1)
-    assert has_room(held, EVENING + 4 * HOUR, 60, 1)
+    held = [CapacitySlot.for_session(EVENING, 60), CapacitySlot.for_session(EVENING + 2 * HOUR, 60)]
+    assert not has_capacity(held, EVENING, 60, 1)
+    assert not has_capacity(held, EVENING + HOUR, 60, 1), "would last into the next one"
+    assert has_capacity(held, EVENING + HOUR, 60, 2), "the two never run together"
+    assert has_capacity(held, EVENING - 2 * HOUR, 60, 1)
+    assert has_capacity(held, EVENING + 4 * HOUR, 60, 1)
 
 
 def test_the_nearest_hours_of_the_day_are_proposed() -> None:
-    held = [Span.of(EVENING, 60)] * 3
-    hours = other_hours(held, EVENING, 60, 3, NOW)
+    held = [CapacitySlot.for_session(EVENING, 60)] * 3
+    hours = alternative_start_times(held, EVENING, 60, 3, NOW)
     assert hours == [EVENING - late * HOUR for late in (2.5, 2, 1.5)], "none at nine in the evening"
-    assert other_hours(held, EVENING, 60, 3, EVENING - 2 * HOUR)[0] == EVENING - 1.5 * HOUR
-    assert other_hours([Span(NOW - 99 * HOUR, NOW + 99 * HOUR)], EVENING, 60, 1, NOW) == []
+    assert (
+        alternative_start_times(held, EVENING, 60, 3, EVENING - 2 * HOUR)[0] == EVENING - 1.5 * HOUR
+    )
+    assert (
+        alternative_start_times(
+            [CapacitySlot(NOW - 99 * HOUR, NOW + 99 * HOUR)], EVENING, 60, 1, NOW
+        )
+        == []
+    )
 
 
 @pytest.fixture

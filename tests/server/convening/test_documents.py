@@ -40,7 +40,7 @@ async def test_of_papers_that_come_at_once_one_is_in_memory(
 ) -> None:
     """The secretaries of many cells send theirs on the same evening."""
     session, held, most = await cell.draft(), 0, 0
-    drawn = documents.drawn
+    drawn = documents.render_attachment
 
     async def counted(files: list[bytes]) -> tuple[bytes, list[bytes]]:
         nonlocal held, most
@@ -50,7 +50,7 @@ async def test_of_papers_that_come_at_once_one_is_in_memory(
         held -= 1
         return paper
 
-    monkeypatch.setattr(documents, "drawn", counted)
+    monkeypatch.setattr(documents, "render_attachment", counted)
     made = await asyncio.gather(*(cell.upload(session.id, pdf(n)) for n in (1, 2, 3)))
     assert [one.pages for one in made] == [1, 2, 3]
     assert most == 1

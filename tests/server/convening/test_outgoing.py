@@ -10,9 +10,9 @@ from icalendar import Calendar
 from sqlalchemy import select
 
 from server.demo import people as demo_people
-from server.demo.people import Fictional
+from server.demo.people import FictionalPerson
 from server.outgoing.gateway import Gateway
-from server.outgoing.sending import IN_HAND, claim, send_due
+from server.outgoing.sending import CLAIM_TIMEOUT, claim, send_due
 from server.outgoing.settings import MailServer
 from server.store import messages as store
 from server.store.tables import message
@@ -136,7 +136,7 @@ async def test_the_old_hour_is_not_told_after_the_new_one(sent: Sent) -> None:
     sent.cell.desk.now = now = NOW + timedelta(seconds=10)
     await sent.move(session_id, STARTS + timedelta(days=2))
     await sent.at(now)
-    await sent.at(NOW + IN_HAND)
+    await sent.at(NOW + CLAIM_TIMEOUT)
     assert sent.gateway.taken
     assert all("07/11/2026" in one["text"] for one in sent.gateway.taken)
 
@@ -237,7 +237,7 @@ async def test_the_demo_sends_nothing_and_shows_everybody_their_messages(
     session_id = await sent.convened()
     assert await sent.at(NOW) == []
     assert sent.gateway.taken == []
-    person = Fictional("sen", "Lò Văn A", "0912000000", "Bí thư")
+    person = FictionalPerson("sen", "Lò Văn A", "0912000000", "Bí thư")
     monkeypatch.setattr(demo_people, "PEOPLE", (person,))
     services = replace(sent.cell.desk.services, config=sent.config)
     (shown,) = (await demo_people.demo_people_now(services, NOW, True)).people
@@ -253,7 +253,7 @@ async def test_a_killed_worker_tells_twice_rather_than_never(sent: Sent) -> None
     assert await database.write(claim, taken, NOW) is not None
     assert await database.write(claim, taken, NOW) is None  # another worker leaves it
     assert len(await sent.at(NOW)) == 2
-    again = await sent.at(NOW + IN_HAND)
+    again = await sent.at(NOW + CLAIM_TIMEOUT)
     assert [mail["Message-ID"] for mail in again] == [f"<{taken}@example.vn>"]
 
 

@@ -8,15 +8,15 @@ import pytest
 from PIL import Image
 
 from server.convening import pdf as module
-from server.convening.pdf import drawn
-from server.convening.rendering import MAX_BYTES, MAX_PAGES, TALLEST, WIDTH, Packer
+from server.convening.pdf import render_attachment
+from server.convening.rendering import MAX_BYTES, MAX_PAGES, TALLEST, WIDTH, PageCompressor
 from server.http.errors import BadInput, TooLarge, Unavailable
 
 Make = Callable[..., bytes]
 
 
 async def page_pictures(data: bytes) -> list[bytes]:
-    return (await drawn([data]))[1]
+    return (await render_attachment([data]))[1]
 
 
 def by_hand(
@@ -74,10 +74,10 @@ async def test_a_pdf_cut_in_half_is_broken(pdf: Make) -> None:
 
 async def test_a_locked_pdf_is_refused_and_one_that_opens_is_not() -> None:
     with pytest.raises(BadInput) as refusal:
-        await drawn([locked_pdf(owner_only=False)])
+        await render_attachment([locked_pdf(owner_only=False)])
     assert refusal.value.code == "pdf_locked"
     forbids_printing = locked_pdf(owner_only=True)
-    assert (await drawn([forbids_printing]))[0] == forbids_printing
+    assert (await render_attachment([forbids_printing]))[0] == forbids_printing
 
 
 def photograph(form: str, tilt: int = 1) -> bytes:
@@ -93,7 +93,9 @@ def photograph(form: str, tilt: int = 1) -> bytes:
 
 
 async def test_photographs_become_one_paper_each_page_upright() -> None:
-    paper, pages = await drawn([photograph("JPEG", 6), photograph("PNG"), photograph("WEBP")])
+    paper, pages = await render_attachment(
+        [photograph("JPEG", 6), photograph("PNG"), photograph("WEBP")]
+    )
     assert paper.startswith(b"%PDF-")
     for data in pages:
         page = Image.open(io.BytesIO(data)).convert("L")
@@ -104,13 +106,13 @@ async def test_photographs_become_one_paper_each_page_upright() -> None:
 
 
 async def test_an_iphones_photograph_is_taken() -> None:
-    [page] = (await drawn([(Path(__file__).parent / "photo.heic").read_bytes()]))[1]
+    [page] = (await render_attachment([(Path(__file__).parent / "photo.heic").read_bytes()]))[1]
     assert Image.open(io.BytesIO(page)).width == WIDTH
 
 
 async def test_a_pdf_among_photographs_is_refused_with_the_way(pdf: Make) -> None:
     with pytest.raises(BadInput) as refusal:
-        await drawn([photograph("JPEG"), pdf(1)])
+        await render_attachment([photograph("JPEG"), pdf(1)])
     assert refusal.value.code == "papers_mixed"
 
 
@@ -167,7 +169,7 @@ async def test_a_file_over_the_limit_is_not_even_opened(monkeypatch: pytest.Monk
 async def test_a_file_that_gets_no_turn_is_not_called_broken(
     monkeypatch: pytest.MonkeyPatch, pdf: Make
 ) -> None:
-    monkeypatch.setattr(module, "PATIENCE", 0.01)
+    monkeypatch.setattr(module, "RENDER_TIMEOUT", 0.01)
     with pytest.raises(Unavailable) as refusal:
         await page_pictures(pdf(1))
     assert refusal.value.code == "renderer_busy"
@@ -175,7 +177,7 @@ async def test_a_file_that_gets_no_turn_is_not_called_broken(
 
 def test_noise_is_made_smaller_until_it_fits() -> None:
     noise = Image.effect_noise((780, 1103), 100).convert("RGB")
-    data = Packer().compress(noise)
+    data = PageCompressor().compress(noise)
     assert len(data) <= MAX_BYTES
     assert Image.open(io.BytesIO(data)).width < 780
 

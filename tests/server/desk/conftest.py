@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 from server.desk.indexing import Indexer
-from server.dispatches.fetching import Courier
+from server.dispatches.fetching import DispatchSync
 from server.store.database import Connection
 from server.store.tables import member, role, summons
 from server.submission.client import PeerClient
@@ -54,4 +54,4 @@ async def of_cell(side: Installation, office: str, person: str = "") -> httpx.As
 
 async def exchange(side: Installation) -> None:
     async with PeerClient(side.services.keys, side.services.clock) as client:
-        await Courier(side.services, client).exchange()
+        await DispatchSync(side.services, client).exchange()

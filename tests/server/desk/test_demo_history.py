@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from server.demo.history import MONTHS, keep, played
+from server.demo.history import MONTHS, simulate_sessions, store_sessions
 from server.desk.indexing import Indexer
 from tests.server.desk.conftest import Pair
 from tests.server.submission.installations import ok, until
@@ -12,8 +12,8 @@ from tests.server.submission.installations import ok, until
 
 @pytest.mark.real_time
 async def test_they_are_reported_and_nothing_in_them_is_found_broken(pair: Pair) -> None:
-    last = played(pair[0].services.keys, datetime.now(UTC), MONTHS)[-1]
-    await pair[0].services.database.write(keep, [last])
+    last = simulate_sessions(pair[0].services.keys, datetime.now(UTC), MONTHS)[-1]
+    await pair[0].services.database.write(store_sessions, [last])
     dossier = f"/api/officer/sessions/{last.id}"
     pair[1].services.rates.enforced = False
     async with pair[0].worker(), await pair[1].officer() as officer:

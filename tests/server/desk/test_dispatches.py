@@ -92,11 +92,11 @@ async def test_only_what_is_signed_arrives_and_again_after_a_loss(pair: Pair, re
             await below.database.write(lambda conn: conn.execute(dispatch.delete()))
             await exchange(pair[0])
             (came,) = await below.database.read(dispatches.find, kind="notice")
-            assert envelopes.read(came).title == "Whole"
+            assert envelopes.parse_dispatch(came).title == "Whole"
         shown = ok(await officer.get(f"{CELL}/dispatches"))["threads"]
         assert [one["dispatch"]["intact"] for one in shown] == [True, False]
     for keys, kind, status in ((above.keys, "answer", 400), (below.keys, "conclusion", 404)):
-        forged = envelopes.reply(keys, below.clock(), came, kind=kind, issuer="", by="")
+        forged = envelopes.sign_reply(keys, below.clock(), came, kind=kind, issuer="", by="")
         given = await signed_post(*pair, "/api/peer/replies", forged.model_dump_json().encode())
         assert given.status_code == status
 

@@ -4,7 +4,7 @@ import httpx
 import jwt
 
 from server.session.log import events as e
-from server.session.running.media import Devices, admitted
+from server.session.running.media import AuthorisedDevices, may_join_media_room
 from tests.server.desk.conftest import Pair, exchange, of_cell
 from tests.server.portal.test_need_to_know import standing
 from tests.server.session.meeting import at_vote
@@ -14,14 +14,14 @@ from tests.server.verify.evidence import faults
 
 
 def test_a_guest_is_in_the_media_room_only_while_everybody_is_told() -> None:
-    m, nobody = at_vote(), Devices(frozenset(), {})
+    m, nobody = at_vote(), AuthorisedDevices(frozenset(), {})
     quorum = m.view("p04").quorum
     m.append([e.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã Thử", "d")], e.SYSTEM)
-    assert not admitted(m.state, "guest.g", nobody)
+    assert not may_join_media_room(m.state, "guest.g", nobody)
     m.refused("p04", "answer-guest", guest="g", admitted=True)
     for wanted in (True, False):
         view = m.give("p01", "answer-guest", guest="g", admitted=wanted).view("p04")
-        assert admitted(m.state, "guest.g", nobody) == bool(view.guests) == wanted
+        assert may_join_media_room(m.state, "guest.g", nobody) == bool(view.guests) == wanted
         assert view.quorum == quorum
     m.voted(p01="approve", p02="approve", p03="approve").to_close()
     assert "Hà Thị Mến (Đảng ủy xã Thử)" in m.state.minutes_text

@@ -11,8 +11,8 @@ import pytest
 from python_calamine import CalamineWorkbook
 
 from server.desk import sheets
-from server.desk.anomalies import Limits, anomalies
-from server.desk.figures import Kept, kept_of
+from server.desk.anomalies import AnomalyThresholds, find_anomalies
+from server.desk.figures import Kept, compute_figures
 from server.desk.models import SessionFigures
 from server.session.log.times import VIETNAM
 from tests.server.desk.conftest import CELL, DOSSIER, Pair
@@ -22,7 +22,7 @@ from tests.server.session.working import worked
 from tests.server.submission.installations import ok
 
 AT = datetime(2026, 3, 3, 12, tzinfo=UTC)
-LIMITS = Limits(attendance=85, fall=15, speakers=20, left=20, absences=3)
+LIMITS = AnomalyThresholds(attendance=85, fall=15, speakers=20, left=20, absences=3)
 
 
 def kept(**changed: Any) -> Kept:
@@ -51,7 +51,7 @@ def kept(**changed: Any) -> Kept:
     ],
 )
 def test_what_passes_a_limit_is_told_with_its_arithmetic(changed: Any, arithmetic: list[str]):
-    found = anomalies(kept(**changed), [kept(attended=100, unexcused=["a"])] * 3, LIMITS)
+    found = find_anomalies(kept(**changed), [kept(attended=100, unexcused=["a"])] * 3, LIMITS)
     for one, expected in zip(found, arithmetic, strict=True):
         assert expected in one.sentence
 
@@ -60,7 +60,7 @@ def test_a_score_is_reckoned_from_the_log_whatever_is_claimed() -> None:
     state = worked().state
     true = state.work.score
     boasted = replace(state.work, score=replace(true, total=true.total + 7))
-    figures = kept_of(replace(state, work=boasted)).figures
+    figures = compute_figures(replace(state, work=boasted)).figures
     assert (figures.score_claimed, figures.score_reckoned) == (true.total + 7, true.total)
     assert 0 < figures.tasks_done <= figures.tasks_due
 

@@ -6,10 +6,10 @@ from typing import Any
 
 import httpx
 
-from server.search.folding import excerpt, matches, wanted
+from server.search.folding import excerpt, matches, parse_query
 from server.search.passage import Passage
 from server.search.written import passages_of
-from server.sight import Sight
+from server.sight import AccessScope
 from server.store import passages, summaries
 from server.store.database import Database
 from server.store.tables import member
@@ -36,15 +36,15 @@ FINDS = {
 
 
 async def test_both_databases_find_the_same_with_and_without_marks(database: Database) -> None:
-    now, reach = datetime.now(UTC), passages.Reach(Sight("me", {}), set(), set(), set())
+    now, reach = datetime.now(UTC), passages.SearchScope(AccessScope("me", {}), set(), set(), set())
     of = dict.fromkeys(summaries.NAMED, "a") | {"starts_at": now, "version": 1}
     await database.write(summaries.put, of, 1, None)
     await database.write(passages.put, "a", [Passage("task", "đảng 中文, replaced", now)])
     await database.write(passages.put, "a", [Passage("task", text, now) for text in TEXTS])
     for typed, expected in FINDS.items():
-        rows = await database.read(passages.find, wanted(typed), reach, None, 0, 9)
+        rows = await database.read(passages.find, parse_query(typed), reach, None, 0, 9)
         assert [TEXTS.index(row["text"]) for row in rows] == expected, typed
-        assert [n for n, text in enumerate(TEXTS) if matches(text, wanted(typed))] == expected
+        assert [n for n, text in enumerate(TEXTS) if matches(text, parse_query(typed))] == expected
 
 
 def test_two_ways_to_write_one_word_or_number_find_each_other() -> None:
@@ -57,12 +57,14 @@ def test_two_ways_to_write_one_word_or_number_find_each_other() -> None:
         ("5.000", "5", False),
         ("2.5", "25", False),
     ):
-        assert matches(one, wanted(f'"{other}"')) == matches(other, wanted(one)) == same, one
-    assert excerpt("Chi 5.000đ", wanted("5000")) == ["Chi ", "5.000", "đ"]
+        assert (
+            matches(one, parse_query(f'"{other}"')) == matches(other, parse_query(one)) == same
+        ), one
+    assert excerpt("Chi 5.000đ", parse_query("5000")) == ["Chi ", "5.000", "đ"]
 
 
 def test_a_long_passage_is_shown_where_the_words_stand() -> None:
-    first, hit, last = excerpt("mở " * 300 + "Nước sạch" + " hết" * 300, wanted("nuoc sach"))
+    first, hit, last = excerpt("mở " * 300 + "Nước sạch" + " hết" * 300, parse_query("nuoc sach"))
     assert (first[:5], hit, last[-6:]) == ("… mở ", "Nước sạch", " hết …")
 
 

@@ -9,7 +9,7 @@ from typing import Any
 import httpx
 import pytest
 
-from server.films.queue import FOLDER, make_next
+from server.films.queue import FOLDER, render_next_film
 from server.store import films
 from tests.server.films.watching import beeps, probed
 from tests.server.portal.test_handover import OFFICER, Pair, handed_over, reported
@@ -50,15 +50,15 @@ async def test_the_committee_makes_it_without_the_cell_and_goes_on_where_it_stop
         ok(await officer.post(url))
         with monkeypatch.context() as machine:
             machine.setenv("PATH", "")
-            await make_next(committee.services)
+            await render_next_film(committee.services)
         assert "sudo apt install ffmpeg" in (await film(officer))["why"]
 
         async def begun() -> bool:
-            rows = await committee.services.database.read(films.of_session, SESSION)
+            rows = await committee.services.database.read(films.films_by_kind, SESSION)
             return rows["video"]["parts_done"] > 0
 
         ok(await officer.post(url))
-        work = asyncio.create_task(make_next(committee.services))
+        work = asyncio.create_task(render_next_film(committee.services))
         await until(begun, 200)
         ok(await officer.delete(url))
         await work
@@ -69,7 +69,7 @@ async def test_the_committee_makes_it_without_the_cell_and_goes_on_where_it_stop
         assert not (data / FOLDER).exists()
 
         assert ok(await officer.post(url))["films"][0]["percent"] == stopped["percent"]
-        await make_next(committee.services)
+        await render_next_film(committee.services)
         whole, told = (await officer.get(url)).content, ok(await officer.get(f"{url}/parentage"))
         assert (await officer.get(url, headers={"range": "bytes=4-7"})).content == b"ftyp"
         lines = ok(await officer.get(OFFICER))["access"]["lines"]
@@ -91,7 +91,7 @@ async def test_the_cell_makes_sound_only_and_leaves_out_what_was_altered(
         f.write(b"\0")
     async with await leader(cell_side) as secretary:
         ok(await secretary.post(url))
-        await make_next(cell_side.services)
+        await render_next_film(cell_side.services)
         (tmp_path / "sound.m4a").write_bytes((await secretary.get(url)).content)
         assert ok(await secretary.get(url.rpartition("/")[0]))["films"][1]["left_out"] == 2
         shutil.rmtree(cell_side.config.data_dir / "blobs/derived")

@@ -8,7 +8,7 @@ from PIL import Image
 
 from recording import synthetic
 from server.films import render
-from server.films.script import Script
+from server.films.script import EditList
 from server.recordings.models import Recording
 from tests.e2e.taped import taped
 from tests.server.films.watching import beeps, decoded, flashes, probed
@@ -26,11 +26,11 @@ def mark(kind: str, label: str, at: int, end: int, detail: str = "") -> dict[str
     return told | {"at_ms": at, "end_ms": end}
 
 
-def script(length: int, tracks: list[Any], marks: list[Any]) -> Script:
+def script(length: int, tracks: list[Any], marks: list[Any]) -> EditList:
     told = {"session_id": "s1", "title": "Họp", "cell_name": "Chi bộ", "thumbnail": None}
     told |= {"started_at": "2026-12-03T12:30:00Z", "duration_ms": length, "gaps": []}
     whole = json.dumps(told | {"tracks": tracks, "marks": marks})
-    return Script(Recording.model_validate_json(whole))
+    return EditList(Recording.model_validate_json(whole))
 
 
 def test_the_picture_follows_screen_then_floor_then_voice():
@@ -68,9 +68,9 @@ async def test_flash_and_beep_stay_together_over_pauses_cuts_and_parts(tmp_path:
     marks = [mark("item", item, 2020, 30_500), mark("vote", motion, 2500, 9000, "Thông qua.")]
     planned = script(32_033, tracks, marks)
     for n in range(planned.parts):
-        data, _ = await render.part(planned.part(n), files, 1, tmp_path)
+        data, _ = await render.render_part(planned.part(n), files, 1, tmp_path)
         (tmp_path / f"{n}.mkv").write_bytes(data)
-    film = await render.join(planned, True, tmp_path)
+    film = await render.join_parts(planned, True, tmp_path)
     for true, flash, beep in zip(
         (1017, 3017, 29_033, 31_033), flashes(film), beeps(film), strict=True
     ):
@@ -87,7 +87,7 @@ async def test_a_page_that_does_not_move_stays_in_the_picture(tmp_path: Path):
     Image.new("RGB", (90, 160), "white").save(tmp_path / "page.png")
     files = {"An-screen_share": decoded(tmp_path / "page.png", "-c:v", "libvpx", "-f", "webm")}
     planned = script(61_000, [track("An", "screen_share", (0, 61_000))], [])
-    await render.part(planned.part(2), files, 2, tmp_path)
+    await render.render_part(planned.part(2), files, 2, tmp_path)
     middle = "crop=100:100,scale=1:1,format=gray"
     light = decoded(tmp_path / "part.mkv", "-vf", middle, "-f", "rawvideo")
     assert [grey > 200 for grey in light] == [True] * 20

@@ -53,7 +53,7 @@ async def looked(services: Services) -> None:
     """Until the guard has had its first look at every open socket."""
 
     async def seen() -> bool:
-        return all(one.seen != ("never",) for each in services.guard.watched() for one in each)
+        return all(one.seen != ("never",) for each in services.guard.open_sockets() for one in each)
 
     await until(seen, SOON)
 
@@ -107,18 +107,18 @@ async def test_a_leader_who_is_not_summoned_watches_no_longer_than_the_role_last
 async def test_a_revocation_on_the_way_in_is_not_missed(town: Any):
     """It comes after the permission was checked and before anybody watches it."""
     people, services = town
-    held = live_socket.Live.__init__
+    held = live_socket.LiveConnection.__init__
 
-    def late(self: live_socket.Live, *given: Any) -> None:
+    def late(self: live_socket.LiveConnection, *given: Any) -> None:
         held(self, *given)
-        services.database.write_now(ended(sign_in, "signin2", revoked_at=NOW))
+        services.database.write_blocking(ended(sign_in, "signin2", revoked_at=NOW))
 
-    live_socket.Live.__init__ = late  # type: ignore[method-assign]
+    live_socket.LiveConnection.__init__ = late  # type: ignore[method-assign]
     try:
         async with people["p02"].live() as socket, asyncio.timeout(SOON):
             await socket.wait_closed()
     finally:
-        live_socket.Live.__init__ = held  # type: ignore[method-assign]
+        live_socket.LiveConnection.__init__ = held  # type: ignore[method-assign]
     assert socket.close_code == 4401
 
 

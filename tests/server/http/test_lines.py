@@ -95,7 +95,7 @@ async def test_a_phone_that_asks_seldom_keeps_its_connection(port: int, passing:
 async def test_a_body_may_come_slowly_but_not_without_end(
     port: int, passing: Passing, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(dispatch, "BODY_BEGINS", 2 * HEADER_TIMEOUT)
+    monkeypatch.setattr(dispatch, "BODY_GRACE_SECONDS", 2 * HEADER_TIMEOUT)
     async with opened(port) as (reader, writer):
         writer.write(SIGNING_IN + b"{")
         await passing(HEADER_TIMEOUT + 1)
@@ -103,7 +103,7 @@ async def test_a_body_may_come_slowly_but_not_without_end(
         assert (await reader.readline()).startswith(b"HTTP/1.1 400")
     async with opened(port) as (reader, writer):
         writer.write(SIGNING_IN + b"{")
-        await passing(dispatch.BODY_BEGINS + 1)
+        await passing(dispatch.BODY_GRACE_SECONDS + 1)
         async with asyncio.timeout(5):
             assert (await reader.readline()).startswith(b"HTTP/1.1 408")
             assert "sóng khá hơn" in (await reader.readuntil(b"}")).decode()

@@ -14,8 +14,18 @@ from websockets.exceptions import InvalidStatus
 
 from server.config import Config
 from server.http.errors import TooMany
-from server.http.guard import MOST_SOCKETS
-from server.http.rates import ACT, HEAVY, MOST_BUCKETS, USUAL, VITAL, Bucket, Rate, Rates, take
+from server.http.guard import MAX_SOCKETS
+from server.http.rates import (
+    BALLOT_RATE,
+    COMMAND_RATE,
+    DEFAULT_RATE,
+    HEAVY_RATE,
+    MAX_BUCKETS,
+    RateLimit,
+    RateLimiter,
+    TokenBucket,
+    take_token,
+)
 from server.routes import ROUTES
 from tests.server.session.town import SESSION, Person, heard, inhabited, settings
 
@@ -29,16 +39,16 @@ async def town(tmp_path: Path) -> AsyncIterator[Town]:
 
 
 @given(
-    rate=st.builds(Rate, st.just("any"), st.integers(1, 50), st.floats(0.1, 100)),
+    rate=st.builds(RateLimit, st.just("any"), st.integers(1, 50), st.floats(0.1, 100)),
     pauses=st.lists(st.floats(0, 30), max_size=200),
 )
 def test_no_pattern_of_asking_gets_more_than_the_burst_and_the_rate(
-    rate: Rate, pauses: list[float]
+    rate: RateLimit, pauses: list[float]
 ) -> None:
     bucket, now, passed = None, 1000.0, 0
     for pause in pauses:
         now += pause
-        bucket, wait = take(bucket, rate, now)
+        bucket, wait = take_token(bucket, rate, now)
         passed += wait == 0
         assert 0 <= wait <= 1 / rate.per_second + 1e-6
         assert passed <= rate.burst + (now - 1000) * rate.per_second + 1e-6
@@ -46,57 +56,57 @@ def test_no_pattern_of_asking_gets_more_than_the_burst_and_the_rate(
 
 @given(st.lists(st.floats(0, 0.01), min_size=1, max_size=50))
 def test_asking_too_early_does_not_prolong_the_wait(pauses: list[float]) -> None:
-    rate = Rate("any", 1, 1)
-    bucket, _ = take(None, rate, 0.0)
+    rate = RateLimit("any", 1, 1)
+    bucket, _ = take_token(None, rate, 0.0)
     now = 0.0
     for pause in pauses:
         now += pause
-        bucket, wait = take(bucket, rate, now)
+        bucket, wait = take_token(bucket, rate, now)
         assert wait == pytest.approx(1 - now)
-    assert take(bucket, rate, 1.001)[1] == 0
+    assert take_token(bucket, rate, 1.001)[1] == 0
 
 
 def test_a_clock_that_stands_still_or_an_odd_bucket_gives_nothing_away() -> None:
-    assert take(Bucket(0.0, 50.0), ACT, 40.0)[1] > 0
-    assert take(Bucket(1e9, 0.0), ACT, 1e9)[0].left == ACT.burst - 1
+    assert take_token(TokenBucket(0.0, 50.0), COMMAND_RATE, 40.0)[1] > 0
+    assert take_token(TokenBucket(1e9, 0.0), COMMAND_RATE, 1e9)[0].left == COMMAND_RATE.burst - 1
 
 
 def test_a_list_that_is_being_mended_can_be_looked_at_again_and_again() -> None:
     (look,) = (route.rate for route in ROUTES if route.path.endswith("/members/csv/preview"))
-    rates = Rates(lambda: 0.0)
+    rates = RateLimiter(lambda: 0.0)
     for _ in range(10):
         rates.require("secretary", look)
 
 
 def test_buckets_do_not_fill_the_memory() -> None:
     now = [0.0]
-    rates = Rates(lambda: now[0])
-    for n in range(MOST_BUCKETS + 500):
-        rates.require(f"sign-in{n}", HEAVY)
-    assert len(rates) == MOST_BUCKETS
-    now[0] += HEAVY.refilled + 1  # all are full again, and so worth nothing
-    for n in range(MOST_BUCKETS):
+    rates = RateLimiter(lambda: now[0])
+    for n in range(MAX_BUCKETS + 500):
+        rates.require(f"sign-in{n}", HEAVY_RATE)
+    assert len(rates) == MAX_BUCKETS
+    now[0] += HEAVY_RATE.refill_seconds + 1  # all are full again, and so worth nothing
+    for n in range(MAX_BUCKETS):
         now[0] += 1
-        rates.require(f"other{n % 3}", USUAL)
+        rates.require(f"other{n % 3}", DEFAULT_RATE)
     assert len(rates) <= 3
 
 
 def test_one_sign_in_does_not_spend_what_is_anothers() -> None:
-    rates = Rates(lambda: 0.0)
-    for _ in range(ACT.burst):
-        rates.require("p02", ACT)
+    rates = RateLimiter(lambda: 0.0)
+    for _ in range(COMMAND_RATE.burst):
+        rates.require("p02", COMMAND_RATE)
     with pytest.raises(TooMany) as refused:
-        rates.require("p02", ACT)
+        rates.require("p02", COMMAND_RATE)
     assert refused.value.retry_after == 1
-    rates.require("p02", VITAL)
-    rates.require("p03", ACT)
+    rates.require("p02", BALLOT_RATE)
+    rates.require("p03", COMMAND_RATE)
 
 
 def test_ballots_and_check_ins_share_their_rate_with_nothing_else() -> None:
-    vital = {route.path.rpartition("/")[2] for route in ROUTES if route.rate is VITAL}
+    vital = {route.path.rpartition("/")[2] for route in ROUTES if route.rate is BALLOT_RATE}
     assert vital == {"cast-ballot", "check-in", "check-in-by-code"}
     # 500 ballots of 24 people with a connection each, and of 50 with ten each.
-    assert VITAL.burst >= 500 / 24 * 4
+    assert BALLOT_RATE.burst >= 500 / 24 * 4
 
 
 async def test_who_floods_is_told_when_to_come_back_and_slows_nobody_else(town: Town) -> None:
@@ -109,9 +119,9 @@ async def test_who_floods_is_told_when_to_come_back_and_slows_nobody_else(town: 
             body = {"command_id": f"flood-{n}"}
             return await http.post(f"{url}/ask-floor", json=body, headers=flooder.headers)
 
-        answers = await asyncio.gather(*(send(n) for n in range(ACT.burst * 2)))
+        answers = await asyncio.gather(*(send(n) for n in range(COMMAND_RATE.burst * 2)))
         slowed = [answer for answer in answers if answer.status_code == 429]
-        assert len(answers) - len(slowed) >= ACT.burst
+        assert len(answers) - len(slowed) >= COMMAND_RATE.burst
         assert slowed
         assert slowed[0].headers["retry-after"] == "1"
         assert slowed[0].json()["code"] == "too_fast"
@@ -125,7 +135,7 @@ async def test_who_floods_is_told_when_to_come_back_and_slows_nobody_else(town: 
 
 async def test_one_sign_in_has_so_many_sockets_and_no_more(town: Town) -> None:
     async with AsyncExitStack() as leaving:
-        opened = (leaving.enter_async_context(town["p02"].live()) for _ in range(MOST_SOCKETS))
+        opened = (leaving.enter_async_context(town["p02"].live()) for _ in range(MAX_SOCKETS))
         sockets = await asyncio.gather(*opened)
         await asyncio.gather(*(heard(socket, "snapshot") for socket in sockets))
         with pytest.raises(InvalidStatus) as refused:

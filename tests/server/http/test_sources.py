@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from server.http import sources
-from server.http.rates import STRANGER, Rate
+from server.http.rates import ANONYMOUS_RATE, RateLimit
 from server.identity import throttling as slow
 from signaling.shared.connection_limits import network
 from tests.server.identity.conftest import MEMBER, SECRETARY, Village
@@ -53,7 +53,7 @@ async def test_a_flood_from_an_address_slows_strangers_there_and_nobody_else(
     village: Village, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(sources, "HELD", 0.1)
-    monkeypatch.setattr(sources, "SOURCE", Rate("source", 50, 0.01))
+    monkeypatch.setattr(sources, "ADDRESS_RATE", RateLimit("source", 50, 0.01))
     office, home = "203.0.113.7", "203.0.113.8"
     secretary = await village.signed_in(SECRETARY, office)
     garbage = {"Cookie": "chibo=khong-phai-cua-ai"}
@@ -96,7 +96,7 @@ async def test_what_is_done_for_strangers_is_done_slowly(
     hello = {"code": "AAAA", "id": "a", "name": "a", "kind": "cell", "url": "", "spki": ""}
     codes = [
         (await flooder("POST", "/api/peer/enrol", hello | {"signature": ""})).status_code
-        for _ in range(STRANGER.burst + 1)
+        for _ in range(ANONYMOUS_RATE.burst + 1)
     ]
     assert (codes[0], codes[-2], codes[-1]) == (403, 403, 429)
     assert (await village.signed_in(SECRETARY, "203.0.113.8")).csrf

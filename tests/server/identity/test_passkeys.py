@@ -184,7 +184,9 @@ async def test_a_reset_by_two_people_ends_passkeys_too(village: Village) -> None
     reset = await secretary.ok("POST", path, {"reason": "mất điện thoại"})
     administrator = await village.signed_in(ADMINISTRATOR)
     await administrator.ok("POST", f"/api/admin/resets/{reset['id']}/approve")
-    account = await village.services.database.read(accounts.of_member, village.members[MEMBER])
+    account = await village.services.database.read(
+        accounts.account_of_member, village.members[MEMBER]
+    )
     assert account is not None
     assert await village.services.database.read(factors.passkeys, account["id"]) == []
 

@@ -27,18 +27,18 @@ def keys_of(folder: Path, member: int) -> list[slow.Key]:
 def test_a_whole_cell_signs_in_behind_one_address(database: Database, tmp_path: Path) -> None:
     for member in range(2 * slow.SOURCE.free):
         tries = keys_of(tmp_path, member)
-        database.write_now(slow.attempt, tries, NOW)
-        database.write_now(slow.succeeded, tries, NOW)
+        database.write_blocking(slow.count_attempt, tries, NOW)
+        database.write_blocking(slow.record_success, tries, NOW)
 
 
 def test_right_tries_between_do_not_hide_wrong_ones(database: Database, tmp_path: Path) -> None:
     own = keys_of(tmp_path, 0)
     for victim in range(1, slow.SOURCE.free + 1):
-        database.write_now(slow.attempt, keys_of(tmp_path, victim), NOW)
-        database.write_now(slow.attempt, own, NOW)
-        database.write_now(slow.succeeded, own, NOW)
+        database.write_blocking(slow.count_attempt, keys_of(tmp_path, victim), NOW)
+        database.write_blocking(slow.count_attempt, own, NOW)
+        database.write_blocking(slow.record_success, own, NOW)
     with pytest.raises(TooMany):
-        database.write_now(slow.attempt, own, NOW)
+        database.write_blocking(slow.count_attempt, own, NOW)
 
 
 async def mistype(village: Village, limit: slow.Limit, *whose: str) -> None:
@@ -47,7 +47,7 @@ async def mistype(village: Village, limit: slow.Limit, *whose: str) -> None:
 
     def tries(conn: Connection) -> None:
         for _ in range(limit.free + 1):
-            slow.attempt(conn, [one], village.clock())
+            slow.count_attempt(conn, [one], village.clock())
 
     await village.services.database.write(tries)
 

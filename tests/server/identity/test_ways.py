@@ -188,7 +188,9 @@ async def test_no_two_acts_lead_into_an_account_beyond_the_givers_own_rights(han
     assert not wrong
 
 
-def requests(hands: Hands, fresh: Target, settled: Target, gone: Target) -> dict[ways.Way, Any]:
+def requests(
+    hands: Hands, fresh: Target, settled: Target, gone: Target
+) -> dict[ways.PrivilegeGrant, Any]:
     """An act of each way that is right but for the second factor: who, path, body."""
     number = {"name": settled.name, "phone": "0933000001", "kind": "official"}
     back = {"name": gone.name, "phone": gone.phone, "kind": "official"}
@@ -226,7 +228,9 @@ async def test_an_unlocked_phone_hands_out_nothing_and_who_gets_a_way_in_is_told
     gone = people_[2].account
     await hands.services.database.write(accounts.set_password, gone, HASHED)
     acts = requests(hands, *people_)
-    assert {*acts, ways.PAIRING} == set(ways.WAYS)  # that one needs a session: see its tests
+    assert {*acts, ways.PAIRING} == set(
+        ways.PRIVILEGE_GRANTS
+    )  # that one needs a session: see its tests
     hands.clock.forward(minutes=11)
     for way, (who, path, body) in acts.items():
         answer = await hands.browsers[who](way.route.split()[0], path, body)
@@ -269,4 +273,4 @@ def test_whatever_answers_with_a_secret_hands_it_to_its_own_prover_or_stands_in_
     }
     # A cell's number in the Party's lists; a code that opens nothing until a key is confirmed.
     harmless = {"POST /api/cells", "PUT /api/cells/{cell_id}", "POST /api/admin/peers/code"}
-    assert giving - redeemed - harmless <= {way.route for way in ways.WAYS}
+    assert giving - redeemed - harmless <= {way.route for way in ways.PRIVILEGE_GRANTS}

@@ -15,8 +15,8 @@ from cryptography.hazmat.primitives.asymmetric import ec, rsa
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.sign import fields, signers
 
-from server.signatures.keys import in_memory
-from server.signatures.terms import Key
+from server.signatures.keys import memory_signer
+from server.signatures.terms import SoftwareKey
 
 NOW = datetime.now(UTC).replace(microsecond=0)
 CHAIR, SCRIBE = "Đảng viên 01", "Đảng viên 03"  # of the meetings of the session tests
@@ -62,9 +62,9 @@ class Authorities:
         }
         self.pki = CertomancerConfig(config, str(folder)).get_pki_arch(ArchLabel("test"))
 
-    def key(self, label: str) -> Key:
+    def key(self, label: str) -> SoftwareKey:
         private = self.pki.key_set.get_private_key(KeyLabel("person"))
-        return Key(self.pki.get_cert(CertLabel(label)).dump(), private.dump())
+        return SoftwareKey(self.pki.get_cert(CertLabel(label)).dump(), private.dump())
 
     def trusted(self, folder: Path, lists_of: datetime | None = NOW) -> Path:
         """A trust folder as an administrator fills it."""
@@ -87,7 +87,7 @@ class Authorities:
             signers.PdfSignatureMetadata(field, **how),
             fields.SigFieldSpec(field, -1, box),
         )
-        signer = in_memory(self.key(label))
+        signer = memory_signer(self.key(label))
         signer.prefer_pss = pss
         return (await signers.async_sign_pdf(writer, about, signer, None, place)).getvalue()
 

@@ -9,7 +9,7 @@ import httpx
 from argon2 import PasswordHasher
 
 from server.core import CoreServices
-from server.issuing.tending import Tending
+from server.issuing.tending import IssuedDocumentJobs
 from server.keys import token_hash
 from server.store import issuing as store
 from server.store import tables as t
@@ -96,7 +96,7 @@ def later(site: Installation, **time: float) -> CoreServices:
 async def tended(services: CoreServices) -> None:
     """What a worker does with documents, until nothing is due."""
     async with PeerClient(services.keys, lambda: datetime.now(UTC)) as client, asyncio.timeout(120):
-        tending = Tending(services, client, lambda: 0.0)
+        tending = IssuedDocumentJobs(services, client, lambda: 0.0)
         await tending.send_due()
-        while await services.database.read(store.to_look_at, services.clock()):
-            await tending.look()
+        while await services.database.read(store.next_due_for_check, services.clock()):
+            await tending.check_next_due()

@@ -4,12 +4,18 @@ from collections.abc import Iterator
 from dataclasses import replace
 from unittest.mock import patch
 
-from server.issuing.drafting import Issue, drafted, places
-from server.issuing.kinds import SEALED, Course, course_of, names_of, signers_of
+from server.issuing.drafting import VersionInput, draft_document, editable_texts
+from server.issuing.kinds import (
+    IN_SEALED_REPORT,
+    SessionHistory,
+    fold_history,
+    issuable_names,
+    signers_of,
+)
 from server.minutes.document import Document
-from server.minutes.minutes import minutes
+from server.minutes.minutes import minutes_document
 from server.reports import pdf
-from server.reports.report import report
+from server.reports.report import report_document
 from server.session.log import events as e
 from server.signatures.terms import Signer
 from tests.server.session.meeting import START, Meeting, convened, meeting
@@ -28,7 +34,7 @@ def set_otherwise(document: Document, rules: str) -> bytes:
         return typeset(source.replace(mark, rules.encode() + b"\n" + mark), *given)
 
     with patch.object(pdf, "typeset", otherwise):
-        return pdf.pdf(document, START)
+        return pdf.render_pdf(document, START)
 
 
 def large() -> Meeting:
@@ -74,14 +80,18 @@ def empty() -> Meeting:
 
 
 def documents(m: Meeting) -> Iterator[tuple[Document, tuple[Signer, ...]]]:
-    for course in (course_of(m.entries[:1]), course_of(m.entries)):
-        for name in names_of(course):
+    for course in (fold_history(m.entries[:1]), fold_history(m.entries)):
+        for name in issuable_names(course):
             signers = signers_of(course, name, ("p01", "p02"))
             yield _document(course, name, signers), signers
 
 
-def _document(course: Course, name: str, signers: tuple[Signer, ...]) -> Document:
-    if name in SEALED:
-        return minutes(course.ended, course.read) if name == "minutes" else report(course.ended)
-    texts = {one.key: one.proposed or WRITTEN for one in places(course, name)}
-    return drafted(course, Issue(name, 1, 5, START, signers, texts))
+def _document(course: SessionHistory, name: str, signers: tuple[Signer, ...]) -> Document:
+    if name in IN_SEALED_REPORT:
+        return (
+            minutes_document(course.ended, course.read)
+            if name == "minutes"
+            else report_document(course.ended)
+        )
+    texts = {one.key: one.proposed or WRITTEN for one in editable_texts(course, name)}
+    return draft_document(course, VersionInput(name, 1, 5, START, signers, texts))

@@ -6,7 +6,7 @@ from io import BytesIO
 from docx import Document
 
 from server.minutes.document import paragraph
-from server.reports.docx import docx
+from server.reports.docx import render_docx
 from server.texts import say
 from tests.server.issuing.samples import documents, empty
 from tests.server.session.meeting import START
@@ -16,7 +16,7 @@ def test_any_text_gives_a_file_and_short_lines_are_not_spread():
     document, _ = next(documents(empty()))
     odd = "".join(map(chr, range(32))) + "\uffff" + "Đ" * 300
     document = replace(document, subject=odd, blocks=(paragraph("Một\0 việc\nHai việc"),))
-    file = Document(BytesIO(docx(document, START)))
+    file = Document(BytesIO(render_docx(document, START)))
     assert file.paragraphs[-1].text == "Một việc\nHai việc"
     assert file.settings.element.xpath("w:compat/w:doNotExpandShiftReturn")
     assert say("reports.unprintable") in file.sections[0].footer.paragraphs[0].text

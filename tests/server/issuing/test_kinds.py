@@ -6,12 +6,12 @@ import pypdfium2
 import pytest
 from docx import Document as opened
 
-from server.issuing.wording import difference
-from server.reports.docx import docx
-from server.reports.html import html
-from server.reports.pdf import pdf
-from server.signatures.places import place_of
-from server.signatures.printed import read
+from server.issuing.wording import first_difference
+from server.reports.docx import render_docx
+from server.reports.html import render_html
+from server.reports.pdf import render_pdf
+from server.signatures.places import signature_box
+from server.signatures.printed import extract_visible_text
 from tests.server.issuing.samples import LONG, documents, empty, large
 from tests.server.session.hall import classified, hall, people
 from tests.server.session.meeting import START
@@ -25,7 +25,7 @@ def many():
 
 
 def test_what_was_decided_stands_in_each_kind(many):
-    pages = {document.kind: html(document).decode() for document, _ in many}
+    pages = {document.kind: render_html(document).decode() for document, _ in many}
     for kind, *wanted in (
         ("summons", "Số 05-TB/CB", "40. Tu sửa tuyến đường số 40.", "máy chép thành chữ"),
         ("resolution", "Số 05-NQ/CB", "số 1 trước mùa mưa", "5/7 đồng chí", "Lập dự toán"),
@@ -42,10 +42,10 @@ def test_what_was_decided_stands_in_each_kind(many):
 
 def test_pdf_and_docx_have_the_same_words_and_a_free_place_for_each_signature(many):
     for document, signers in (*many, *documents(empty())):
-        made = pdf(document, START)
-        assert difference(document, read(made)) is None
+        made = render_pdf(document, START)
+        assert first_difference(document, extract_visible_text(made)) is None
         pages = [page.get_textpage() for page in pypdfium2.PdfDocument(made)]
-        body = opened(io.BytesIO(docx(document, START))).element.body
+        body = opened(io.BytesIO(render_docx(document, START))).element.body
         printed = "".join("".join(page.get_text_bounded(*WITHIN) for page in pages).split())
         typed = "".join("".join(body.xpath(".//w:t/text()")).split())
         for head in {"".join(getattr(block, "head", ())) for block in document.blocks}:
@@ -57,7 +57,7 @@ def test_pdf_and_docx_have_the_same_words_and_a_free_place_for_each_signature(ma
             assert "".join(paragraph.text.split()) in printed
         assert not body.xpath(".//w:sz | .//w:rFonts")  # all of it by styles
         for signer in signers:
-            left, bottom, right, top = place_of(made, signer)
+            left, bottom, right, top = signature_box(made, signer)
             assert not pages[-1].get_text_bounded(left, bottom, right, top).strip()
             assert signer.name[:9] in pages[-1].get_text_bounded(
                 left - 40, bottom - 45, right, bottom
@@ -68,7 +68,7 @@ def test_votes_on_paper_are_tallied_and_what_is_about_people_stays_out_of_the_no
     elected = hall("elect_committee").propose("committee", *people(1, 4), seats=3).board()
     elected.on_paper([9], [8], [6], [4])
     election, classes = (
-        {document.kind: html(document).decode() for document, _ in documents(m.closed())}
+        {document.kind: render_html(document).decode() for document, _ in documents(m.closed())}
         for m in (elected, classified())
     )
     assert "<td>Đảng viên 03</td><td>6" in election["tally"]

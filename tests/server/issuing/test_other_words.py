@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from server import cli
 from server.issuing import writing
-from server.issuing.drafting import drafted
+from server.issuing.drafting import draft_document
 from server.minutes.document import paragraph
 from tests.server.issuing.office import reported
 from tests.server.submission.installations import SESSION, ok
@@ -16,7 +16,9 @@ async def test_the_command_makes_each_version_anew(pair, monkeypatch, tmp_path, 
     ok(await scribe.issue("resolution", plan="Làm 30 m mương."))
     ok(await chair.sign("resolution"))
     other = (paragraph("Chi bộ nhất trí bán nhà văn hóa."),)
-    monkeypatch.setattr(writing, "drafted", lambda *of: replace(drafted(*of), blocks=other))
+    monkeypatch.setattr(
+        writing, "draft_document", lambda *of: replace(draft_document(*of), blocks=other)
+    )
     ok(await scribe.issue("resolution", "Nhầm số mét", plan="Làm 300 m mương."))
     ok(await chair.sign("resolution"))
     path = tmp_path / "dossier.zip"

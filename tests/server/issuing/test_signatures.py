@@ -14,15 +14,15 @@ from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign.fields import MDPPerm
 
-from server.issuing.kinds import course_of, signers_of
+from server.issuing.kinds import fold_history, signers_of
 from server.keys import Keyring
-from server.minutes.minutes import minutes
-from server.reports.pdf import pdf
-from server.signatures.authority import Authority
-from server.signatures.checking import check
-from server.signatures.signing import preserve, sign
-from server.signatures.terms import Expected, Token, Unsound
-from server.signatures.trust import Trust
+from server.minutes.minutes import minutes_document
+from server.reports.pdf import render_pdf
+from server.signatures.authority import CertificateAuthority
+from server.signatures.checking import validate_signatures
+from server.signatures.signing import add_archive_timestamp, add_signature
+from server.signatures.terms import Pkcs11Token, SignatureExpectations, SignatureFault
+from server.signatures.trust import TrustStore
 from tests.server.issuing.authorities import CHAIR, NOW, SCRIBE, in_years
 from tests.server.session.meeting import at_vote
 
@@ -34,23 +34,23 @@ def run(*command) -> str:
 
 
 @pytest.fixture(scope="module")
-def own(authorities) -> Authority:
-    return Authority(Keyring.open(authorities.folder / "keys"))
+def own(authorities) -> CertificateAuthority:
+    return CertificateAuthority(Keyring.open(authorities.folder / "keys"))
 
 
 @pytest.fixture(scope="module")
 def desk(authorities, own):
     """Unsigned minutes, what they are held against, and independent time stamps."""
-    course = course_of(at_vote().voted(p01="approve").to_close().entries)
-    unsigned = pdf(minutes(course.ended, course.read), NOW)
+    course = fold_history(at_vote().voted(p01="approve").to_close().entries)
+    unsigned = render_pdf(minutes_document(course.ended, course.read), NOW)
     trust = authorities.trusted(authorities.folder / "trust")
     signers = signers_of(course, "minutes", ())
-    expected = Expected(len(unsigned), signers, NOW, trust, (own.certificate,))
-    return unsigned, expected, own.stamping(f"{authorities.url}/tsa", NOW)
+    expected = SignatureExpectations(len(unsigned), signers, NOW, trust, (own.certificate,))
+    return unsigned, expected, own.timestamp_source(f"{authorities.url}/tsa", NOW)
 
 
 async def fault(work) -> str:
-    with pytest.raises(Unsound) as raised:
+    with pytest.raises(SignatureFault) as raised:
         await work
     assert raised.value.sentence.endswith(".")
     return raised.value.code
@@ -60,11 +60,15 @@ async def test_what_rests_on_the_server_itself_is_not_called_independent(desk, o
     unsigned, expected, _ = desk
     name = "Nguyễn Thị Hoàng Phương Thảo Nguyên Diệu Huyền Tôn Nữ Ngọc"
     expected = replace(expected, signers=(replace(expected.signers[0], name=name),))
-    done = await sign(unsigned, expected, own.stamping("", NOW), 0, own.personal(name, NOW))
-    (one,) = (await check(done.pdf, replace(expected, now=in_years(50)))).signatures
+    done = await add_signature(
+        unsigned, expected, own.timestamp_source("", NOW), 0, own.issue_personal_key(name, NOW)
+    )
+    (one,) = (await validate_signatures(done.pdf, replace(expected, now=in_years(50)))).signatures
     assert (one.name, one.independent, one.stamp_independent) == (name, False, False)
     assert done.pdf.startswith(unsigned + b"\n")  # or it is no PDF/A any more
-    assert await fault(check(done.pdf, replace(expected, authorities=()))) == "no_stamp"
+    assert (
+        await fault(validate_signatures(done.pdf, replace(expected, authorities=()))) == "no_stamp"
+    )
 
 
 async def test_another_program_signs_then_a_token_and_poppler_agrees(
@@ -72,7 +76,9 @@ async def test_another_program_signs_then_a_token_and_poppler_agrees(
 ):
     unsigned, expected, stamping = desk
     monkeypatch.chdir(tmp_path)
-    first = await preserve(await authorities.signs(unsigned, "scribe"), expected, stamping, 0)
+    first = await add_archive_timestamp(
+        await authorities.signs(unsigned, "scribe"), expected, stamping, 0
+    )
 
     (tmp_path / "tokens").mkdir()
     (tmp_path / "conf").write_text(f"directories.tokendir = {tmp_path}/tokens\n")
@@ -83,7 +89,7 @@ async def test_another_program_signs_then_a_token_and_poppler_agrees(
     run("softhsm2-util", "--import", file, "--token", "t", "--id", "01", *named)
 
     def by_token(pin: str):
-        return sign(first.pdf, expected, stamping, 1, Token(SOFTHSM, pin))
+        return add_signature(first.pdf, expected, stamping, 1, Pkcs11Token(SOFTHSM, pin))
 
     assert await fault(by_token("2468")) == "no_token"
     with pkcs11.lib(SOFTHSM).get_token(token_label="t").open(rw=True, user_pin="2468") as session:
@@ -133,7 +139,7 @@ def a_script(writer) -> None:
 async def test_each_wrong_signature_has_its_own_reason(desk, authorities, label, how, code):
     unsigned, expected, stamping = desk
     signed = await authorities.signs(unsigned, label, **how)
-    assert await fault(preserve(signed, expected, stamping, 0)) == code
+    assert await fault(add_archive_timestamp(signed, expected, stamping, 0)) == code
 
 
 async def test_what_is_done_to_a_signed_file_shows(desk, authorities):
@@ -151,7 +157,7 @@ async def test_what_is_done_to_a_signed_file_shows(desk, authorities):
         (both, "several"),
         (await authorities.signs(both, "other"), "no_authority"),
     ):
-        assert await fault(preserve(file, expected, stamping, 0)) == code
+        assert await fault(add_archive_timestamp(file, expected, stamping, 0)) == code
 
 
 async def test_what_the_server_lacks_is_named_and_never_fetched(desk, authorities, tmp_path):
@@ -161,15 +167,15 @@ async def test_what_the_server_lacks_is_named_and_never_fetched(desk, authoritie
         replace(expected, trust_dir=tmp_path),
     )
     authorities.asked.clear()
-    assert await fault(preserve(signed, bare, stamping, 0)) == "untrusted"
+    assert await fault(add_archive_timestamp(signed, bare, stamping, 0)) == "untrusted"
     for lists_of in (None, in_years(-1)):
         authorities.trusted(tmp_path, lists_of)
-        assert await fault(preserve(signed, bare, stamping, 0)) == "no_list"
+        assert await fault(add_archive_timestamp(signed, bare, stamping, 0)) == "no_list"
     assert authorities.asked == []  # though each certificate says where its list is
     (tmp_path / "ca.crl").write_text("<html>404</html>")
-    assert await fault(preserve(signed, bare, stamping, 0)) == "trust_unreadable"
+    assert await fault(add_archive_timestamp(signed, bare, stamping, 0)) == "trust_unreadable"
     down = replace(stamping, url=f"{authorities.url}/down")
-    assert await fault(preserve(signed, expected, down, 0)) == "stamp_away"
+    assert await fault(add_archive_timestamp(signed, expected, down, 0)) == "stamp_away"
 
 
 async def test_a_signature_outlives_its_certificate_as_long_as_stamps_are_renewed(
@@ -177,24 +183,24 @@ async def test_a_signature_outlives_its_certificate_as_long_as_stamps_are_renewe
 ):
     """The certificate is revoked after one year and ends after two, the stamp's after ten."""
     unsigned, expected, stamping = desk
-    done = await sign(unsigned, expected, stamping, 0, authorities.key("scribe"))
+    done = await add_signature(unsigned, expected, stamping, 0, authorities.key("scribe"))
 
-    def after(years: int, lists: bool = False) -> Expected:
+    def after(years: int, lists: bool = False) -> SignatureExpectations:
         then = in_years(years)
         folder = authorities.trusted(tmp_path / str(years), then if lists else None)
         return replace(expected, now=then, trust_dir=folder)
 
     old_lists = replace(expected, now=in_years(8))
     revoked = authorities.pki.get_cert(CertLabel("revoked"))
-    assert await fault(Trust(old_lists).path(revoked, in_years(1), listed=False)) == "revoked"
+    assert await fault(TrustStore(old_lists).path(revoked, in_years(1), listed=False)) == "revoked"
     for later in (after(5, lists=True), after(8), old_lists):
-        assert (await check(done.pdf, later)).signatures == done.signatures
-    assert await fault(check(done.pdf, after(25))) == "stamp_lapsed"
+        assert (await validate_signatures(done.pdf, later)).signatures == done.signatures
+    assert await fault(validate_signatures(done.pdf, after(25))) == "stamp_lapsed"
     monkeypatch.setattr(authorities, "now", in_years(9))
     monkeypatch.setattr(authorities, "stamper", "next")
-    renewed = await preserve(done.pdf, after(9, lists=True), stamping, None)
+    renewed = await add_archive_timestamp(done.pdf, after(9, lists=True), stamping, None)
     assert renewed.good_until == in_years(30)
-    assert (await check(renewed.pdf, after(25))).signatures == done.signatures
+    assert (await validate_signatures(renewed.pdf, after(25))).signatures == done.signatures
 
     # OpenSSL follows the same chain back: each link at the time that the next one vouches for.
     monkeypatch.chdir(tmp_path)

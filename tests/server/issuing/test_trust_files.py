@@ -7,8 +7,8 @@ from asn1crypto import pem
 from cryptography.hazmat.primitives.serialization import Encoding, pkcs7
 from cryptography.x509 import load_pem_x509_certificates
 
-from server.signatures.terms import Unsound
-from server.signatures.trust_files import read_folder
+from server.signatures.terms import SignatureFault
+from server.signatures.trust_files import read_trust_folder
 
 
 def test_a_file_is_read_whole_in_any_form_or_named(authorities, tmp_path):
@@ -20,7 +20,7 @@ def test_a_file_is_read_whole_in_any_form_or_named(authorities, tmp_path):
     def read(name: str, data: bytes) -> dict[bytes, str]:
         (tmp_path / name).mkdir()
         (tmp_path / name / name).write_bytes(data)
-        return {one.dump(): type(one).__name__ for one in read_folder(tmp_path / name)}
+        return {one.dump(): type(one).__name__ for one in read_trust_folder(tmp_path / name)}
 
     for name, data in {
         "bundle.P7B": bundle,
@@ -32,6 +32,6 @@ def test_a_file_is_read_whole_in_any_form_or_named(authorities, tmp_path):
     assert read("list.der", revoked) == {revoked: "CertificateList"}
     unfit = {"cut.pem": chain[:-200], "empty.cer": b"", "root.crl": root, "bundle.crl": bundle}
     for name, data in unfit.items():
-        with pytest.raises(Unsound) as raised:
+        with pytest.raises(SignatureFault) as raised:
             read(name, data)
         assert name in raised.value.sentence

@@ -7,17 +7,17 @@ from dataclasses import replace
 from server.caller import Actor
 from server.desk.indexing import Indexer
 from server.issuing import offline, signing
-from server.issuing.files import files_of
-from server.issuing.folder import folder_of
-from server.issuing.judging import content
+from server.issuing.files import issued_files
+from server.issuing.folder import load_session_documents
+from server.issuing.judging import check_content
 from server.issuing.record import Record
-from server.issuing.reminders import remind_due
+from server.issuing.reminders import send_due_reminders
 from server.outgoing.sending import address, link_to
 from server.portal.live_board import current_board
-from server.portal.verdict import AT_ONCE, package_verdict
+from server.portal.verdict import INITIAL_BUDGET, verify_received_report
 from server.recordings.models import Verdict
-from server.reports.bundle import unpacked
-from server.signatures.personal import key_of
+from server.reports.bundle import unpack_report
+from server.signatures.personal import unlock_personal_key
 from server.store import issuing as store
 from server.store import messages, receipts, submission
 from server.store import tables as t
@@ -61,7 +61,7 @@ async def headline(committee, days: int) -> tuple[Verdict, list[str]]:
     row = await services.database.read(submission.received, SESSION)
     board = await current_board(services, "")
     tasks = [one.signatures for one in (*board.waiting, *board.unsigned)]
-    return await package_verdict(services, row, services.clock(), AT_ONCE), tasks
+    return await verify_received_report(services, row, services.clock(), INITIAL_BUDGET), tasks
 
 
 def said(verdict: Verdict, level: str) -> str:
@@ -101,7 +101,7 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
         in (await officer.get(f"{DOSSIER}/verdict")).text
     )
     export = unzipped((await chair("GET", f"/api/sessions/{SESSION}/export")).content)
-    assert unpacked(export.read("report.zip")).manifest["version"] == 2
+    assert unpack_report(export.read("report.zip")).manifest["version"] == 2
     ok(await scribe.issue("resolution", "Nhầm số mét", plan="Làm 300 m mương."))
     assert [v["version"] for v in (await chair.documents())["addendum"]["versions"]] == [2]
     unsigned = (await scribe("GET", f"{ISSUED}/minutes/1.pdf")).content
@@ -154,23 +154,30 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
             f"{name} ký bằng khóa giữ" in said(verdict, "unchecked") for name in (SCRIBE, CHAIR)
         ]
         assert (refused, tasks) == ([False, True], ["unchecked"])
-        before, files = ok(await officer.get(DOSSIER)), await files_of(committee.services, SESSION)
+        before, files = (
+            ok(await officer.get(DOSSIER)),
+            await issued_files(committee.services, SESSION),
+        )
         await committee.stop()
         shutil.rmtree(data)
         shutil.copytree(tmp_path / "backup", data)
         await committee.start()
         assert (await officer.get(DOSSIER)).status_code == 404
-        await worker.comparing.compare()
+        await worker.comparing.reconcile()
     await tended(cell.services)
     after = ok(await officer.get(DOSSIER))
     for same in ("sha256", "state", "received_at", "receipt_number", "review_note", "corrections"):
         assert after[same] == before[same]
     assert (after["state"], len(after["former"])) == ("accepted", 1)
-    assert await files_of(committee.services, SESSION) == files
-    assert (await committee.services.database.read(receipts.named, 3)).startswith("BN 0003/")
+    assert await issued_files(committee.services, SESSION) == files
+    assert (await committee.services.database.read(receipts.format_receipt_number, 3)).startswith(
+        "BN 0003/"
+    )
     kept = files["resolution-v2.json"], files["resolution-v2.pdf"]
-    assert [one.level for one in offline.findings(*kept, in_years(40))] == ["note"]
-    assert [one.level for one in offline.findings(kept[0], kept[1] + b" ", NOW)] == ["broken"]
+    assert [one.level for one in offline.verify_signed_document(*kept, in_years(40))] == ["note"]
+    assert [one.level for one in offline.verify_signed_document(kept[0], kept[1] + b" ", NOW)] == [
+        "broken"
+    ]
     await officer.aclose()
 
 
@@ -217,19 +224,22 @@ async def test_the_committee_believes_no_record_and_reminders_go_to_whose_turn_i
     chair, _, scribe, member = await reported(cell)
     services = replace(later(cell, hours=13), config=replace(cell.config, demo=True))
     for _ in range(2):
-        await remind_due(services)
+        await send_due_reminders(services)
     assert (await scribe.notices()).count("ký biên bản, nghị quyết. Hạn") == 1
     due = await services.database.read(messages.due, "sms", services.clock(), 9)
-    rows = [await services.database.read(messages.one, one) for one in due]
+    rows = [await services.database.read(messages.get_message, one) for one in due]
     assert sorted(map(address, rows)) == ["0900000101", "0900000103"]
     assert link_to("", rows[0]) == f"/phien/{SESSION}/van-ban"
-    await remind_due(later(cell, days=3))
+    await send_due_reminders(later(cell, days=3))
     assert ("đã quá hạn" in await chair.notices(), await member.notices()) == (True, "")
 
     ok(await scribe.issue("resolution"))
-    files = await files_of(cell.services, SESSION)
-    record, pdf = Record.of({"sealed": files["resolution-v1.json"]}), files["resolution-v1.pdf"]
-    report = unpacked(await cell.services.blobs.get(package_blob(SESSION)))
+    files = await issued_files(cell.services, SESSION)
+    record, pdf = (
+        Record.from_row({"sealed": files["resolution-v1.json"]}),
+        files["resolution-v1.pdf"],
+    )
+    report = unpack_report(await cell.services.blobs.get(package_blob(SESSION)))
     for change, level in (
         ({}, "ok"),
         ({"signers": (replace(record.signers[0], person="p04"),)}, "broken"),
@@ -239,10 +249,10 @@ async def test_the_committee_believes_no_record_and_reminders_go_to_whose_turn_i
         ({"head": "0" * 64}, "broken"),
         ({"texts": {"plan": "Khác"}}, "unchecked"),
     ):
-        assert content(record.model_copy(update=change), pdf, report).level == level, change
+        assert check_content(record.model_copy(update=change), pdf, report).level == level, change
 
     def sent(key=cell.services.keys.seal, file=pdf, **change):
-        sealed = record.model_copy(update={"signed": 1} | change).sealed(key)
+        sealed = record.model_copy(update={"signed": 1} | change).signed_json(key)
         return signed_post(cell, committee, "/api/peer/issued", sealed.encode() + b"\n" + file)
 
     for odd in (sent(PrivateKey.generate()), sent(file=b"x"), sent(name="other"), sent(signed=0)):
@@ -263,16 +273,20 @@ async def test_a_summons_is_numbered_among_the_notices_before_anybody_meets(cell
     again = by_name(await chair.issue("summons", "Thêm nơi nhận"))["summons"]
     assert (again["number"], len(again["versions"])) == ("Số 01-TB/CB", 2)
     assert "&lt;b&gt;thẻ" in (await chair("GET", f"{ISSUED}/summons/2.html")).text
-    sealed = json.loads((await files_of(cell_side.services, SESSION))["summons-v2.json"])
+    sealed = json.loads((await issued_files(cell_side.services, SESSION))["summons-v2.json"])
     assert cell_side.services.keys.seal.public.verify(sealed["record"], sealed["signature"])
 
 
 async def test_a_personal_key_opens_with_its_password_only(cell_side):
     services, actor = cell_side.services, Actor("p01", NOW, str)
-    key = await key_of(services, actor, CHAIR, "hòa bình 1954")
+    key = await unlock_personal_key(services, actor, CHAIR, "hòa bình 1954")
     assert key.private not in (await services.database.read(store.key_of, "p01"))["locked"]
-    assert await key_of(services, actor, CHAIR, "hoà bình 1954") == key  # another keyboard
-    assert (await key_of(services, actor, CHAIR, "mật khẩu mới")).private != key.private
+    assert (
+        await unlock_personal_key(services, actor, CHAIR, "hoà bình 1954") == key
+    )  # another keyboard
+    assert (
+        await unlock_personal_key(services, actor, CHAIR, "mật khẩu mới")
+    ).private != key.private
 
 
 async def test_the_worker_stamps_anew_in_time_or_says_that_it_cannot(
@@ -285,22 +299,22 @@ async def test_the_worker_stamps_anew_in_time_or_says_that_it_cannot(
     )
     authorities.trusted(config.signing.trust_dir)
     folder, services = (
-        await folder_of(cell.services, SESSION),
+        await load_session_documents(cell.services, SESSION),
         replace(cell.services, config=config),
     )
     report = folder.version("report", "1")
-    await signing.sign(
+    await signing.sign_version(
         services, Actor("p01", NOW, services.new_id), folder, report, authorities.key("chair")
     )
     async with await cell.officer("administrator") as administrator:
         await tended(later(cell, days=365 * 9.7))  # without a time-stamping authority
         assert "chưa gia hạn được" in (await administrator.get("/api/me/notices")).text
-    first, then = (await files_of(committee.services, SESSION))["report-v1.pdf"], in_years(9.8)
+    first, then = (await issued_files(committee.services, SESSION))["report-v1.pdf"], in_years(9.8)
     monkeypatch.setattr(authorities, "now", then)
     monkeypatch.setattr(authorities, "stamper", "next")
     authorities.trusted(config.signing.trust_dir, then)
     for _ in ("stamped", "sent"):
         await tended(replace(services, clock=lambda: then))
-    renewed = (await files_of(committee.services, SESSION))["report-v1.pdf"]
+    renewed = (await issued_files(committee.services, SESSION))["report-v1.pdf"]
     assert renewed.startswith(first)
     assert [one.count(b"/DocTimeStamp") for one in (first, renewed)] == [1, 2]

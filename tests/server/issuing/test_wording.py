@@ -7,12 +7,12 @@ import pytest
 from pyhanko.pdf_utils import generic
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 
-from server.issuing.wording import difference, lacks
+from server.issuing.wording import first_difference, lacks_words
 from server.minutes.document import Table, paragraph
 from server.signatures.checking import LEEWAY
-from server.signatures.places import place_of
-from server.signatures.printed import read
-from server.signatures.terms import Signer, Unsound
+from server.signatures.places import signature_box
+from server.signatures.printed import extract_visible_text
+from server.signatures.terms import SignatureFault, Signer
 from tests.server.issuing.samples import OTHER_LAYOUT, documents, empty, set_otherwise
 
 VOTED = "Chi bộ không bán 38 con bò"
@@ -30,9 +30,9 @@ def test_layout_and_what_people_type_do_not_count(document, layout):
     typed = "wifi flash 5 m² ½ “đủ” – ₫ № → • 🙂 α Я a\u2011b " + "2025-2030 " * 30
     broken = replace(TABLE, rows=(("1", "một hai " * 130, "một hai " * 150), *TABLE.rows))
     document = replace(document, blocks=(paragraph(typed, "Điều 1."), broken, paragraph("Hết.")))
-    printed = read(set_otherwise(document, layout))
+    printed = extract_visible_text(set_otherwise(document, layout))
     assert len(printed) > 1
-    assert difference(document, printed) is None
+    assert first_difference(document, printed) is None
 
 
 @pytest.mark.parametrize(
@@ -51,8 +51,8 @@ def test_layout_and_what_people_type_do_not_count(document, layout):
     ],
 )
 def test_what_is_hidden_or_drawn_is_not_read(document, rules):
-    with pytest.raises(Unsound, match="disguised"):
-        read(set_otherwise(document, rules))
+    with pytest.raises(SignatureFault, match="disguised"):
+        extract_visible_text(set_otherwise(document, rules))
 
 
 def test_a_face_whose_letters_look_like_others_is_not_read(document):
@@ -64,8 +64,8 @@ def test_a_face_whose_letters_look_like_others_is_not_read(document):
         fonts[name]["/ToUnicode"] = writer.add_object(generic.StreamObject(stream_data=table))
         writer.update_container(fonts[name])
     writer.write_in_place()
-    with pytest.raises(Unsound, match="disguised"):
-        read(file.getvalue())
+    with pytest.raises(SignatureFault, match="disguised"):
+        extract_visible_text(file.getvalue())
 
 
 @pytest.mark.parametrize(
@@ -80,15 +80,18 @@ def test_a_face_whose_letters_look_like_others_is_not_read(document):
     ],
 )
 def test_what_is_changed_moved_or_added_is_named(document, rules, passage, gone):
-    printed = read(set_otherwise(document, rules))
-    assert (difference(document, printed), lacks(document, printed, VOTED)) == (passage, gone)
+    printed = extract_visible_text(set_otherwise(document, rules))
+    assert (first_difference(document, printed), lacks_words(document, printed, VOTED)) == (
+        passage,
+        gone,
+    )
 
 
 async def test_a_signature_may_lie_over_its_signers_title_and_no_other_words(document, authorities):
     line = document.right.lines[-1]
     document = replace(document, right=replace(document.right, lines=(line,)))
     unsigned = set_otherwise(document, "")
-    highest = place_of(unsigned, Signer("p01", "", line))[3] + LEEWAY
+    highest = signature_box(unsigned, Signer("p01", "", line))[3] + LEEWAY
     for top, passage in ((highest, None), (highest + 20, "Hết.")):
         signed = await authorities.signs(unsigned, "chair", box=(0, 0, 590, int(top)))
-        assert difference(document, read(signed)) == passage
+        assert first_difference(document, extract_visible_text(signed)) == passage

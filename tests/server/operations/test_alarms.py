@@ -21,13 +21,18 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
 from server.http.errors import Unavailable
-from server.operations.condition import Alarm, Backups, Condition, alarms_of
-from server.operations.looking import Senses, look
-from server.operations.receivers import Webhook, message
-from server.operations.telling import News, Told, news, unheard
-from server.operations.watchman import Watchman
-from server.operations.words import shown
-from server.setup.checks import of_machine
+from server.operations.condition import Alarm, BackupStatus, HealthStatus, evaluate_alarms
+from server.operations.looking import ProbeState, check_health
+from server.operations.receivers import WebhookReceiver, format_alert
+from server.operations.telling import (
+    AlertNotification,
+    AlertState,
+    due_notifications,
+    state_after_failed_send,
+)
+from server.operations.watchman import Monitor
+from server.operations.words import describe_alarm
+from server.setup.checks import check_machine
 from server.store import peer_tables, tables
 from server.store.database import Connection
 from server.texts import catalogue
@@ -58,19 +63,21 @@ def after(**more: float) -> dt.datetime:
 def test_each_trouble_has_its_alarm_and_its_words() -> None:
     hour, day = dt.timedelta(hours=1), dt.timedelta(days=1)
     worst = [
-        Condition(app="away", database="away", media="away", recorder="refused", worker="away"),
-        Condition(database="old schema", recorder="away", recorder_silent=hour, storage="full"),
-        Condition(disks={"data": GB // 8}, certificate_faults=dict.fromkeys(CERTIFICATE, "")),
-        Condition(disks={"data": 2 * GB}, certificate_ends=NOW + day, waiting_since=NOW - day),
-        Condition(clock_jumped=(NOW - hour, -61.2), committee_away=NOW - hour, backups=Backups()),
-        Condition(backups=Backups(NOW - hour, "Không đọc được.")),
-        Condition(disks={"recordings": 20 * GB}, disk_needed=30 * GB),
-        Condition(scribe_silent=hour, overloaded_at=NOW - hour),
-        Condition(scribe_problem="status 500"),
-        Condition(upload_waits=NOW - hour, damaged=1, history_differs=True),
-        Condition(backups=Backups(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),
+        HealthStatus(app="away", database="away", media="away", recorder="refused", worker="away"),
+        HealthStatus(database="old schema", recorder="away", recorder_silent=hour, storage="full"),
+        HealthStatus(disks={"data": GB // 8}, certificate_faults=dict.fromkeys(CERTIFICATE, "")),
+        HealthStatus(disks={"data": 2 * GB}, certificate_ends=NOW + day, waiting_since=NOW - day),
+        HealthStatus(
+            clock_jumped=(NOW - hour, -61.2), committee_away=NOW - hour, backups=BackupStatus()
+        ),
+        HealthStatus(backups=BackupStatus(NOW - hour, "Không đọc được.")),
+        HealthStatus(disks={"recordings": 20 * GB}, disk_needed=30 * GB),
+        HealthStatus(scribe_silent=hour, overloaded_at=NOW - hour),
+        HealthStatus(scribe_problem="status 500"),
+        HealthStatus(upload_waits=NOW - hour, damaged=1, history_differs=True),
+        HealthStatus(backups=BackupStatus(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),
     ]
-    found = [alarm for seen in worst for alarm in alarms_of(seen, NOW)]
+    found = [alarm for seen in worst for alarm in evaluate_alarms(seen, NOW)]
     codes = {alarm.code for alarm in found}
     assert codes | {"test"} == {
         name.split(".")[1] for name in catalogue() if name.startswith("alarm.")
@@ -78,27 +85,29 @@ def test_each_trouble_has_its_alarm_and_its_words() -> None:
     handbook = (Path(__file__).parents[3] / "docs/handbook.md").read_text("utf-8")
     assert [code for code in codes if f"| `{code}` |" not in handbook] == []
     for alarm in found:
-        assert "{" not in shown(alarm).title + shown(alarm).todo
+        assert "{" not in describe_alarm(alarm).title + describe_alarm(alarm).todo
 
 
 def test_nothing_is_wrong_with_a_sound_installation_or_a_process_that_starts_again() -> None:
     restarting = dt.timedelta(seconds=12)
-    sound = Condition(
+    sound = HealthStatus(
         recorder="away",
         recorder_silent=restarting,
         disks={"data": 40 * GB},
         certificate_ends=after(days=60),
-        backups=Backups(after(hours=-20)),
+        backups=BackupStatus(after(hours=-20)),
         waiting_since=after(minutes=-5),
     )
-    assert alarms_of(sound, NOW) == []
+    assert evaluate_alarms(sound, NOW) == []
 
 
 def test_one_is_told_when_it_begins_once_a_day_and_when_it_is_over() -> None:
-    alarm, told, heard = Alarm("worker_away"), dict[str, Told](), []
+    alarm, told, heard = Alarm("worker_away"), dict[str, AlertState](), []
     stands = range(5, 60 * 50)  # minutes: a little more than two days
     for minute in range(60 * 52):
-        found, told = news(told, [alarm] if minute in stands else [], after(minutes=minute))
+        found, told = due_notifications(
+            told, [alarm] if minute in stands else [], after(minutes=minute)
+        )
         heard += [(one.what, minute) for one in found]
     day = 24 * 60
     assert heard == [("began", 6), ("stands", 6 + day), ("stands", 6 + 2 * day), ("over", 3001)]
@@ -107,66 +116,70 @@ def test_one_is_told_when_it_begins_once_a_day_and_when_it_is_over() -> None:
 
 def test_a_clock_that_was_ahead_silences_no_alarm() -> None:
     ahead = after(days=365)
-    told = {"disk_low": Told(ahead), "backup_bad": Told(ahead, ahead)}
-    told["media_away"] = Told(ahead, ahead, ahead)
-    found, _ = news(told, [Alarm("disk_low"), Alarm("backup_bad")], NOW)
+    told = {"disk_low": AlertState(ahead), "backup_bad": AlertState(ahead, ahead)}
+    told["media_away"] = AlertState(ahead, ahead, ahead)
+    found, _ = due_notifications(told, [Alarm("disk_low"), Alarm("backup_bad")], NOW)
     assert [one.what for one in found] == ["began", "stands", "over"]
 
 
 def test_what_passes_at_once_is_no_news() -> None:
-    told: dict[str, Told] = {}
+    told: dict[str, AlertState] = {}
     for second in range(0, 3600, 10):
         on = [Alarm("media_away")] if second % 60 < 30 else []
-        found, told = news(told, on, after(seconds=second))
+        found, told = due_notifications(told, on, after(seconds=second))
         assert not found
 
 
 def test_what_was_not_heard_is_told_again() -> None:
-    _, told = news({}, [Alarm("disk_low")], NOW)
-    found, then = news(told, [Alarm("disk_low")], after(minutes=2))
+    _, told = due_notifications({}, [Alarm("disk_low")], NOW)
+    found, then = due_notifications(told, [Alarm("disk_low")], after(minutes=2))
     assert [one.what for one in found] == ["began"]
-    found, _ = news(unheard(told, then), [Alarm("disk_low")], after(minutes=3))
+    found, _ = due_notifications(
+        state_after_failed_send(told, then), [Alarm("disk_low")], after(minutes=3)
+    )
     assert [(one.what, one.since) for one in found] == [("began", NOW)]
 
 
 @pytest.mark.parametrize(
     ("before", "worse"),
     [
-        (Condition(disks={"data": 2 * GB}), Condition(disks={"data": 0})),
-        (Condition(worker="away"), Condition(worker="away", database="full")),
-        (Condition(backups=Backups()), Condition(backups=Backups(problem="hỏng"))),
-        (Condition(backups=Backups()), Condition(database="away")),
+        (HealthStatus(disks={"data": 2 * GB}), HealthStatus(disks={"data": 0})),
+        (HealthStatus(worker="away"), HealthStatus(worker="away", database="full")),
+        (HealthStatus(backups=BackupStatus()), HealthStatus(backups=BackupStatus(problem="hỏng"))),
+        (HealthStatus(backups=BackupStatus()), HealthStatus(database="away")),
         (
-            Condition(certificate_ends=after(days=1)),
-            Condition(certificate_faults={"certificate_expired": ""}),
+            HealthStatus(certificate_ends=after(days=1)),
+            HealthStatus(certificate_faults={"certificate_expired": ""}),
         ),
     ],
 )
 def test_what_has_become_worse_is_not_over_until_all_is(before, worse) -> None:
     told, said = {}, []
-    for minute, seen in enumerate([before] * 2 + [worse] * 5 + [Condition()] * 2):
-        found, told = news(told, alarms_of(seen, NOW), after(minutes=minute))
+    for minute, seen in enumerate([before] * 2 + [worse] * 5 + [HealthStatus()] * 2):
+        found, told = due_notifications(told, evaluate_alarms(seen, NOW), after(minutes=minute))
         said += [(minute, one.what) for one in found]
     assert said == [(1, "began"), (3, "began"), (8, "over"), (8, "over")]
 
 
 def test_no_message_calls_normal_what_is_not(tmp_path: Path) -> None:
-    config, over = Site(tmp_path).config, [News("committee_away", "over", NOW)]
-    assert "bình thường" in message(config, over, [])[0]
-    subject, text = message(config, over, [Alarm("disk_full", urgent=True)])
+    config, over = Site(tmp_path).config, [AlertNotification("committee_away", "over", NOW)]
+    assert "bình thường" in format_alert(config, over, [])[0]
+    subject, text = format_alert(config, over, [Alarm("disk_full", urgent=True)])
     assert "vẫn chưa xong" in subject
     assert "Vẫn còn: Ổ đĩa đầy" in text
 
 
 def test_an_alarm_that_knows_its_hour_is_given_no_second_one(tmp_path: Path) -> None:
     alarm = Alarm("committee_away", params={"since": NOW})
-    _, text = message(Site(tmp_path).config, [News(alarm.code, "began", NOW, alarm)], [alarm])
+    _, text = format_alert(
+        Site(tmp_path).config, [AlertNotification(alarm.code, "began", NOW, alarm)], [alarm]
+    )
     assert text.count("ngày") == 1
 
 
 def test_a_backup_dated_next_year_is_no_recent_one() -> None:
-    seen = Condition(backups=Backups(after(days=365)))
-    assert [alarm.code for alarm in alarms_of(seen, NOW)] == ["backup_late"]
+    seen = HealthStatus(backups=BackupStatus(after(days=365)))
+    assert [alarm.code for alarm in evaluate_alarms(seen, NOW)] == ["backup_late"]
 
 
 # ---- the real thing
@@ -224,18 +237,18 @@ async def test_a_webhook_may_have_the_certificate_of_the_bodys_own_authority(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with listening(post_office.certificate(tmp_path)) as (url, heard):
-        webhook = Webhook(Site(tmp_path / "data", CHIBO_ALARM_WEBHOOK=url).config)
+        webhook = WebhookReceiver(Site(tmp_path / "data", CHIBO_ALARM_WEBHOOK=url).config)
         with pytest.raises(httpx.ConnectError, match="CERTIFICATE_VERIFY_FAILED"):
-            await webhook.send([News("disk_low", "over", NOW)])
+            await webhook.send([AlertNotification("disk_low", "over", NOW)])
         monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "authority.pem"))
-        await webhook.send([News("disk_low", "over", NOW)])
+        await webhook.send([AlertNotification("disk_low", "over", NOW)])
     assert len(heard) == 1
 
 
 async def test_a_full_disk(small_disk: Path, hook: tuple[str, list[Any]]) -> None:
     async with installation(small_disk / "data", CHIBO_ALARM_WEBHOOK=hook[0]) as site:
         assert (await readiness(site))[0] == 200
-        watchman = Watchman(site.services, site.services.senses, speaks=True)
+        watchman = Monitor(site.services, site.services.senses, speaks=True)
         with (small_disk / "filler").open("wb") as file:
             os.posix_fallocate(file.fileno(), 0, 100 * 1024**2)
         status, said = await readiness(site)
@@ -247,12 +260,12 @@ async def test_a_full_disk(small_disk: Path, hook: tuple[str, list[Any]]) -> Non
         for _ in range(2):  # to the last byte; then the database and the store have met it too
             site.clock.forward(seconds=20)
             await site.browser().ok("GET", "/api/recorder/jobs", headers=KEY)
-            await watchman.turn(site.clock())
+            await watchman.run_once(site.clock())
             said = (await readiness(site))[1]
             assert (said["why"], said["checks"]["storage"]) == (["disk_full"], "full")
             assert not {"storage_away", "worker_away"} & set(said["warnings"])
         for minutes in (0, 2, 2):
-            await watchman.turn(site.clock() + dt.timedelta(minutes=minutes))
+            await watchman.run_once(site.clock() + dt.timedelta(minutes=minutes))
         (told,) = hook[1]
         first = told["alarms"][0]
         assert (first["code"], first["state"], first["urgent"]) == ("disk_full", "began", True)
@@ -297,7 +310,7 @@ async def test_a_certificate_that_browsers_or_the_next_start_refuse(
             status, said = await readiness(site)
             assert (status == 503) == bool(said["why"])
             wrong = [one for one in said["why"] + said["warnings"] if "certificate" in one]
-            return wrong, any("✗ " in str(each) for each in of_machine(site.config))
+            return wrong, any("✗ " in str(each) for each in check_machine(site.config))
 
         assert await found() == ([], False)
         authority.issue("khac.example.vn")
@@ -368,12 +381,12 @@ async def test_only_one_process_speaks_and_the_other_takes_over(
     tmp_path: Path, hook: tuple[str, list[Any]]
 ) -> None:
     async with installation(tmp_path, CHIBO_ALARM_WEBHOOK=hook[0]) as site:
-        app = Watchman(site.services, site.services.senses, speaks=True)
-        worker = Watchman(site.services, site.services.senses, speaks=False)
+        app = Monitor(site.services, site.services.senses, speaks=True)
+        worker = Monitor(site.services, site.services.senses, speaks=False)
         worker._holder = "another"
         for minutes in (0, 2):
             for one in (app, worker):
-                await one.turn(site.clock() + dt.timedelta(minutes=minutes))
+                await one.run_once(site.clock() + dt.timedelta(minutes=minutes))
         assert len(hook[1]) == 1
         assert not worker._speaks
 
@@ -388,10 +401,10 @@ async def test_by_mail_only_who_missed_it_is_told_again(tmp_path: Path) -> None:
     }
     with office.open():
         async with installation(tmp_path, **env) as site:
-            watchman = Watchman(site.services, site.services.senses, speaks=True)
+            watchman = Monitor(site.services, site.services.senses, speaks=True)
             alarms = [Alarm("worker_away")]
             for minutes in (0, 2):
-                await watchman.tell(alarms, after(minutes=minutes))
+                await watchman.send_alerts(alarms, after(minutes=minutes))
             assert "alarm_unsent" in (await readiness(site))[1]["warnings"]
             await site.person("0900000101", "Đinh Thị Vân", "administrator")
             browser = await site.signed_in("0900000101")
@@ -399,7 +412,7 @@ async def test_by_mail_only_who_missed_it_is_told_again(tmp_path: Path) -> None:
             (told,) = (one for one in shown_there if one["code"] == "alarm_unsent")
             assert "an@example.vn" in told["title"]
             office.refused = {}
-            await watchman.tell(alarms, after(minutes=3))
+            await watchman.send_alerts(alarms, after(minutes=3))
             assert "alarm_unsent" not in (await readiness(site))[1]["warnings"]
     assert [letter["To"] for letter in office.taken] == ["binh@example.vn", "an@example.vn"]
     assert "Việc nền không chạy" in office.taken[1].get_content()
@@ -424,11 +437,11 @@ async def test_a_recorder_that_was_too_slow_is_known_to_every_process_for_a_nigh
         status, said = await readiness(site)
         assert (status, "overloaded" in said["warnings"]) == (200, True)
         now = site.clock()
-        await Watchman(site.services, site.services.senses, speaks=True).turn(now)
-        seen = await look(site.services, Senses(), now)
+        await Monitor(site.services, site.services.senses, speaks=True).run_once(now)
+        seen = await check_health(site.services, ProbeState(), now)
         assert abs(now - seen.overloaded_at - dt.timedelta(minutes=10)).total_seconds() < 5
         for hours, stands in ((12, True), (20, False)):
-            codes = [alarm.code for alarm in alarms_of(seen, now + dt.timedelta(hours=hours))]
+            codes = [alarm.code for alarm in evaluate_alarms(seen, now + dt.timedelta(hours=hours))]
             assert ("overloaded" in codes) == stands
 
 
@@ -439,7 +452,7 @@ async def test_a_recorder_that_cannot_write_is_heard_though_the_database_cannot_
         raise Unavailable("disk_full")
 
     async with installation(tmp_path) as site:
-        monkeypatch.setattr("server.recordings.sharing.share", full)
+        monkeypatch.setattr("server.recordings.sharing.assign_sessions", full)
         asked = "/api/recorder/jobs?recorder=one/0123abcd&problem=full"
         assert (await site.browser()("GET", asked, headers=KEY)).status_code == 503
         assert (await readiness(site))[1]["checks"]["recorder"] == "refused"

@@ -81,7 +81,9 @@ async def test_what_was_backed_up_while_running_comes_back(
     take_over(restored.config, restored.clock())
     assert (restored.config.signing.trust_dir / "Gốc.CER").read_bytes() == b"root"
     async with restored.running():
-        assert (await restored.services.database.read(receipts.named, 1)).startswith("BN 0001/")
+        assert (
+            await restored.services.database.read(receipts.format_receipt_number, 1)
+        ).startswith("BN 0001/")
         assert "Lò Văn Chung" in names(restored.config.database_url)
         assert await restored.services.blobs.get("documents/one") == b"%PDF-1.7 ..."
         # The keys came back too: second factors open, and the seal is the same.

@@ -14,27 +14,27 @@ from sqlalchemy import text
 from server.cli import main
 from server.composition import build_core
 from server.config import Config
-from server.keys import KeysUnusable, make, new_id
+from server.keys import KeysUnusable, create_key_files, new_id
 from server.launch import with_secrets
 from server.operations.archive import BackupFailed
 from server.operations.backup import restore_backup
 from server.operations.backup_times import (
     back_up_when_due,
+    backup_status,
+    backups_to_keep,
     due,
-    keep_outcome,
-    kept_backups,
-    staying,
+    record_outcome,
 )
 from server.operations.backups import back_up
-from server.operations.condition import Backups
+from server.operations.condition import BackupStatus
 from server.operations.copies import StillACopy, take_over
-from server.portal.documents import findings
-from server.reports.bundle import LOG, unpacked
+from server.portal.documents import check_documents_against_log
+from server.reports.bundle import LOG, unpack_report
 from server.session.log.times import VIETNAM
 from server.store import papers, schema, stored_files, submission
 from server.store.database import Database
-from server.store.whole import damage
-from server.submission.papers import may_leave
+from server.store.whole import check_integrity
+from server.submission.papers import may_forward
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.server.site import Site
@@ -48,22 +48,22 @@ DAY = dt.timedelta(days=1)
 
 def test_one_a_day_at_its_hour_or_as_soon_as_the_server_is_back() -> None:
     at, hour = dt.time(2, 30), dt.timedelta(hours=1)
-    good = Backups(NIGHT, "", NIGHT)
-    assert due(NIGHT, at, Backups())
+    good = BackupStatus(NIGHT, "", NIGHT)
+    assert due(NIGHT, at, BackupStatus())
     assert not due(NIGHT + DAY - hour, at, good)
     assert due(NIGHT + DAY, at, good)
-    assert due(NIGHT + 9 * hour, at, Backups(NIGHT - DAY, "", NIGHT - DAY))
-    failed = Backups(NIGHT - DAY, "Ổ đầy", NIGHT)
+    assert due(NIGHT + 9 * hour, at, BackupStatus(NIGHT - DAY, "", NIGHT - DAY))
+    failed = BackupStatus(NIGHT - DAY, "Ổ đầy", NIGHT)
     assert [due(NIGHT + n * hour / 2, at, failed) for n in (1, 2)] == [False, True]
 
 
 def test_old_ones_become_fewer_and_a_pause_loses_nothing() -> None:
     made = [NIGHT + n * DAY for n in range(800)]
-    stay = staying(made, 7)
+    stay = backups_to_keep(made, 7)
     assert set(made[-7:]) <= stay
     assert len(stay) <= 7 + 5 + 12
     assert min(stay) < made[-1] - 300 * DAY
-    assert staying(made[:5], 7) == set(made[:5])
+    assert backups_to_keep(made[:5], 7) == set(made[:5])
 
 
 def installation(folder: Path) -> Config:
@@ -101,9 +101,11 @@ def config(restored: Path, tmp_path: Path) -> Config:
 
 def test_a_backup_of_the_released_version_opens_whole(config: Config) -> None:
     database = Database(config.database_url)
-    database.write_now(schema.require_current)
-    assert database.write_now(damage) == ""
-    titles = database.write_now(lambda conn: list(conn.execute(text("SELECT title FROM session"))))
+    database.write_blocking(schema.require_current)
+    assert database.write_blocking(check_integrity) == ""
+    titles = database.write_blocking(
+        lambda conn: list(conn.execute(text("SELECT title FROM session")))
+    )
     database.close()
     assert ("Sinh hoạt thường kỳ tháng 12/2026",) in titles
     assert (config.data_dir / "blobs/report" / f"{HELD}-minutes.pdf").read_bytes()[:4] == b"%PDF"
@@ -111,18 +113,18 @@ def test_a_backup_of_the_released_version_opens_whole(config: Config) -> None:
 
 def test_an_upgrade_sends_up_no_paper_that_was_attached_before_it(config: Config) -> None:
     database = Database(config.database_url)
-    committee = database.write_now(submission.committee)
-    reported = database.write_now(papers.reported, committee["id"])
+    committee = database.write_blocking(submission.committee)
+    reported = database.write_blocking(papers.reported, committee["id"])
     database.close()
     assert reported
-    assert not any(map(may_leave, reported))
+    assert not any(map(may_forward, reported))
 
 
 def test_what_the_released_version_sealed_is_made_anew_to_the_byte(config: Config) -> None:
     """Reworded since: the sentences of then are kept, so that no old report looks altered."""
-    package = unpacked((config.data_dir / "blobs/report" / f"{HELD}.zip").read_bytes())
+    package = unpack_report((config.data_dir / "blobs/report" / f"{HELD}.zip").read_bytes())
     log = read_log(package.files[LOG].splitlines(), Findings())
-    assert [one.level for one in findings(package, log)] == ["ok"]
+    assert [one.level for one in check_documents_against_log(package, log)] == ["ok"]
 
 
 async def test_a_restored_copy_asks_before_it_acts(config: Config) -> None:
@@ -145,7 +147,7 @@ def test_a_copy_without_its_keys_neither_takes_over_nor_makes_new_ones(
     with pytest.raises(KeysUnusable, match="chưa có khóa"):
         with_secrets({"CHIBO_DATA": str(config.data_dir)})
     assert not config.keys_dir.exists()
-    make(config.keys_dir, new_id())
+    create_key_files(config.keys_dir, new_id())
     with pytest.raises(KeysUnusable, match="của máy chủ khác"):
         take_over(config, NIGHT)
     shutil.rmtree(config.keys_dir)
@@ -153,9 +155,9 @@ def test_a_copy_without_its_keys_neither_takes_over_nor_makes_new_ones(
     assert "thay máy gốc" in take_over(config, NIGHT)
 
 
-def outcome(config: Config) -> Backups:
+def outcome(config: Config) -> BackupStatus:
     database = Database(config.database_url)
-    found = database.write_now(kept_backups)
+    found = database.write_blocking(backup_status)
     database.close()
     return found
 
@@ -172,7 +174,7 @@ def test_every_night_a_backup_that_restores_and_recordings_only_once(
     segment = next(config.recording_dir.rglob("*.webm"))
     copies = [path for path in folder.rglob("*") if path.is_file() and path not in archives]
     assert [path.read_bytes() for path in copies].count(segment.read_bytes()) == 1
-    assert outcome(config) == Backups(NIGHT + DAY, "", NIGHT + DAY)
+    assert outcome(config) == BackupStatus(NIGHT + DAY, "", NIGHT + DAY)
 
     new = installation(tmp_path / "two")
     restore_backup(new, archives[1], passphrase)
@@ -206,7 +208,7 @@ def test_a_restored_machine_knows_the_backup_it_came_from_and_no_older_trouble(
     config: Config, tmp_path: Path
 ) -> None:
     with closing(Database(config.database_url)) as database:
-        database.write_now(keep_outcome, "Ổ đầy", NIGHT - DAY)
+        database.write_blocking(record_outcome, "Ổ đầy", NIGHT - DAY)
     back_up(config, NIGHT)
     (made,), new = (tmp_path / "one/backups").glob("*.tar"), installation(tmp_path / "two")
     restore_backup(new, made, None)
@@ -224,7 +226,7 @@ def test_a_backup_that_was_copied_by_half_is_called_so(tmp_path: Path) -> None:
 def test_who_takes_over_is_told_which_sessions_may_have_been_held_since(config: Config) -> None:
     with closing(Database(config.database_url)) as database:
         summoned = "UPDATE session SET stage = 'convened' WHERE id = :id"
-        database.write_now(lambda conn: conn.execute(text(summoned), {"id": HELD}))
+        database.write_blocking(lambda conn: conn.execute(text(summoned), {"id": HELD}))
     said = take_over(config, NIGHT + 400 * DAY)
     assert "mà máy này không biết: Sinh hoạt thường kỳ" in said
 
@@ -321,7 +323,7 @@ def test_a_disk_that_is_not_mounted_makes_no_good_backup_and_costs_no_old_one(
 ) -> None:
     config = replace(config, upkeep=replace(config.upkeep, backup_keep=1))
     database = Database(config.database_url)
-    database.write_now(stored_files.put, f"report/{HELD}.zip", "0" * 64)
+    database.write_blocking(stored_files.put, f"report/{HELD}.zip", "0" * 64)
     database.close()
     back_up(config, NIGHT)
     folder = config.data_dir / kind

@@ -8,7 +8,7 @@ import pytest
 
 from server import routes
 from server.http.openapi import document
-from server.identity.throttling import slows_a_network
+from server.identity.throttling import is_any_address_throttled
 from server.operations import looking
 from server.store import counts, heartbeats, leases
 from server.store.database import Connection
@@ -44,9 +44,9 @@ async def test_recorder_and_worker_are_seen_while_they_work(site: Site) -> None:
     await browser.ok("GET", "/api/recorder/jobs", headers=key)
     checks = (await browser.ok("GET", "/readyz"))["checks"]
     assert (checks["recorder"], checks["worker"]) == ("ok", "idle")
-    assert await write(leases.take, "worker", "w1", 60)
+    assert await write(leases.acquire, "worker", "w1", 60)
     assert (await browser.ok("GET", "/readyz"))["checks"]["worker"] == "ok"
-    await write(leases.take, "worker", "w1", -1)  # it has run out
+    await write(leases.acquire, "worker", "w1", -1)  # it has run out
     site.clock.forward(seconds=11)
     checks = (await browser.ok("GET", "/readyz"))["checks"]
     assert (checks["recorder"], checks["worker"]) == ("away", "away")
@@ -99,7 +99,7 @@ async def test_a_frozen_database_is_waited_for_once(
     monkeypatch.setattr(site.services.database, "read", frozen)
     assert "database_away" in (await site.browser()("GET", "/readyz")).json()["why"]
     assert "chibo_database_writable 0" in (await site.browser()("GET", "/metrics")).text
-    assert not {slows_a_network, counts.all_counts, looking._kept} & set(asked)
+    assert not {is_any_address_throttled, counts.all_counts, looking._kept} & set(asked)
 
 
 async def test_metrics_are_for_this_machine_or_the_token(site: Site, tmp_path: Path) -> None:

@@ -7,7 +7,7 @@ import pyrage
 import pytest
 
 from server.operations.archive import BackupFailed
-from server.operations.passphrase import sealed_under, unsealed
+from server.operations.passphrase import decrypt_keys, encrypt_keys
 
 WORDS = "một câu thật dài để giữ khóa"
 APART = normalize("NFD", WORDS)
@@ -16,21 +16,21 @@ APART = normalize("NFD", WORDS)
 def test_its_letters_count(tmp_path: Path) -> None:
     file = tmp_path / "passphrase"
     file.write_text(f"{APART}\r\n", "utf-8-sig")
-    sealed = sealed_under(file, b"keys")
+    sealed = encrypt_keys(file, b"keys")
     assert pyrage.passphrase.decrypt(sealed, WORDS) == b"keys"  # by `age` too
     file.write_text(WORDS, "utf-16")
-    assert unsealed(sealed, file) == b"keys"
+    assert decrypt_keys(sealed, file) == b"keys"
 
 
 @pytest.mark.parametrize("then", [APART, f"\ufeff{WORDS}"], ids=["accents apart", "marked"])
 def test_keys_that_an_earlier_version_sealed_open(tmp_path: Path, then: str) -> None:
     file = tmp_path / "passphrase"
     file.write_text(WORDS)
-    assert unsealed(pyrage.passphrase.encrypt(b"keys", then), file) == b"keys"
+    assert decrypt_keys(pyrage.passphrase.encrypt(b"keys", then), file) == b"keys"
 
 
 def test_a_file_that_is_not_unicode_is_named(tmp_path: Path) -> None:
     file = tmp_path / "passphrase"
     file.write_text("chìa khóa này dài", "cp1252")
     with pytest.raises(BackupFailed, match=str(file)):
-        sealed_under(file, b"keys")
+        encrypt_keys(file, b"keys")

@@ -37,7 +37,7 @@ async def test_the_log_of_a_whole_session_holds_nothing_private(
     async with inhabited(Config.load(settings(tmp_path))) as (people, services):
         with recorder(services):
             await hold(people)
-            monkeypatch.setattr(hub.Hub, "gather_now", broken)
+            monkeypatch.setattr(hub.SessionHub, "gather_now", broken)
             failed = await people["p02"].post("device-keys", {"spki": "x" * 90, "label": SAID})
             assert failed.status_code in (400, 409)
             await people["p02"].post("commands/say", {"command_id": "x", "text": SAID})

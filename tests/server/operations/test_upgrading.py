@@ -14,8 +14,13 @@ from sqlalchemy import text
 from server.cli import main
 from server.config import Config
 from server.operations.archive import BackupFailed
-from server.operations.dumps import version_of
-from server.operations.upgrading import UpgradeRefused, bring_up_to_date, go_back, require_quiet
+from server.operations.dumps import schema_version_of
+from server.operations.upgrading import (
+    UpgradeRefused,
+    require_idle,
+    roll_back_upgrade,
+    upgrade_database,
+)
 from server.store import schema
 from server.store.database import Database
 from tests.bench.postgres import program as postgres_program
@@ -31,7 +36,7 @@ HELD = (
 
 def write(database: Database, *lines: str) -> None:
     for line in lines:
-        database.write_now(lambda conn, line=line: conn.execute(text(line)))
+        database.write_blocking(lambda conn, line=line: conn.execute(text(line)))
 
 
 def made(folder: Path, version: str) -> tuple[Config, Database]:
@@ -51,23 +56,23 @@ def old(tmp_path: Path) -> Iterator[tuple[Config, Database]]:
 
 
 def version(database: Database) -> str | None:
-    return database.write_now(schema.current)
+    return database.write_blocking(schema.current)
 
 
 def test_an_upgrade_waits_for_the_session_and_can_be_undone(old: tuple[Config, Database]) -> None:
     config, database = old
     write(database, CELL, HELD)
-    for refuses in (require_quiet, partial(bring_up_to_date, config)):
+    for refuses in (require_idle, partial(upgrade_database, config)):
         with pytest.raises(UpgradeRefused, match="Họp tháng 3"):
             refuses(database)
     assert version(database) == "0008"
-    said = bring_up_to_date(config, database, at_once=True)
+    said = upgrade_database(config, database, at_once=True)
     assert "chibo migrate --back" in said
     assert version(database) == schema.head()
     write(database, "UPDATE session SET opened_at = '2099-01-01 12:00:00'")
     with pytest.raises(UpgradeRefused, match=r"Họp tháng 3.*--back --now"):
-        go_back(config)
-    assert "0008" in go_back(config, at_once=True)
+        roll_back_upgrade(config)
+    assert "0008" in roll_back_upgrade(config, at_once=True)
     assert version(database) == "0008"
 
 
@@ -76,13 +81,13 @@ def test_going_back_again_loses_nothing_that_was_written_since(
 ) -> None:
     config, database = old
     for _ in range(2):  # within one second
-        bring_up_to_date(config, database)
-        go_back(config)
+        upgrade_database(config, database)
+        roll_back_upgrade(config)
     assert len(list(config.data_dir.glob("after-upgrade-*/chibo.db"))) == 2
     write(database, CELL)
     with pytest.raises(UpgradeRefused, match=r"đã ở phiên bản.*0008"):
-        go_back(config)
-    assert database.write_now(lambda conn: conn.execute(text("SELECT id FROM cell")).all())
+        roll_back_upgrade(config)
+    assert database.write_blocking(lambda conn: conn.execute(text("SELECT id FROM cell")).all())
 
 
 def test_an_upgrade_on_a_full_disk_leaves_no_copy_that_could_be_put_back(
@@ -106,12 +111,12 @@ def test_a_copy_that_is_no_database_of_ours_is_never_put_back(
     old: tuple[Config, Database],
 ) -> None:
     config, database = old
-    bring_up_to_date(config, database)
+    upgrade_database(config, database)
     (kept,) = (config.data_dir / "before-upgrade").iterdir()
     for left in (b"", kept.read_bytes()[:20_000], b"not a database" * 1000):
         kept.write_bytes(left)
         with pytest.raises(BackupFailed, match="chibo restore"):
-            go_back(config)
+            roll_back_upgrade(config)
         assert version(database) == schema.head()
 
 
@@ -125,18 +130,18 @@ def test_with_postgres_it_says_what_to_do_by_hand(
     config.data_dir.mkdir(parents=True)
     database = Database(url)
     schema.upgrade(database, "0008")
-    bring_up_to_date(config, database)
+    upgrade_database(config, database)
     kept = config.data_dir / "before-upgrade/chibo.dump"
     with pytest.raises(BackupFailed, match="pg_restore") as told:
-        go_back(config)
+        roll_back_upgrade(config)
     database.close()
     postgres_cluster.drop("upgraded")
     postgres_cluster.create("upgraded")
     subprocess.run(str(told.value).partition("rồi chạy ")[2], shell=True, check=True)
-    assert database.write_now(schema.current) == "0008"
+    assert database.write_blocking(schema.current) == "0008"
     kept.write_bytes(kept.read_bytes()[:2000])
     with pytest.raises(BackupFailed, match="chibo restore"):
-        go_back(config)
+        roll_back_upgrade(config)
     database.close()
     postgres_cluster.drop("upgraded")
 
@@ -151,9 +156,9 @@ def test_of_several_that_start_together_one_upgrades(
     database = Database(config.database_url)
     schema.upgrade(database, "0008")
     with ThreadPoolExecutor(3) as several:
-        said = list(several.map(partial(bring_up_to_date, config), [database] * 3))
+        said = list(several.map(partial(upgrade_database, config), [database] * 3))
     assert sum(map(bool, said)) == 1
     assert version(database) == schema.head()
-    assert version_of(config.data_dir / "before-upgrade/chibo.dump") == "0008"
+    assert schema_version_of(config.data_dir / "before-upgrade/chibo.dump") == "0008"
     database.close()
     postgres_cluster.drop("together")

@@ -9,7 +9,7 @@ import pytest
 
 from server.outgoing import mail as sender
 from server.outgoing.failures import NotSent
-from server.outgoing.mail import Mail, MailLine, send
+from server.outgoing.mail import Mail, SmtpConnection, send
 from server.outgoing.settings import BadMailServer, MailServer, mail_address
 from tests.ports import free_port
 from tests.server.outgoing.post_office import PostOffice, certificate
@@ -27,7 +27,7 @@ def refusal(where: MailServer) -> NotSent:
 
 
 def test_a_message_arrives_as_it_was_written() -> None:
-    with PostOffice().open() as office, MailLine(server(office.port)) as line:
+    with PostOffice().open() as office, SmtpConnection(server(office.port)) as line:
         line.send(Mail(MAIL.to, "Giấy mời\r\nBcc: ai@example.vn", MAIL.text))
         line.send(Mail("pao@example.vn", "Khác", "Khác\n", message_id="<mot@example.vn>"))
     first, second = office.taken
@@ -91,7 +91,7 @@ def test_a_server_without_the_encryption_asked_for_gets_nothing() -> None:
 
 
 def test_one_refused_address_holds_nobody_else_up() -> None:
-    with PostOffice().open() as office, MailLine(server(office.port)) as line:
+    with PostOffice().open() as office, SmtpConnection(server(office.port)) as line:
         office.refused = {MAIL.to: "550 5.1.1 no such user", "day@example.vn": "452 full"}
         office.refused["xa@example.vn"] = "550 5.7.1 relaying denied"
         with pytest.raises(NotSent) as gone:

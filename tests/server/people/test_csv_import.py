@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from server.people.lists.cells import CIRCUMSTANCES, FLAGS, KINDS, TEMPORARY
-from server.people.lists.lines import MAX_LINES, Parsed, read_list
+from server.people.lists.lines import MAX_LINES, ParsedLine, read_list
 from tests.server.conftest import NOW, Desk
 from voting.eligibility import Circumstance
 
@@ -21,7 +21,7 @@ Hà Văn Cường;+84912000003;chính thức;không;có;;ở nước ngoài
 """
 
 
-def parse(source: str | bytes) -> list[Parsed]:
+def parse(source: str | bytes) -> list[ParsedLine]:
     return read_list(source, TODAY).lines
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from server.people.lists.lines import Reading, read_list
+from server.people.lists.lines import ParsedList, read_list
 from server.people.lists.old_fonts import from_tcvn3, from_vni
 from tests.server.conftest import NOW, Desk
 
@@ -94,11 +94,11 @@ def zipped(sheet: str, name: str = "Danh sách") -> bytes:
     return out.getvalue()
 
 
-def read(source: str | bytes, **more: Any) -> Reading:
+def read(source: str | bytes, **more: Any) -> ParsedList:
     return read_list(source, NOW.date(), **more)
 
 
-def people(reading: Reading) -> list[tuple[str, str, str]]:
+def people(reading: ParsedList) -> list[tuple[str, str, str]]:
     assert [line.errors for line in reading.lines if line.errors] == []
     members = [line.member for line in reading.lines if line.member is not None]
     return [(member.name, member.phone, member.kind) for member in members]
@@ -370,7 +370,7 @@ def test_what_decides_who_counts_is_shown_or_asked_on_its_line() -> None:
         "Hà Văn Cường;0912000003;ct;;Đã mất 10/2026\n"
         "Lò Thị Dung;0912000004;ct;;thích hát\n"
     )
-    an, binh, cuong, dung = (line.shown().notes for line in read(text).lines)
+    an, binh, cuong, dung = (line.to_csv_line().notes for line in read(text).lines)
     assert "miễn công tác và sinh hoạt" in an[0]
     assert "“Miễn SHĐ từ 01/2026”" in binh[0]
     assert "“Đã mất 10/2026”" in cuong[0]

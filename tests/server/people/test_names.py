@@ -4,12 +4,12 @@ from collections.abc import Callable
 import pytest
 
 from server.people.names import (
+    fold_for_matching,
     name_order,
-    plain,
+    normalise_name,
+    normalise_phone,
     same_name,
     sign_in_number,
-    tidy_name,
-    tidy_phone,
 )
 from server.written import one_line, paragraphs
 
@@ -38,7 +38,7 @@ from server.written import one_line, paragraphs
     ],
 )
 def test_phones_have_one_spelling(typed: str, kept: str | None) -> None:
-    assert tidy_phone(typed) == kept
+    assert normalise_phone(typed) == kept
 
 
 def test_one_signs_in_with_a_telephone_or_the_number_made_for_them() -> None:
@@ -48,7 +48,7 @@ def test_one_signs_in_with_a_telephone_or_the_number_made_for_them() -> None:
 
 def test_a_tidied_phone_stays_as_it_is() -> None:
     for phone in ("0912345678", "+491512345678", "02438234567"):
-        assert tidy_phone(phone) == phone
+        assert normalise_phone(phone) == phone
 
 
 @pytest.mark.parametrize(
@@ -67,16 +67,16 @@ def test_a_tidied_phone_stays_as_it_is() -> None:
     ],
 )
 def test_names_of_many_peoples_are_names(name: str) -> None:
-    assert tidy_name(f"  {name.replace(' ', '   ')} ") == name
+    assert normalise_name(f"  {name.replace(' ', '   ')} ") == name
 
 
 @pytest.mark.parametrize("text", ["", "A", "=1+2", "Lò Văn 3", "Lò\x00Văn", "<b>Lò</b>", "a" * 81])
 def test_other_text_is_no_name(text: str) -> None:
-    assert tidy_name(text) is None
+    assert normalise_name(text) is None
 
 
 def test_decomposed_letters_are_the_same_name() -> None:
-    assert tidy_name("Lo\u0300 Va\u0306n E\u0301n") == "Lò Văn Én"
+    assert normalise_name("Lo\u0300 Va\u0306n E\u0301n") == "Lò Văn Én"
     assert same_name("LÒ VĂN ÉN", "Lo\u0300 Va\u0306n  E\u0301n")
 
 
@@ -104,7 +104,7 @@ def test_other_tones_and_letters_are_another_person(one: str, other: str) -> Non
 
 
 def test_a_letter_that_looks_like_one_of_ours_is_kept_as_ours() -> None:
-    assert tidy_name("Ðinh Văn Thử") == "Đinh Văn Thử"
+    assert normalise_name("Ðinh Văn Thử") == "Đinh Văn Thử"
     assert name_order("Lò Ðạo") == name_order("Lò Đạo")
 
 
@@ -123,11 +123,13 @@ def test_members_are_listed_by_given_name_in_the_vietnamese_alphabet() -> None:
 
 
 def test_headers_are_recognised_without_marks() -> None:
-    assert plain("  Họ_và  TÊN: ") == "ho va ten"
-    assert plain("Đình chỉ") == "dinh chi"
+    assert fold_for_matching("  Họ_và  TÊN: ") == "ho va ten"
+    assert fold_for_matching("Đình chỉ") == "dinh chi"
 
 
-@pytest.mark.parametrize("read", [tidy_phone, tidy_name, plain, one_line, paragraphs])
+@pytest.mark.parametrize(
+    "read", [normalise_phone, normalise_name, fold_for_matching, one_line, paragraphs]
+)
 def test_marks_heaped_on_a_letter_cost_no_more_than_other_letters(
     read: Callable[[str], object],
 ) -> None:
@@ -139,5 +141,5 @@ def test_marks_heaped_on_a_letter_cost_no_more_than_other_letters(
 
 
 def test_a_letter_keeps_the_marks_that_any_language_has() -> None:
-    assert tidy_name("Lo\u0300 Va\u0306n Thi\u0323nh") == "Lò Văn Thịnh"
+    assert normalise_name("Lo\u0300 Va\u0306n Thi\u0323nh") == "Lò Văn Thịnh"
     assert one_line("Te\u0302\u0301t") == "Tết"

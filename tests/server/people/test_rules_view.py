@@ -6,7 +6,7 @@ from datetime import date
 from functools import cache
 from pathlib import Path
 
-from server.people.rules_view import rules_in_force, shown
+from server.people.rules_view import format_value, rules_in_force
 from tests.server.conftest import Desk
 from voting.rules_data import ENTRIES
 
@@ -40,7 +40,7 @@ def test_the_words_of_the_code_are_known() -> None:
 
 
 def test_every_rule_value_of_any_day_reads_in_vietnamese() -> None:
-    read = [(rule.key, f"{shown(rule.key, rule.value)}. {rule.note_vi}") for rule in ENTRIES]
+    read = [(rule.key, f"{format_value(rule.key, rule.value)}. {rule.note_vi}") for rule in ENTRIES]
     assert len(read) > 60
     assert not [(key, words) for key, words in read if english(words) or "_" in words]
 

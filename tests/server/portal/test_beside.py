@@ -3,23 +3,26 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from server.portal.beside import Beside, Other, findings
-from server.reports.bundle import log_lines
+from server.portal.beside import RelatedSessions, SameDaySession, check_against_other_sessions
+from server.reports.bundle import log_as_jsonl
 from server.session.log import events as e
-from server.verify.chain import Line, read_log
+from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
 from tests.server.session.meeting import START, Meeting, convened
 
 
-def log(first: e.Convened | None = None, number: int = 1) -> Sequence[Line]:
+def log(first: e.Convened | None = None, number: int = 1) -> Sequence[VerifiedEntry]:
     m = Meeting(first or convened())
     papers = (("minutes", number), ("report", number))
     m.append([e.DocumentsNumbered(2026, papers)], e.SYSTEM)
-    return read_log(log_lines(m.entries).split(b"\n")[:-1], Findings())
+    return read_log(log_as_jsonl(m.entries).split(b"\n")[:-1], Findings())
 
 
-def told(now: Sequence[Line], *earlier: Sequence[Line]) -> list[tuple[str, str]]:
-    return [(one.level, one.sentence) for one in findings(now, Beside((), earlier))]
+def told(now: Sequence[VerifiedEntry], *earlier: Sequence[VerifiedEntry]) -> list[tuple[str, str]]:
+    return [
+        (one.level, one.sentence)
+        for one in check_against_other_sessions(now, RelatedSessions((), earlier))
+    ]
 
 
 def test_the_next_session_of_the_same_people_says_nothing() -> None:
@@ -57,8 +60,8 @@ def test_a_number_is_given_once_and_none_is_left_out() -> None:
 
 def test_another_session_of_the_same_day_is_named() -> None:
     def level(stage: str) -> str:
-        others = [Other("Sinh hoạt tháng 12", START, stage)]
-        return next(findings(log(), Beside(others))).level
+        others = [SameDaySession("Sinh hoạt tháng 12", START, stage)]
+        return next(check_against_other_sessions(log(), RelatedSessions(others))).level
 
     assert level("closed") == level("items") == "unchecked"
     assert level("abandoned") == "note"

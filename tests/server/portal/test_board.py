@@ -3,10 +3,10 @@
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from server.portal.board import Cell, board, month_start
+from server.portal.board import CellInstallation, build_board, month_start
 
 NOW = datetime(2026, 12, 10, 3, 0, tzinfo=UTC)
-PEERS = [Cell(f"peer{n}", f"Chi bộ {n}") for n in range(1, 8)]
+PEERS = [CellInstallation(f"peer{n}", f"Chi bộ {n}") for n in range(1, 8)]
 
 
 def row(n: int, stage: str, starts: timedelta, **more: Any) -> dict[str, Any]:
@@ -48,11 +48,11 @@ ROWS = [
 
 
 def states(rows: list[dict[str, Any]], now: datetime = NOW) -> dict[str, str]:
-    return {tile.name: tile.state for tile in board("Đảng ủy", PEERS, rows, 2, now).tiles}
+    return {tile.name: tile.state for tile in build_board("Đảng ủy", PEERS, rows, 2, now).tiles}
 
 
 def test_the_most_urgent_cells_come_first():
-    found = board("Đảng ủy xã Thử", PEERS, ROWS, 2, NOW)
+    found = build_board("Đảng ủy xã Thử", PEERS, ROWS, 2, NOW)
     assert [tile.state for tile in found.tiles] == [
         "late",
         "returned",
@@ -67,11 +67,11 @@ def test_the_most_urgent_cells_come_first():
 
 
 def test_a_running_session_shows_its_counts_while_it_is_heard_of():
-    tile = board("", PEERS, ROWS, 2, NOW).tiles[2]
+    tile = build_board("", PEERS, ROWS, 2, NOW).tiles[2]
     assert (tile.present, tile.base, tile.needed, tile.item) == (16, 20, 11, "5. Nghị quyết")
     assert tile.arithmetic == "13/20, cần 11: thông qua"
     silent = [row(3, "items", -HOUR, status=RUNNING, heard_at=NOW - 2 * HOUR)]
-    tile = board("", PEERS, silent, 2, NOW).tiles[0]
+    tile = build_board("", PEERS, silent, 2, NOW).tiles[0]
     assert (tile.state, tile.present, tile.recorder) == ("in_session", None, "")
 
 
@@ -85,7 +85,7 @@ def test_a_session_is_late_only_after_the_days_that_the_rules_give():
 
 def test_a_cell_with_two_sessions_shows_the_more_urgent_one():
     rows = [ROWS[0], row(1, "convened", DAY, session_id="next")]
-    tiles = board("", PEERS[:1], rows, 2, NOW).tiles
+    tiles = build_board("", PEERS[:1], rows, 2, NOW).tiles
     assert [(tile.state, tile.session_id) for tile in tiles] == [("due", "next")]
 
 
@@ -97,12 +97,12 @@ def test_a_report_waits_for_its_officer_whatever_the_cell_convenes_next():
         old,
         row(1, "closed", -70 * DAY, session_id="s0", review="accepted", received_at=NOW - 69 * DAY),
     ]
-    found = board("", PEERS[:1], rows, 2, NOW)
+    found = build_board("", PEERS[:1], rows, 2, NOW)
     assert [tile.session_id for tile in found.tiles] == ["next"]
     assert [tile.session_id for tile in found.waiting] == ["s1", "s2"]
     assert [one.session_id for one in found.tiles[0].dossiers] == ["s2", "s1", "s0"]
     # A month that is over is no tile of this one, and its dossier can still be opened.
-    [idle] = board("", PEERS[:1], rows[3:], 2, NOW).tiles
+    [idle] = build_board("", PEERS[:1], rows[3:], 2, NOW).tiles
     assert (idle.state, [one.session_id for one in idle.dossiers]) == ("idle", ["s0"])
 
 
@@ -110,7 +110,7 @@ def test_a_cell_that_has_not_met_this_month_shows_beside_its_neighbour_that_has(
     for review in ("received", "accepted"):
         old = row(1, "closed", -30 * DAY, review=review, received_at=NOW - 30 * DAY)
         new = row(2, "closed", -DAY, peer_id="peer1", review=review, received_at=NOW)
-        tiles = board("", PEERS[:1], [old, new], 2, NOW).tiles
+        tiles = build_board("", PEERS[:1], [old, new], 2, NOW).tiles
         assert [(tile.name, tile.state, tile.has_reported) for tile in tiles] == [
             ("Chi bộ 2", "reported", True),
             ("Chi bộ 1", "idle", False),
@@ -119,22 +119,24 @@ def test_a_cell_that_has_not_met_this_month_shows_beside_its_neighbour_that_has(
 
 def test_a_cell_that_has_reported_counts_as_such_while_its_next_session_is_due():
     done = row(1, "closed", -DAY, review="accepted", received_at=NOW, status=RUNNING)
-    [tile] = board(
+    [tile] = build_board(
         "", PEERS[:1], [done, row(1, "convened", DAY) | {"session_id": "s9"}], 2, NOW
     ).tiles
     assert (tile.state, tile.has_reported, tile.overdue) == ("due", True, False)
 
 
 def test_a_session_that_did_not_begin_at_its_hour_is_marked():
-    [tile] = board("", PEERS[:1], [row(1, "waiting", -HOUR)], 2, NOW).tiles
+    [tile] = build_board("", PEERS[:1], [row(1, "waiting", -HOUR)], 2, NOW).tiles
     assert (tile.state, tile.has_reported, tile.overdue) == ("due", False, True)
 
 
 def test_a_report_goes_by_its_number_once_it_is_here():
     numbered = {**RUNNING, "number": "Số 05-BC/CB"}
     here = row(1, "closed", -DAY, review="received", received_at=NOW, status=numbered)
-    assert [tile.number for tile in board("", PEERS[:1], [here], 2, NOW).tiles] == ["Số 05-BC/CB"]
-    assert board("", PEERS[:1], [ROWS[0]], 2, NOW).tiles[0].number == ""
+    assert [tile.number for tile in build_board("", PEERS[:1], [here], 2, NOW).tiles] == [
+        "Số 05-BC/CB"
+    ]
+    assert build_board("", PEERS[:1], [ROWS[0]], 2, NOW).tiles[0].number == ""
 
 
 def test_an_installation_that_said_nothing_is_shown_as_idle():

@@ -4,13 +4,17 @@ from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
 
-from server.reports.bundle import log_lines
+from server.reports.bundle import log_as_jsonl
 from server.session.log import events as e
 from server.session.log.times import to_text
 from server.verify.chain import read_log
-from server.verify.coverage import interruptions, late_end, silent_turns
+from server.verify.coverage import (
+    interruption_findings,
+    late_manifest_findings,
+    silent_turn_findings,
+)
 from server.verify.findings import Finding, Findings
-from server.verify.held import held
+from server.verify.held import session_timeline
 from tests.server.session.meeting import Meeting, meeting
 
 
@@ -84,16 +88,18 @@ class Room:
         return self
 
     def found(self, came_after: float = 5) -> list[Finding]:
-        session = held(read_log(log_lines(self.m.entries).split(b"\n")[:-1], Findings()))
+        session = session_timeline(
+            read_log(log_as_jsonl(self.m.entries).split(b"\n")[:-1], Findings())
+        )
         if session is None:  # the report holds the log up to its end alone
             return []
 
         def all_found() -> Iterator[Finding]:
-            yield from interruptions(session, self.records)
+            yield from interruption_findings(session, self.records)
             ended = self.m.state.ended_at
             assert ended
-            yield from late_end(session, ended + timedelta(seconds=came_after))
-            yield from silent_turns(session, self.records)
+            yield from late_manifest_findings(session, ended + timedelta(seconds=came_after))
+            yield from silent_turn_findings(session, self.records)
 
         return list(all_found())
 

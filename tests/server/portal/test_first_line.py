@@ -9,9 +9,9 @@ import pytest
 
 from server.dispatches.models import Dispatch
 from server.portal import carried, permits
-from server.reports.bundle import log_lines
+from server.reports.bundle import log_as_jsonl
 from server.session.log import events as e
-from server.verify.chain import Line, read_log
+from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
 from tests.server.portal.test_officer import Pair, delivered, get_verdict, sentences
 from tests.server.session.meeting import AGENDA, START, Meeting, convened
@@ -22,8 +22,8 @@ GIVEN = replace(BROUGHT[0], id="s1:t2", member_id="member5", text=TASK["text"], 
 OPEN = (replace(BROUGHT[1], due="2026-12-20"), BROUGHT[2], GIVEN)
 
 
-def log_of(m: Meeting) -> Sequence[Line]:
-    return read_log(log_lines(m.entries).split(b"\n")[:-1], Findings())
+def log_of(m: Meeting) -> Sequence[VerifiedEntry]:
+    return read_log(log_as_jsonl(m.entries).split(b"\n")[:-1], Findings())
 
 
 def test_tasks_come_back_as_the_last_report_left_them() -> None:
@@ -31,7 +31,9 @@ def test_tasks_come_back_as_the_last_report_left_them() -> None:
 
     def told(*tasks: e.TaskLine, days: int = 31, **more: Any) -> str:
         first = convened(starts_at=START + timedelta(days=days), tasks=tasks, **more)
-        return " ".join(one.sentence for one in carried.findings(log_of(Meeting(first)), earlier))
+        return " ".join(
+            one.sentence for one in carried.check_carried_tasks(log_of(Meeting(first)), earlier)
+        )
 
     assert told(*OPEN) == told(kind="thematic") == told(kind="committee") == ""
     assert told(*OPEN[:2], kind="group", official=4, probationary=0) == ""
@@ -45,7 +47,9 @@ def test_a_permit_is_held_against_those_that_were_sent_down() -> None:
     def levels(mode: str = "online", **other: Any) -> list[str]:
         said = {"cell_id": "cell1", "number": "12-CV/ĐU", "until": date(2030, 1, 1)} | other
         sent = Dispatch.model_construct(at=START - timedelta(days=9), **said)
-        return [one.level for one in permits.findings(log_of(Meeting(convened(mode=mode))), [sent])]
+        return [
+            one.level for one in permits.check_permit(log_of(Meeting(convened(mode=mode))), [sent])
+        ]
 
     assert levels() == ["ok"]
     assert levels(until=date(2026, 11, 30)) == ["unchecked"]

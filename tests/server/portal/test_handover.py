@@ -27,7 +27,7 @@ from server.store.database import Connection
 from server.store.peer_tables import handed_file, handover
 from server.store.tables import session
 from server.submission.client import TIMEOUT, PeerClient
-from server.submission.handover import HandingOver
+from server.submission.handover import RecordingSender
 from server.verify.command import verify
 from tests.server.portal.test_officer import delivered, get_verdict, sentences
 from tests.server.portal.test_operator import recorded
@@ -90,17 +90,17 @@ class Torn(httpx.AsyncByteStream):
         raise httpx.WriteError("cut")
 
 
-def worker_of(cell_side: Installation, line: Line | None = None, later: int = 0) -> HandingOver:
+def worker_of(cell_side: Installation, line: Line | None = None, later: int = 0) -> RecordingSender:
     """As it begins anew, so many hours from now."""
     services = cell_side.services
     client = PeerClient(services.keys, services.clock)
     client.http = httpx.AsyncClient(transport=line or Line(), timeout=TIMEOUT)
     ahead = replace(services, clock=lambda: services.clock() + timedelta(hours=later))
-    return HandingOver(ahead, client, lambda: 0.0)
+    return RecordingSender(ahead, client, lambda: 0.0)
 
 
 async def standing(cell_side: Installation) -> Any:
-    return await cell_side.services.database.read(handovers.of_session, SESSION)
+    return await cell_side.services.database.read(handovers.get_handover, SESSION)
 
 
 async def handed_over(pair: Pair, line: Line | None = None) -> None:
@@ -275,7 +275,7 @@ async def test_a_full_committee_says_so_and_gets_the_rest_once_there_is_room(
     def full(_fd: int) -> None:
         raise OSError(errno.ENOSPC, "No space left on device")
 
-    faults = ((copies, "RESERVE", 2**60), (os, "fsync", full))
+    faults = ((copies, "DISK_RESERVE", 2**60), (os, "fsync", full))
     for day, (where, name, value) in enumerate(faults, 1):
         monkeypatch.setattr(where, name, value)
         tried = []

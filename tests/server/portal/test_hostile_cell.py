@@ -40,7 +40,7 @@ async def answering(pair: Pair, answer: Answer) -> AsyncIterator[None]:
         url = f"http://127.0.0.1:{listening.getsockname()[1]}"
         peer_id = cell_side.services.keys.installation_id
         now = datetime.now(UTC)
-        await committee.services.database.write(store.move_peer, peer_id, url, now)
+        await committee.services.database.write(store.set_peer_url, peer_id, url, now)
 
         async def started() -> bool:
             return server.started
@@ -77,7 +77,7 @@ async def test_an_answer_without_end_is_given_up(pair: Pair, monkeypatch: pytest
     def answer(request: Request) -> Response:
         return StreamingResponse(endless(request), media_type="application/json")
 
-    monkeypatch.setattr(client, "MOST_BYTES", 8 << 20)
+    monkeypatch.setattr(client, "MAX_RESPONSE_BYTES", 8 << 20)
     async with answering(pair, answer), await pair[1].officer() as officer:
         refused = await officer.get(PATH)
         assert (refused.status_code, refused.json()["code"]) == (503, "cell_away")
@@ -87,7 +87,7 @@ async def test_an_answer_without_end_is_given_up(pair: Pair, monkeypatch: pytest
 async def test_a_small_answer_that_unpacks_to_no_end_is_given_up(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
-    monkeypatch.setattr(client, "MOST_BYTES", 8 << 20)
+    monkeypatch.setattr(client, "MAX_RESPONSE_BYTES", 8 << 20)
     bomb = gzip.compress(b" " * (256 << 20), 1)
     assert len(bomb) < 2 << 20
     packed = {"content-encoding": "gzip", "content-type": "application/json"}

@@ -9,9 +9,9 @@ from websockets.asyncio.client import connect
 
 from server.app import utc_now
 from server.caller import Principal
-from server.convening.views import listed
+from server.convening.views import session_list_item
 from server.keys import Keyring, new_id
-from server.reports.bundle import packed, seal, unpacked
+from server.reports.bundle import build_signed_report, pack_report, unpack_report
 from server.services import Services
 from server.store import convening
 from server.store import submission as store
@@ -49,7 +49,7 @@ async def delivered(
     if live:
         await as_it_ran(committee, m)
     key = Keyring.open(cell_side.config.keys_dir).seal
-    data = packed(seal(SESSION, m.entries, key), key.public.spki)
+    data = pack_report(build_signed_report(SESSION, m.entries, key), key.public.spki)
     ok(await signed_post(cell_side, committee, "/api/peer/reports", data))
     return m
 
@@ -150,11 +150,11 @@ async def test_a_file_altered_in_our_store_is_named(pair: Pair):
     services: Services = pair[1].services  # type: ignore[assignment]
     row = await services.database.read(store.received, SESSION)
     data = await services.blobs.get(row["blob"])
-    package = unpacked(data)
+    package = unpack_report(data)
     lines = package.files["log.jsonl"].replace("Đảng viên 03".encode(), "Đảng viên 33".encode())
     package.files["log.jsonl"] = lines
     spki = Keyring.open(pair[0].config.keys_dir).seal.public.spki
-    await services.blobs.put(row["blob"], packed(package, spki))
+    await services.blobs.put(row["blob"], pack_report(package, spki))
     verdict = await get_verdict(pair[1])
     assert not verdict["intact"]
     assert "log.jsonl" in sentences(verdict)
@@ -197,7 +197,7 @@ async def test_a_returned_dossier_is_told_to_the_cells_leaders(pair: Pair):
         leader = Principal(
             "account", account_id=secretary, roles=frozenset({("secretary", "cell1")})
         )
-        assert listed(row, known, leader).report_returned
+        assert session_list_item(row, known, leader).report_returned
         assert ok(await officer.get("/api/officer/board"))["tiles"][0]["state"] == "returned"
         ok(await review(officer, accept=True))
         final = await review(officer, accept=False, note=note)

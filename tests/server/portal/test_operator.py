@@ -12,7 +12,7 @@ import pytest
 from recording import manifest
 from recording.disk import SessionDisk
 from server.portal import api
-from server.portal.evidence import Budget, Keeper
+from server.portal.evidence import FetchBudget, ManifestCollector
 from server.session.log import events as e
 from server.store.database import Connection
 from server.store.peer_tables import received_file
@@ -239,7 +239,7 @@ async def test_the_manifest_is_kept_before_anybody_opens_the_dossier(pair: Pair)
     await held(pair)
     services = pair[1].services
     client = PeerClient(services.keys, services.clock)
-    await Keeper(services, client).look()
+    await ManifestCollector(services, client).poll()
     await client.close()
     cut_out(pair[0].config.recording_dir / SESSION)
     found = sentences(await get_verdict(pair[1]), "broken")
@@ -280,7 +280,7 @@ async def test_files_that_have_not_come_are_fetched_when_the_officer_asks(
     pair: Pair, monkeypatch: pytest.MonkeyPatch
 ):
     await held(pair)
-    monkeypatch.setattr(api, "AT_ONCE", Budget(seconds=8, bytes=0))
+    monkeypatch.setattr(api, "INITIAL_BUDGET", FetchBudget(seconds=8, bytes=0))
     path = f"/api/officer/sessions/{SESSION}/verdict"
     async with await pair[1].officer() as officer:
         first = ok(await officer.get(path))

@@ -8,15 +8,22 @@ from typing import Any
 import pytest
 from sqlalchemy import update
 
-from server.issuing.comparing import entries_in
-from server.issuing.kinds import course_of
+from server.issuing.comparing import parse_log_entries
+from server.issuing.kinds import fold_history
 from server.keys import Keyring
-from server.portal.documents import findings
-from server.reports.bundle import LOG, Package, contents, packed, seal, unpacked
-from server.reports.report import report
+from server.portal.documents import check_documents_against_log
+from server.reports.bundle import (
+    LOG,
+    ReportPackage,
+    build_signed_report,
+    pack_report,
+    report_contents,
+    unpack_report,
+)
+from server.reports.report import report_document
 from server.session.log.chain import Entry
 from server.store.peer_tables import followed_header
-from server.texts import formerly
+from server.texts import former_wording
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.server.issuing.samples import OTHER_LAYOUT, set_otherwise
@@ -38,7 +45,9 @@ def with_conclusion() -> Meeting:
     return m.item("i2").voted(p01="approve", p02="approve", p03="approve").to_close()
 
 
-def resealed(package: Package, files: Files, key: PrivateKey, **told: object) -> Package:
+def resealed(
+    package: ReportPackage, files: Files, key: PrivateKey, **told: object
+) -> ReportPackage:
     """With other files, and a seal that fits them."""
     files = package.files | files
     listed = [
@@ -46,7 +55,7 @@ def resealed(package: Package, files: Files, key: PrivateKey, **told: object) ->
         for one in package.manifest["files"]
     ]
     manifest = {**package.manifest, **told, "files": listed}
-    return Package(manifest, files, key.key_id, key.sign(manifest))
+    return ReportPackage(manifest, files, key.key_id, key.sign(manifest))
 
 
 def reworded(ending: str) -> Callable[[Files], Files]:
@@ -62,7 +71,7 @@ def reworded(ending: str) -> Callable[[Files], Files]:
 
 
 def set_by_another_version(files: Files) -> Files:
-    document = report(course_of(entries_in(files[LOG])).ended)
+    document = report_document(fold_history(parse_log_entries(files[LOG])).ended)
     return {"report.pdf": set_otherwise(document, OTHER_LAYOUT)}
 
 
@@ -89,19 +98,27 @@ def test_papers_that_say_something_else_than_the_log_are_named(
     forge: Callable[[Files], Files], level: str, sentence: str
 ) -> None:
     key = PrivateKey.generate()
-    package = seal(SESSION, with_conclusion().entries, key)
+    package = build_signed_report(SESSION, with_conclusion().entries, key)
     package = resealed(package, forge(package.files), key)
-    found = list(findings(package, read_log(package.files[LOG].splitlines(), Findings())))
+    found = list(
+        check_documents_against_log(package, read_log(package.files[LOG].splitlines(), Findings()))
+    )
     assert {one.level for one in found} == {level}, found
     assert sentence in found[0].sentence
 
 
 def test_a_report_in_the_words_of_the_release_before_is_no_forgery() -> None:
-    with formerly():
-        manifest, files = contents(SESSION, with_conclusion().entries)
-    assert files["report.html"] != contents(SESSION, with_conclusion().entries)[1]["report.html"]
+    with former_wording():
+        manifest, files = report_contents(SESSION, with_conclusion().entries)
+    assert (
+        files["report.html"]
+        != report_contents(SESSION, with_conclusion().entries)[1]["report.html"]
+    )
     log = read_log(files[LOG].splitlines(), Findings())
-    assert [one.level for one in findings(Package(manifest, files, "", ""), log)] == ["ok"]
+    assert [
+        one.level
+        for one in check_documents_against_log(ReportPackage(manifest, files, "", ""), log)
+    ] == ["ok"]
 
 
 async def test_a_log_without_its_end_and_a_recording_whose_end_is_withheld(pair: Pair):
@@ -115,12 +132,12 @@ async def test_a_log_without_its_end_and_a_recording_whose_end_is_withheld(pair:
     await as_it_ran(committee, m)
     without_end(cell_side.config.recording_dir / SESSION)
     key = Keyring.open(cell_side.config.keys_dir).seal
-    package = seal(SESSION, m.entries, key)
+    package = build_signed_report(SESSION, m.entries, key)
     lines = package.files[LOG].splitlines(keepends=True)[:-1]
     head = {"seq": len(lines), "hash": json.loads(lines[-1])["hash"]}
     package = resealed(package, {LOG: b"".join(lines)}, key, head=head)
-    data = packed(package, key.public.spki)
-    assert unpacked(data).sha256 == package.sha256
+    data = pack_report(package, key.public.spki)
+    assert unpack_report(data).sha256 == package.sha256
     ok(await signed_post(cell_side, committee, "/api/peer/reports", data))
     verdict = await get_verdict(committee)
     assert "không có dòng kết thúc" in sentences(verdict, "broken")
@@ -154,7 +171,9 @@ def test_a_conclusion_that_was_not_read_to_the_cell_is_named(said: str) -> None:
             data.update({key: "Giao đất." for key, value in data.items() if value == said})
         return True
 
-    package = seal(SESSION, forged(with_conclusion().entries, change), PrivateKey.generate())
+    package = build_signed_report(
+        SESSION, forged(with_conclusion().entries, change), PrivateKey.generate()
+    )
     log = read_log(package.files[LOG].split(b"\n")[:-1], Findings())
-    [found] = [one for one in findings(package, log) if one.level != "ok"]
+    [found] = [one for one in check_documents_against_log(package, log) if one.level != "ok"]
     assert "đã đọc trước chi bộ không có kết luận “Giao đất.”" in found.sentence

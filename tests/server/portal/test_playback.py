@@ -8,12 +8,12 @@ import pytest
 from sqlalchemy import func
 
 from recording.disk import SessionDisk
-from server.portal.playback import relocated
+from server.portal.playback import rebase_urls
 from server.recordings.models import AccessRecord, Recording, SegmentListed, TrackListed
 from server.store.database import Connection
 from server.store.peer_tables import access_line
 from server.store.tables import sign_in
-from server.submission.client import PeerClient, To, checked
+from server.submission.client import PeerAddress, PeerClient, parse_response
 from tests.server.portal.test_officer import closed, delivered
 from tests.server.recordings.conftest import Recorded, media
 from tests.server.submission.installations import SESSION, Installation, ok, review
@@ -84,7 +84,7 @@ async def test_who_opened_played_and_judged_is_on_record_on_both_sides(
         assert (await somebody.get(f"/api/sessions/{SESSION}/access")).status_code in (403, 404)
     path = f"/api/peer/reports/{SESSION}/access"
     client = PeerClient(cell_side.services.keys, cell_side.services.clock)
-    to = To(committee.services.keys.installation_id, committee.url)
+    to = PeerAddress(committee.services.keys.installation_id, committee.url)
     assert len((await client.get(to, path, AccessRecord)).lines) == 3
     await client.close()
 
@@ -124,7 +124,7 @@ def test_only_the_last_part_of_the_cells_addresses_is_believed():
         marks=[],
         gaps=[],
     )
-    own = relocated(found, "/here")
+    own = rebase_urls(found, "/here")
     assert own.tracks[0].segments[0].url == "/here/b%20c.webm"
     assert own.thumbnail == "/here/javascript%3Aalert%281%29"
 
@@ -137,4 +137,4 @@ def test_a_released_committee_can_read_what_the_cell_tells_of_its_recording():
 
 def test_an_answer_may_tell_more_than_we_know():
     answer = httpx.Response(200, content=b'{"lines": [], "intact": true, "newer": 1}')
-    assert checked(answer, AccessRecord).intact
+    assert parse_response(answer, AccessRecord).intact

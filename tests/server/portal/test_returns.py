@@ -4,8 +4,8 @@ from datetime import datetime
 
 import pytest
 
-from server.portal.returns import findings
-from server.reports.bundle import log_lines
+from server.portal.returns import check_returned_reports
+from server.reports.bundle import log_as_jsonl
 from server.session.log import events as e
 from server.session.log.times import from_text
 from server.submission.statements import review
@@ -36,6 +36,8 @@ def test_another_reason_than_ours_is_named(sha256: str, note: str, signed: str, 
     m = meeting()
     said = e.ReportReviewed(sha256, "returned", note, AT, OURS.key_id if signed else "", signature)
     m.append([said], e.UPPER)
-    log = read_log(log_lines(m.entries).split(b"\n")[:-1], Findings())
-    found = " ".join(one.sentence for one in findings(log, {"a" * 64: TRUE}, [OURS.public]))
+    log = read_log(log_as_jsonl(m.entries).split(b"\n")[:-1], Findings())
+    found = " ".join(
+        one.sentence for one in check_returned_reports(log, {"a" * 64: TRUE}, [OURS.public])
+    )
     assert (told in found) if told else not found

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from server.recordings.timeline import Clock, marks
+from server.recordings.timeline import RecordingClock, marks
 from server.session.log.events import DocumentLine
 from tests.server.session.meeting import meeting
 
@@ -18,7 +18,7 @@ def test_papers_lie_open_as_long_as_their_item():
     m = meeting().gather("p01", "p02", "p03", "p04").open().roll_call().to_items().item("i1")
     m.wait(59).give("p01", "finish-item", item="i1")
     start = m.state.waiting_at
-    clock = Clock(
+    clock = RecordingClock(
         int(start.timestamp() * 1000), int((start + timedelta(hours=1)).timestamp()) * 1000
     )
     state = replace(

@@ -7,7 +7,7 @@ from PIL import Image
 
 from server.http.errors import NotFound
 from server.recordings.files import build_recording, open_recording_file
-from server.recordings.timeline import Clock, marks
+from server.recordings.timeline import RecordingClock, marks
 from tests.server.conftest import Desk
 from tests.server.recordings.conftest import SESSION, Recorded, StateOf
 from tests.server.session.meeting import Meeting, meeting
@@ -94,7 +94,7 @@ def test_a_latecomer_and_an_item_put_off_are_shown_where_they_were():
     m.give("p01", "postpone-item", item="i2", reason="Chờ").item("i1").wait(59)
     m.give("p01", "finish-item", item="i1")
     start = int(m.state.waiting_at.timestamp() * 1000)
-    clock = Clock(start, start + 3_600_000)
+    clock = RecordingClock(start, start + 3_600_000)
     found = list(marks(m.state, clock))
     first, again = [one for one in found if one.label.startswith("1.")]
     between = next(one for one in found if one.label.startswith("2."))

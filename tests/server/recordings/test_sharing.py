@@ -9,7 +9,7 @@ from sqlalchemy import select, update
 from recording.config import RecorderConfig
 from server.http.errors import BadInput
 from server.recordings import sharing
-from server.recordings.sharing import portion, share
+from server.recordings.sharing import assign_sessions, fair_share
 from server.store.database import Connection, Database
 from server.store.tables import job_lease
 from server.supervisor import Program, Supervisor
@@ -38,48 +38,52 @@ def ends(conn: Connection) -> set[datetime]:
 async def test_a_lone_recorder_takes_all_and_a_second_shares_what_comes(
     database: Database,
 ) -> None:
-    assert await share(database, ALL, ONE) == ALL
-    assert await share(database, ALL, TWO) == set(), "none changes hands while its recorder lives"
+    assert await assign_sessions(database, ALL, ONE) == ALL
+    assert await assign_sessions(database, ALL, TWO) == set(), (
+        "none changes hands while its recorder lives"
+    )
     more = ALL | {"s5", "s6"}
-    assert await share(database, more, TWO) == {"s5", "s6"}
-    assert await share(database, more, ONE) == ALL
+    assert await assign_sessions(database, more, TWO) == {"s5", "s6"}
+    assert await assign_sessions(database, more, ONE) == ALL
 
 
 async def test_two_that_begin_together_share_evenly(database: Database) -> None:
-    await share(database, frozenset(), ONE)
-    await share(database, frozenset(), TWO)
-    assert len(await share(database, ALL, ONE)) == 2
-    assert await share(database, ALL, TWO) == ALL - await share(database, ALL, ONE)
+    await assign_sessions(database, frozenset(), ONE)
+    await assign_sessions(database, frozenset(), TWO)
+    assert len(await assign_sessions(database, ALL, ONE)) == 2
+    assert await assign_sessions(database, ALL, TWO) == ALL - await assign_sessions(
+        database, ALL, ONE
+    )
 
 
 async def test_the_sessions_of_a_dead_recorder_go_to_the_living(database: Database) -> None:
-    await share(database, ALL, ONE)
-    await database.write(pass_by, sharing.LASTS - 3)
-    assert await share(database, ALL, TWO) == set()
+    await assign_sessions(database, ALL, ONE)
+    await database.write(pass_by, sharing.LEASE_SECONDS - 3)
+    assert await assign_sessions(database, ALL, TWO) == set()
     await database.write(pass_by, 3)
-    assert await share(database, ALL, TWO) == ALL
-    assert await share(database, ALL, ONE) == set(), "it comes back, and stops"
+    assert await assign_sessions(database, ALL, TWO) == ALL
+    assert await assign_sessions(database, ALL, ONE) == set(), "it comes back, and stops"
 
 
 async def test_a_recorder_started_again_goes_on_at_once(database: Database) -> None:
-    await share(database, ALL, ONE)
+    await assign_sessions(database, ALL, ONE)
     successor = "a.recorder/33333333"
-    assert await share(database, ALL, successor) == ALL
-    assert portion(["new"], {}, [ONE, successor], successor) == ["new"], "the dead has no part"
+    assert await assign_sessions(database, ALL, successor) == ALL
+    assert fair_share(["new"], {}, [ONE, successor], successor) == ["new"], "the dead has no part"
 
 
 async def test_leases_are_not_written_at_every_question(database: Database) -> None:
-    await share(database, ALL, ONE)
+    await assign_sessions(database, ALL, ONE)
     before = await database.read(ends)
-    await share(database, ALL, ONE)
+    await assign_sessions(database, ALL, ONE)
     assert await database.read(ends) == before
-    await database.write(pass_by, sharing.RENEWED + 1)
-    await share(database, ALL, ONE)
+    await database.write(pass_by, sharing.RENEW_MARGIN + 1)
+    await assign_sessions(database, ALL, ONE)
     assert min(await database.read(ends)) >= min(before)
 
 
 def test_a_recorder_under_a_supervisor_has_a_name_that_is_taken(tmp_path: Path) -> None:
-    seat = Supervisor([]).seat(Program("cell/recorder", ("recorder",), {}, bool))
+    seat = Supervisor([]).slot_id(Program("cell/recorder", ("recorder",), {}, bool))
     env = {
         "CHIBO_APP_URL": "http://localhost",
         "CHIBO_SERVICE_KEY": "key",

@@ -14,16 +14,16 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from server.minutes.document import date_vi, percent_vi, place_date, plain, superior_of, time_vi
-from server.minutes.facts import Facts, NotEnded, told_by
-from server.minutes.minutes import minutes, read_out
-from server.reports.html import html
-from server.reports.pdf import page_count, pdf
-from server.reports.report import report
-from server.session.law.leaderless import lapsed
+from server.minutes.facts import NotEnded, SessionFacts, fold_ended_log
+from server.minutes.minutes import minutes_document, minutes_to_read_out
+from server.reports.html import render_html
+from server.reports.pdf import page_count, render_pdf
+from server.reports.report import report_document
+from server.session.law.leaderless import leaderless_timeout_events
 from server.session.log.attendance import tally_of
-from server.session.log.events import Convened, Logged
+from server.session.log.events import Convened, LoggedEvent
 from server.session.log.times import VIETNAM
-from server.texts import formerly
+from server.texts import former_wording
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.session import read_session
@@ -33,12 +33,12 @@ from tests.server.verify.evidence import faults, lines
 CHOICES = ("approve", "disapprove", "abstain", None)
 
 
-def log_of(m: Meeting) -> Sequence[Logged]:
+def log_of(m: Meeting) -> Sequence[LoggedEvent]:
     return [entry.logged() for entry in m.entries]
 
 
-def facts_of(m: Meeting) -> Facts:
-    return told_by("s1", log_of(m)).ended
+def facts_of(m: Meeting) -> SessionFacts:
+    return fold_ended_log("s1", log_of(m)).ended
 
 
 def text_of(page: bytes) -> str:
@@ -69,7 +69,7 @@ def test_the_numbers_of_the_minutes_are_those_of_the_tally(choices: list[str | N
         choices.count(None),
         counted.base,
     )
-    words = text_of(html(minutes(told)))
+    words = text_of(render_html(minutes_document(told)))
     assert (
         f"tán thành {counted.approve}, không tán thành {counted.disapprove}, "
         f"không có ý kiến {counted.abstain}, không biểu quyết {counted.not_voted}; "
@@ -77,7 +77,7 @@ def test_the_numbers_of_the_minutes_are_those_of_the_tally(choices: list[str | N
     ) in words
     assert f"(cần ít nhất {counted.needed})." in words
     assert ("Nội dung được thông qua." in words) == counted.passed
-    assert f"{counted.approve}/{counted.base}" in text_of(html(report(told)))
+    assert f"{counted.approve}/{counted.base}" in text_of(render_html(report_document(told)))
 
 
 def whole() -> Meeting:
@@ -108,7 +108,7 @@ def whole() -> Meeting:
 
 
 def test_the_minutes_have_every_field_that_the_rules_ask_for():
-    words = text_of(html(minutes(facts_of(whole()))))
+    words = text_of(render_html(minutes_document(facts_of(whole()))))
     for wanted in (
         "ĐẢNG CỘNG SẢN VIỆT NAM",
         "ĐẢNG BỘ XÃ THỬ",
@@ -146,7 +146,9 @@ def roster(first: Convened, **standings: dict[str, Any]) -> Meeting:
 
 def broken_off(m: Meeting) -> tuple[str, str]:
     m.give("p01", "adjourn", reason="Mất điện", until=m.now + timedelta(days=1))
-    return text_of(html(minutes(facts_of(m)))), text_of(html(report(facts_of(m))))
+    return text_of(render_html(minutes_document(facts_of(m)))), text_of(
+        render_html(report_document(facts_of(m)))
+    )
 
 
 def test_nobody_is_called_absent_who_was_never_called():
@@ -168,7 +170,7 @@ def test_a_roll_that_was_broken_off_names_who_was_not_called():
 def test_who_was_removed_before_the_roll_is_told_as_removed_not_as_absent():
     m = meeting().gather().give("p01", "remove", person="p05", reason="gây rối").open().roll_call()
     m.to_items().to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
-    words = text_of(html(minutes(facts_of(m))))
+    words = text_of(render_html(minutes_document(facts_of(m))))
     assert "Vắng không lý do: 0." in words
     assert "Chủ trì mời đồng chí Đảng viên 05 rời phòng họp" in words
     assert "trước khi điểm danh, lý do: gây rối." in words
@@ -199,7 +201,10 @@ def test_a_guest_adds_nothing_to_the_figures_of_the_cell():
     m.gather("p01", "p02", "p03", "p04", "p06").open().roll_call().to_items()
     m.to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
     told, read = facts_of(m), m.state.minutes_text
-    page, sent = text_of(html(minutes(told))), text_of(html(report(told)))
+    page, sent = (
+        text_of(render_html(minutes_document(told))),
+        text_of(render_html(report_document(told))),
+    )
     guests = "không tính ở trên và không biểu quyết: 2, có mặt 1."
     for words in (read, page):
         assert "Tổng số đảng viên: 6 (chính thức 5, dự bị 1;" in words
@@ -211,9 +216,13 @@ def test_a_guest_adds_nothing_to_the_figures_of_the_cell():
     findings = Findings()
     read_session(read_log(lines(m.entries).split(b"\n")[:-1], findings), findings)
     assert "6 đảng viên của chi bộ, 2 đảng viên từ nơi khác đến" in str(findings.found)
-    with formerly():
-        assert "Tổng số đảng viên: 8 (chính thức 7, dự bị 1;" in text_of(html(minutes(told)))
-        assert "từ nơi khác đến sinh hoạt tạm thời 2)" in text_of(html(report(told)))
+    with former_wording():
+        assert "Tổng số đảng viên: 8 (chính thức 7, dự bị 1;" in text_of(
+            render_html(minutes_document(told))
+        )
+        assert "từ nơi khác đến sinh hoạt tạm thời 2)" in text_of(
+            render_html(report_document(told))
+        )
 
 
 @pytest.mark.parametrize("voided", [True, False])
@@ -225,7 +234,7 @@ def test_a_matter_put_off_in_the_middle_keeps_all_that_was_done_on_it(voided: bo
     else:
         m.give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
     m.give("p01", "postpone-item", item="i2", reason="Chờ cấp trên.")
-    draft_read = read_out(m.state)
+    draft_read = minutes_to_read_out(m.state)
     told, _ = broken_off(m)
     for words in (draft_read, told):
         assert "Nên lùi hạn" in words
@@ -238,8 +247,8 @@ def test_a_matter_put_off_in_the_middle_keeps_all_that_was_done_on_it(voided: bo
 def test_minutes_tell_the_roll_the_agreed_agenda_and_the_recess():
     m = at_vote(official=7).drop("p07").give("p01", "recess").wait(600).give("p01", "resume")
     began, ended = (t.astimezone(VIETNAM) for t in (m.now - timedelta(seconds=601), m.now))
-    assert "Điểm danh xong: có mặt 7/7 đảng viên" in read_out(m.state)
-    read = read_out(m.state)
+    assert "Điểm danh xong: có mặt 7/7 đảng viên" in minutes_to_read_out(m.state)
+    read = minutes_to_read_out(m.state)
     told, _ = broken_off(m)
     for words in (read, told):
         assert f"nghỉ giải lao từ {began:%H giờ %M phút} đến {ended:%H giờ %M phút}." in words
@@ -253,8 +262,8 @@ def test_what_was_agreed_is_sealed_word_for_word_and_the_close_adds_only_its_own
     m = at_vote(official=7).voted(p01="approve", p02="approve", p03="approve", p04="approve")
     m.give("p03", "note", item="i2", person="p04", text="Nên lùi hạn\nsang tháng Giêng")
     m.to_agreement().wait(300).give("p05", "leave").give("p01", "close")
-    told = told_by("s1", log_of(m))
-    sealed = [plain(one) for one in minutes(told.ended, told.read).blocks]
+    told = fold_ended_log("s1", log_of(m))
+    sealed = [plain(one) for one in minutes_document(told.ended, told.read).blocks]
     agreed = m.state.minutes_text.rstrip("\n").split("\n\n")[1:]
     assert sealed[: len(agreed)] == agreed
     left, closed, read = sealed[len(agreed) :]
@@ -266,14 +275,14 @@ def test_what_was_agreed_is_sealed_word_for_word_and_the_close_adds_only_its_own
 def test_who_spoke_on_no_item_is_named():
     m = meeting().gather().open().roll_call().give("p01", "give-floor", person="p04")
     m.give("p01", "end-floor").give("p01", "approve-agenda")
-    read = read_out(m.state)
+    read = minutes_to_read_out(m.state)
     told, _ = broken_off(m)
     for words in (read, told):
         assert "Phát biểu ngoài các mục: đồng chí Đảng viên 04." in words
 
 
 def test_the_report_says_why_a_vote_was_voided_and_which_one_counts():
-    words = text_of(html(report(facts_of(whole()))))
+    words = text_of(render_html(report_document(facts_of(whole()))))
     assert "Thông qua Nghị quyết tháng 12 (lần 2) 4/7" in words
     assert "đã hủy, lý do: mất tiếng khi đọc dự thảo." in words
 
@@ -289,7 +298,7 @@ def test_minutes_tell_who_came_late_and_who_went_and_came_back():
             m.state.members["p04"].intervals[-1].start,
         )
     )
-    read = read_out(m.state)
+    read = minutes_to_read_out(m.state)
     told, _ = broken_off(m)
     for words in (read, told):
         assert f"Đảng viên 05 đến lúc {came:%H giờ %M phút}, sau khi điểm danh xong." in words
@@ -309,7 +318,10 @@ def test_a_session_past_midnight_has_both_its_days():
     m = meeting()
     m.now = START + timedelta(hours=4)
     m.gather().open().roll_call().to_items().to_vote().voted(p01="approve").wait(3600).to_close()
-    for words in (text_of(html(minutes(facts_of(m)))), text_of(html(report(facts_of(m))))):
+    for words in (
+        text_of(render_html(minutes_document(facts_of(m)))),
+        text_of(render_html(report_document(facts_of(m)))),
+    ):
         assert "23 giờ 30 phút" in words
         assert "ngày 03 tháng 12 năm 2026" in words
         assert "00 giờ 30 phút, ngày 04 tháng 12 năm 2026" in words
@@ -323,9 +335,9 @@ def test_minutes_name_all_who_presided_and_wrote_and_nobody_who_never_did():
         m.check_in(person)
     m.give("p02", "finish-roll-call").give("p02", "approve-agenda")
     m.give("p02", "name-secretary", person="p04").give("p02", "hand-chair", person="p03")
-    read = read_out(m.state)
+    read = minutes_to_read_out(m.state)
     m.give("p03", "adjourn", reason="Mất điện", until=m.now + timedelta(days=1))
-    for words in (read, text_of(html(minutes(facts_of(m))))):
+    for words in (read, text_of(render_html(minutes_document(facts_of(m))))):
         assert "Trước đó chủ trì: đồng chí Đảng viên 02." in words
         assert "Trước đó ghi biên bản: đồng chí Đảng viên 03." in words
 
@@ -347,8 +359,10 @@ def test_a_gap_of_some_seconds_is_told_to_the_second():
     assert gap.end is not None
     begin, end = gap.start.astimezone(VIETNAM), gap.end.astimezone(VIETNAM)
     span = f"{begin:%H giờ %M phút %S giây} đến {end:%H giờ %M phút %S giây}"
-    assert f"Việc ghi âm, ghi hình gián đoạn từ {span}" in text_of(html(minutes(facts_of(m))))
-    assert f"Gián đoạn 1 lần: {span}" in text_of(html(report(facts_of(m))))
+    assert f"Việc ghi âm, ghi hình gián đoạn từ {span}" in text_of(
+        render_html(minutes_document(facts_of(m)))
+    )
+    assert f"Gián đoạn 1 lần: {span}" in text_of(render_html(report_document(facts_of(m))))
 
 
 def test_a_quoted_motion_leaves_the_stop_to_the_sentence():
@@ -357,14 +371,14 @@ def test_a_quoted_motion_leaves_the_stop_to_the_sentence():
         replace(item, votes=tuple(replace(vote, text="Góp công.") for vote in item.votes))
         for item in told.items
     )
-    words = text_of(html(minutes(replace(told, items=items))))
+    words = text_of(render_html(minutes_document(replace(told, items=items))))
     assert "“Góp công”. Tính trên" in words
     assert "“Góp công” đã hủy" in words
 
 
 def test_the_report_tells_the_committee_votes_tasks_and_what_seals_the_log():
     m = whole()
-    words = text_of(html(report(facts_of(m))))
+    words = text_of(render_html(report_document(facts_of(m))))
     for wanted in (
         "Kính gửi: Đảng ủy xã Thử",
         "Có mặt 6/10 đảng viên",
@@ -378,7 +392,7 @@ def test_the_report_tells_the_committee_votes_tasks_and_what_seals_the_log():
 
 
 def test_what_people_typed_never_becomes_markup():
-    page = html(minutes(facts_of(whole()))).decode()
+    page = render_html(minutes_document(facts_of(whole()))).decode()
     assert "<b>hỏng</b>" not in page
     assert "&lt;b&gt;hỏng&lt;/b&gt; &amp; sạt #lở {x}" in page
     assert "<script" not in page
@@ -387,8 +401,8 @@ def test_what_people_typed_never_becomes_markup():
 
 def test_the_pdf_reads_the_same_as_the_page():
     told = facts_of(whole())
-    for document in (minutes(told), report(told)):
-        made = pdf(document, told.ended_at)
+    for document in (minutes_document(told), report_document(told)):
+        made = render_pdf(document, told.ended_at)
         words = pdf_text(made)
         assert "<b>hỏng</b> & sạt #lở {x}" in words or document.kind == "report"
         assert document.title in words
@@ -405,17 +419,17 @@ def test_documents_depend_on_the_log_alone_up_to_its_end():
     m.append([], "system")
     again = facts_of(m)
     assert once == again
-    for document in (minutes(once), report(once)):
-        assert html(document) == html(document)
-        assert pdf(document, once.ended_at) == pdf(document, again.ended_at)
+    for document in (minutes_document(once), report_document(once)):
+        assert render_html(document) == render_html(document)
+        assert render_pdf(document, once.ended_at) == render_pdf(document, again.ended_at)
 
 
 def test_a_session_that_was_broken_off_is_reported_as_such():
     m = at_vote().give("p01", "abandon", reason="mất điện toàn xã")
-    words = text_of(html(minutes(facts_of(m))))
+    words = text_of(render_html(minutes_document(facts_of(m))))
     assert "không ra nghị quyết, lý do: mất điện toàn xã. Biên bản chưa được thông qua." in words
     adjourned = at_vote().give("p01", "adjourn", reason="trời bão", until="2026-12-05T12:30:00Z")
-    words = text_of(html(report(facts_of(adjourned))))
+    words = text_of(render_html(report_document(facts_of(adjourned))))
     assert "chuyển sang 19 giờ 30 phút, ngày 05 tháng 12 năm 2026" in words
 
 
@@ -423,17 +437,24 @@ def test_a_session_that_nobody_could_chair_any_more_says_who_ended_it_and_since_
     m = at_vote().drop("p01", "p02").wait(15 * 60)
     m.give("p03", "end-leaderless", reason="Mất điện cả xã")
     itself = at_vote().drop("p01", "p02").wait(120 * 60)
-    itself.append(lapsed(itself.state, START - timedelta(days=1), itself.now), "system")
+    itself.append(
+        leaderless_timeout_events(itself.state, START - timedelta(days=1), itself.now), "system"
+    )
     for broken_off, who in (
         (m, "đồng chí Đảng viên 03, thư ký hội nghị, kết thúc hội nghị"),
         (itself, "hệ thống tự kết thúc hội nghị"),
     ):
         told = facts_of(broken_off)
-        for words in (text_of(html(minutes(told))), text_of(html(report(told)))):
+        for words in (
+            text_of(render_html(minutes_document(told))),
+            text_of(render_html(report_document(told))),
+        ):
             assert "không ra nghị quyết" in words
             assert f"Từ {time_vi(told.leaderless_since)}, ngày 03 tháng 12 năm 2026" in words
             assert who in words
-    other = text_of(html(minutes(facts_of(at_vote().give("p01", "abandon", reason="Lũ về")))))
+    other = text_of(
+        render_html(minutes_document(facts_of(at_vote().give("p01", "abandon", reason="Lũ về"))))
+    )
     assert "quyền chủ trì" not in other
 
 
@@ -446,7 +467,7 @@ def test_who_was_in_the_room_and_then_on_the_line_is_told_with_the_hour():
     m.give("p01", "abandon", reason="Lũ về")
     told = facts_of(m)
     assert (told.attended, told.in_room) == (6, 1)
-    words = text_of(html(minutes(told)))
+    words = text_of(render_html(minutes_document(told)))
     assert f"Đồng chí Đảng viên 04 dự tại phòng họp, từ {at} dự trực tuyến." in words
     assert "Đồng chí Đảng viên 05 dự trực tuyến, từ" in words
     assert faults(m.entries) == []
@@ -455,7 +476,10 @@ def test_who_was_in_the_room_and_then_on_the_line_is_told_with_the_hour():
 def test_a_resolution_that_was_announced_is_not_denied_when_the_session_breaks_off():
     m = at_vote().voted(p01="approve", p02="approve", p03="approve")
     m.give("p01", "abandon", reason="Lũ về")
-    for words in (text_of(html(minutes(facts_of(m)))), text_of(html(report(facts_of(m))))):
+    for words in (
+        text_of(render_html(minutes_document(facts_of(m)))),
+        text_of(render_html(report_document(facts_of(m)))),
+    ):
         assert "không ra nghị quyết" not in words
         assert "khi chưa hết chương trình" in words
 
@@ -482,11 +506,11 @@ def test_whatever_people_type_there_is_a_report():
     m = at_vote().give("p02", "reserve-opinion", text=f"Nhất trí {TYPED}")
     m.voted(p01="approve", p02="approve", p03="approve").to_close()
     told = facts_of(m)
-    document = pypdfium2.PdfDocument(pdf(minutes(told), told.ended_at))
+    document = pypdfium2.PdfDocument(render_pdf(minutes_document(told), told.ended_at))
     printed = " ".join(page.get_textpage().get_text_range() for page in document)
     assert "Nhất trí □" in " ".join(printed.split())
     assert "Dấu □ thay cho ký hiệu mà bản in không có" in " ".join(printed.split())
-    assert "😀 ✓ ❤️" in html(minutes(told)).decode()
+    assert "😀 ✓ ❤️" in render_html(minutes_document(told)).decode()
 
 
 def test_a_document_is_dated_at_the_commune_of_the_body_above():

@@ -11,10 +11,10 @@ from typing import Any
 
 from PIL import Image
 
-from server.session.law.case import Case
+from server.session.law.case import CommandContext
 from server.session.law.matters import next_to_put
 from server.session.law.refusal import Unlawful
-from server.session.law.replay import breaches
+from server.session.law.replay import find_breaches
 from server.session.log import events as e
 from server.session.log.decided import voters_now
 from server.session.log.state import Motion
@@ -75,7 +75,7 @@ class Hall(Meeting):
 
     def press(self) -> "Hall":
         """The chair's one button."""
-        step = next_step(Case(self.state, None, "p01", self.now, self.facts())).act
+        step = next_step(CommandContext(self.state, None, "p01", self.now, self.facts())).act
         assert step
         self.give("p01", step.command, **step.body)
         return self
@@ -135,7 +135,7 @@ class Hall(Meeting):
     def holds(self) -> None:
         """Verifier, law and naive counting all find the log as it was written."""
         assert faults(self.entries) == []
-        assert list(breaches("s1", [line.logged() for line in self.entries])) == []
+        assert list(find_breaches("s1", [line.logged() for line in self.entries])) == []
         assert all(recounted(self))
 
 

@@ -14,18 +14,18 @@ from typing import Any
 import pytest
 
 from server.session.law import system
-from server.session.law.case import Ask, Case, Facts, RecorderFacts, TrackFact
+from server.session.law.case import CommandContext, ExternalFacts, Lookup, RecorderFacts, TrackFact
 from server.session.law.commands import LAWS, decide_once
 from server.session.law.recording import statement_events
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
-from server.session.log.chain import GENESIS, Entry, entry
-from server.session.log.fold import apply, begin, fold
+from server.session.log.chain import GENESIS, Entry, make_entry
+from server.session.log.fold import apply, fold, initial_state
 from server.session.log.state import State
 from server.session.log.times import from_text, to_text
 from server.session.view.models import Head, SessionView
-from server.session.view.parts import Parts
-from server.session.view.surroundings import Surroundings, Viewer
+from server.session.view.parts import SharedViewParts
+from server.session.view.surroundings import ViewContext, Viewer
 from server.session.view.view import view_of
 from voting.rules import RuleValue, rules_at
 from voting.signing import PrivateKey, to_base64url
@@ -143,11 +143,11 @@ class Meeting:
 
     def _first(self, first: e.Convened) -> State:
         line = self._entry(first, "p01", None, 1, GENESIS)
-        return begin("s1", line.logged())
+        return initial_state("s1", line.logged())
 
     def _entry(self, event: e.Event, actor: str, command: str | None, seq: int, prev: str) -> Entry:
         salt = hashlib.sha256(f"salt {seq}".encode()).digest()
-        line = entry("s1", seq, prev, to_text(self.now), actor, event, command, salt)
+        line = make_entry("s1", seq, prev, to_text(self.now), actor, event, command, salt)
         self.entries.append(line)
         return line
 
@@ -166,7 +166,8 @@ class Meeting:
             {"command_id": f"command-{self._commands}", **body}
         )
         events = decide_once(
-            command, Case(self.state, given, actor, self.now, self.facts(LAWS[command].asks))
+            command,
+            CommandContext(self.state, given, actor, self.now, self.facts(LAWS[command].asks)),
         )
         self.append(events, actor, given.command_id)
         return self
@@ -200,13 +201,13 @@ class Meeting:
         assert caught.value.reason.endswith(".")
         return caught.value
 
-    def facts(self, asks: frozenset[Ask] = frozenset(Ask)) -> Facts:
+    def facts(self, asks: frozenset[Lookup] = frozenset(Lookup)) -> ExternalFacts:
         """What a law does not ask is not looked up for it, as in the application."""
         factor = self.factor_at or self.now
-        recorder = self.recording if Ask.RECORDING in asks else None
-        changed = self.changed if Ask.ROSTER in asks else ()
-        excuses = self.excuses if Ask.EXCUSES in asks else {}
-        return Facts(factor, self.code_good, recorder, self.switched_on, changed, excuses)
+        recorder = self.recording if Lookup.RECORDING in asks else None
+        changed = self.changed if Lookup.ROSTER in asks else ()
+        excuses = self.excuses if Lookup.EXCUSES in asks else {}
+        return ExternalFacts(factor, self.code_good, recorder, self.switched_on, changed, excuses)
 
     def wait(self, seconds: float) -> "Meeting":
         self.now += timedelta(seconds=seconds)
@@ -266,7 +267,7 @@ class Meeting:
     def alive(self, *people: str) -> "Meeting":
         """Exactly these have a live socket."""
         self.wait(1)
-        self.append(system.presence(self.state, frozenset(people), self.now), e.SYSTEM)
+        self.append(system.presence_events(self.state, frozenset(people), self.now), e.SYSTEM)
         return self
 
     def connect(self, *people: str) -> "Meeting":
@@ -388,10 +389,10 @@ class Meeting:
         self.give("p01", "read-minutes")
         return self.give("p01", "agree-minutes", minutes_hash=self.state.minutes_hash)
 
-    def view(self, person: str, around: Surroundings | None = None) -> SessionView:
+    def view(self, person: str, around: ViewContext | None = None) -> SessionView:
         return view_of(self.parts(around), Viewer(person, "in1", self.now))
 
-    def parts(self, around: Surroundings | None = None) -> Parts:
+    def parts(self, around: ViewContext | None = None) -> SharedViewParts:
         head = Head(
             seq=self.state.seq,
             hash=self.state.head,
@@ -399,8 +400,8 @@ class Meeting:
             key_id="key",
             signature=to_base64url(hashlib.sha512(self.state.head.encode()).digest()),
         )
-        around = replace(around or Surroundings(), recorder=self.recording)
-        return Parts(self.state, around, self.now, head)
+        around = replace(around or ViewContext(), recorder=self.recording)
+        return SharedViewParts(self.state, around, self.now, head)
 
 
 def meeting(**settings: Any) -> Meeting:

@@ -3,8 +3,8 @@
 import json
 from typing import Any
 
-from server.session.view.editions import Edition
-from server.session.view.patch import patched
+from server.session.view.editions import ViewVersion
+from server.session.view.patch import apply_patch
 from server.session.view.surroundings import Viewer
 from tests.server.session.meeting import Meeting
 
@@ -14,13 +14,13 @@ class Reader:
 
     def __init__(self, person: str) -> None:
         self.viewer = Viewer(person, "in1", None)
-        self.edition: Edition | None = None
+        self.edition: ViewVersion | None = None
         self.view: dict[str, Any] = {}
         self.headers: list[dict[str, Any]] = []
         self.patches: list[Any] = []
         self.heard: list[str] = []
 
-    def follow(self, edition: Edition, meeting: Meeting) -> None:
+    def follow(self, edition: ViewVersion, meeting: Meeting) -> None:
         """Receives what brings this device from the edition it has to this one."""
         if self.edition is None:
             after = self.headers[-1]["seq"] if self.headers else 0
@@ -38,7 +38,7 @@ class Reader:
             self.view = said["view"]
         else:
             self.patches.append(said["patch"])
-            self.view = patched(self.view, said["patch"])
+            self.view = apply_patch(self.view, said["patch"])
         self.headers += said["headers"]
 
     def reconnect(self) -> None:
@@ -52,10 +52,10 @@ class Showing:
         self.meeting = meeting
         self.number = 0
 
-    def edition(self) -> Edition:
+    def edition(self) -> ViewVersion:
         self.number += 1
         meeting = self.meeting
-        return Edition(self.number, meeting.parts(), lambda a, b: meeting.entries[a:b])
+        return ViewVersion(self.number, meeting.parts(), lambda a, b: meeting.entries[a:b])
 
 
 def still(view: dict[str, Any]) -> dict[str, Any]:

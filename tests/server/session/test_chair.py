@@ -3,8 +3,8 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from server.session.law.chair import ask_at
-from server.session.law.leaderless import lapsed, leaderless_since
+from server.session.law.chair import question_allowed_at
+from server.session.law.leaderless import leaderless_since, leaderless_timeout_events
 from server.session.log import events as e
 from server.session.log.stages import Stage
 from server.session.log.times import clock_vi
@@ -90,8 +90,8 @@ def test_a_deputy_who_does_anything_is_there():
 
 def test_a_session_that_ended_before_any_chair_came_is_shown_like_others():
     m = meeting().alive("p03").wait(13 * 3600)
-    m.append(lapsed(m.state, START, m.now), e.SYSTEM)
-    assert (m.state.stage, ask_at(m.state)) == (Stage.ABANDONED, None)
+    m.append(leaderless_timeout_events(m.state, START, m.now), e.SYSTEM)
+    assert (m.state.stage, question_allowed_at(m.state)) == (Stage.ABANDONED, None)
 
 
 def test_a_log_from_before_the_rule_knows_no_such_question():

@@ -7,9 +7,9 @@ import pytest
 
 from server.session.law.case import RecorderFacts, TrackFact
 from server.session.law.commands import LAWS
-from server.session.log.stages import ENDED, MOVES, Stage
+from server.session.log.stages import ENDED, TRANSITIONS, Stage
 from server.session.log.state import Attendance, ItemStage
-from server.session.view.surroundings import Surroundings
+from server.session.view.surroundings import ViewContext
 from tests.server.session.meeting import START, Meeting, at_vote, convened, meeting
 from tests.server.verify.evidence import faults
 from voting.rules import RuleSet, rules_at
@@ -34,7 +34,7 @@ def test_nothing_can_be_commanded_after_the_close(command):
 
 
 def test_ended_stages_have_no_way_out_and_all_others_can_be_broken_off():
-    for stage, ways in MOVES.items():
+    for stage, ways in TRANSITIONS.items():
         assert (not ways) == (stage in ENDED)
         assert stage in ENDED or Stage.ABANDONED in ways
 
@@ -154,7 +154,7 @@ def test_nothing_is_opened_long_before_the_hour_of_the_summons():
 def test_a_chair_reads_that_the_roster_has_changed_before_anybody_gathers():
     m = meeting().gather("p01")
     m.now = START - timedelta(hours=1)
-    said = m.hear_recorder().view("p01", Surroundings(changed=("Đảng viên 07",))).next
+    said = m.hear_recorder().view("p01", ViewContext(changed=("Đảng viên 07",))).next
     assert said.blocked.code == "roster_changed"
     assert "Đảng viên 07" in said.blocked.reason
 

@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
-from server.followup.calendar import Sitting, next_congress
-from server.minutes.minutes import read_out
+from server.followup.calendar import CalendarSession, next_congress
+from server.minutes.minutes import minutes_to_read_out
 from server.session.law.refusal import Unlawful
 from server.session.log.decided import board_of, elected
-from server.session.view.paper import offers
+from server.session.view.paper import matter_offers
 from tests.server.session.hall import Hall, hall, people
 from tests.server.session.meeting import START, Meeting, convened
 from voting.matter import KINDS, Purpose
@@ -101,7 +101,9 @@ def test_discipline():
 
 
 def test_expulsion():
-    assert "cấp có thẩm quyền quyết định" in read_out(paper_needs("expulsion", "p04", 6).state)
+    assert "cấp có thẩm quyền quyết định" in minutes_to_read_out(
+        paper_needs("expulsion", "p04", 6).state
+    )
 
 
 def test_classification():
@@ -142,10 +144,12 @@ def test_own_powers():
 
 def test_wrong_name():
     m = one_room("warning").propose("warning", "p05")
-    assert "thay cho “Kỷ luật cảnh cáo đồng chí Đảng viên 05”" in list(offers(m.state))[-1].who
+    assert (
+        "thay cho “Kỷ luật cảnh cáo đồng chí Đảng viên 05”" in list(matter_offers(m.state))[-1].who
+    )
     m.propose("reprimand", "p04").board().on_paper([5, 4, 0])
     assert m.view("p01").next.act.code == "finish_item"
-    assert "cảnh cáo" not in read_out(m.state)
+    assert "cảnh cáo" not in minutes_to_read_out(m.state)
     m.holds()
 
 
@@ -164,9 +168,9 @@ def test_put_again():
     m = one_room("warning").board()
     for person in ("p04", "p05"):
         m.propose("warning", person).on_paper([4, 5, 0])
-    assert "biểu quyết lại" not in read_out(m.state)
+    assert "biểu quyết lại" not in minutes_to_read_out(m.state)
     m.propose("warning", "p04").on_paper([5, 4, 0])
-    assert read_out(m.state).count("biểu quyết lại, sau 1 lần không được thông qua") == 1
+    assert minutes_to_read_out(m.state).count("biểu quyết lại, sau 1 lần không được thông qua") == 1
     m.closed().holds()
 
 
@@ -174,11 +178,11 @@ def test_hands():
     m = hall("ordinary", 5).press()
     for writer, person in (("p01", "p04"), ("p03", "p05")):
         m.give(writer, "enter-hand", motion="m1", person=person, choice="approve")
-    words = read_out(m.press().press().state)
+    words = minutes_to_read_out(m.press().press().state)
     assert "chủ trì ghi tên: đồng chí Đảng viên 04." in words
     assert "thư ký ghi tên: đồng chí Đảng viên 05." in words
     then = RuleSet.of("vn-chibo", set(m.state.rules.entries) - set(BALLOTS))
-    words = read_out(replace(m.state, rules=rules_of_log(then.to_data())))
+    words = minutes_to_read_out(replace(m.state, rules=rules_of_log(then.to_data())))
     assert "thư ký ghi tên: đồng chí Đảng viên 04" in words
     assert "chủ trì ghi tên" not in words
 
@@ -186,7 +190,7 @@ def test_hands():
 def test_effect_of_discipline():
     m = one_room("reprimand").propose("reprimand", "p04").board().collected()
     assert m.entered([5, 4, 0]).confirm().view("p04").motion.paper.effect == ""
-    assert "có hiệu lực ngay khi công bố" in read_out(m.press().state)
+    assert "có hiệu lực ngay khi công bố" in minutes_to_read_out(m.press().state)
 
 
 def test_abstention():
@@ -200,7 +204,7 @@ def test_minority_opinion():
     m = hall("resolution", 5)
     m.openly(4)
     m.give("p05", "reserve-opinion", text="Chỉ tiêu quá cao")
-    assert "Chỉ tiêu quá cao" in read_out(m.state)
+    assert "Chỉ tiêu quá cao" in minutes_to_read_out(m.state)
 
 
 def test_lost_quorum():
@@ -231,7 +235,7 @@ def test_queue():
     assert m.not_opened(why_unheard=" ").code == "queue_unheard"
     m.give("p01", "open-vote", motion="m1", why_unheard="Xin nói về mục sau")
     m.press().press().holds()
-    assert "Đảng viên 05. Chủ trì nêu lý do: Xin nói về mục sau." in read_out(m.state)
+    assert "Đảng viên 05. Chủ trì nêu lý do: Xin nói về mục sau." in minutes_to_read_out(m.state)
 
 
 def test_wording():
@@ -246,7 +250,7 @@ def test_wording():
     assert "doubt" not in m.view("p01").next.act.params
     m.openly()
     m.holds()
-    assert all(why in read_out(m.state) for why in ("Chỉ phân công", "Chỉ là kế hoạch"))
+    assert all(why in minutes_to_read_out(m.state) for why in ("Chỉ phân công", "Chỉ là kế hoạch"))
     vague = {"item": "i1", "text": "Như đã bàn", "why_ordinary": ""}
     assert hall("admit_member", 3).refused("p01", "propose-motion", **vague).code.endswith("item")
 
@@ -256,7 +260,7 @@ def test_older_programs():
     m.give("p05", "ask-floor")
     m.openly()
     m.holds()
-    assert "Đảng viên 05. Chủ trì không nêu lý do." in read_out(m.state)
+    assert "Đảng viên 05. Chủ trì không nêu lý do." in minutes_to_read_out(m.state)
     put = {"item": "i1", "text": "Khiển trách đồng chí An"}
     for decision in ("ordinary", "resolution", "elect_presidium"):
         refusal = m.refused("p01", "propose-motion", **put, decision=decision)
@@ -265,13 +269,17 @@ def test_older_programs():
     then = RuleSet.of("vn-chibo", set(rules_of_log(first.rules).entries) - set(BALLOTS))
     old = Meeting(replace(first, rules=then.to_data(), rule_version=then.version))
     old.gather().open().roll_call().to_items().item("i1").give("p05", "ask-floor")
-    assert "xin phát" not in read_out(old.give("p01", "propose-motion", **put).voted().state)
+    assert "xin phát" not in minutes_to_read_out(
+        old.give("p01", "propose-motion", **put).voted().state
+    )
 
 
 def test_where():
     def possible(**settings: Any) -> set[str]:
         return {
-            one.purpose for one in offers(hall("ordinary", **settings).state) if not one.refused
+            one.purpose
+            for one in matter_offers(hall("ordinary", **settings).state)
+            if not one.refused
         }
 
     online, hybrid = possible(mode="online"), possible()
@@ -293,7 +301,7 @@ def test_state_secret():
 def test_approval():
     m = committee().board()
     m.on_paper([9], [8], [7], [3])
-    assert "phải được cấp ủy cấp trên chuẩn y" in read_out(m.state)
+    assert "phải được cấp ủy cấp trên chuẩn y" in minutes_to_read_out(m.state)
 
 
 def test_base_of_an_election():
@@ -364,7 +372,7 @@ def test_no_secretary():
     for marks, warned in (([4, 4], True), ([8, 0], False)):
         m = hall("elect_committee", 8, kind="congress").propose("secretary", "p05").board()
         m.on_paper(marks)
-        assert ("chưa ghi nhận ai trúng cử bí thư" in read_out(m.state)) == warned
+        assert ("chưa ghi nhận ai trúng cử bí thư" in minutes_to_read_out(m.state)) == warned
         assert m.view("p01").work.secretary_unelected == warned
 
 
@@ -429,7 +437,7 @@ def test_suspended_candidate():
 
 def test_cycle():
     held, rules = (
-        [Sitting("Đại hội", "congress", START, "closed", True, None)],
+        [CalendarSession("Đại hội", "congress", START, "closed", True, None)],
         rules_at(START.date()),
     )
     days = (date(2028, 11, 30), date(2028, 12, 1), date(2029, 12, 31), date(2030, 1, 1))
@@ -457,6 +465,6 @@ def test_figures_set_aside():
     m.entered([1, 8, 0]).confirm("p06").entered([2, 7, 0]).confirm().entered([3, 6, 0]).confirm()
     m.give("p01", "void-vote", motion=m.motion.id, reason="Đếm nhầm")
     m.on_paper([5, 4, 0])
-    aside = re.findall(r"không phải là kết quả.*?hợp lệ: \D+(\d)", read_out(m.state))
+    aside = re.findall(r"không phải là kết quả.*?hợp lệ: \D+(\d)", minutes_to_read_out(m.state))
     assert aside == ["2", "3"]
     m.closed().holds()

@@ -13,7 +13,7 @@ from server.config import Config
 from server.http.origin import csrf_token
 from server.keys import token_hash
 from server.services import Services
-from server.session.law.devices import MOST_KEYS
+from server.session.law.devices import MAX_DEVICE_KEYS
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.store import events as event_store
@@ -165,7 +165,7 @@ async def test_a_member_has_no_more_keys_in_one_session_than_anybody_needs(town:
     people, _ = town
     member = people["p02"]
     first = member.key
-    for _ in range(MOST_KEYS):
+    for _ in range(MAX_DEVICE_KEYS):
         await member.certify()
         member.key = PrivateKey.generate()
     body = {"spki": to_base64url(member.key.public.spki), "label": "máy thử"}

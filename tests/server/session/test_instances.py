@@ -34,7 +34,7 @@ async def pair(
     tmp_path: Path, postgres_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> AsyncIterator[tuple[Person, Person, Services]]:
     """The chair at one instance, a member at the other, neither of which looks by itself."""
-    for looking in ("HEADS_EVERY", "LEASES_EVERY"):
+    for looking in ("POLL_HEADS_EVERY_TICKS", "LEASES_EVERY_TICKS"):
         monkeypatch.setattr(hub, looking, 10**9)
     config = Config.load(settings(tmp_path, postgres_url))
     tokens = await settle(config)
@@ -116,11 +116,11 @@ async def test_a_pooler_that_forgets_the_wish_to_listen_is_noticed(
     postgres_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Taken for a good line, it would leave the other instance's screens behind."""
-    monkeypatch.setattr(notices, "HEARD_WITHIN", 0.2)
-    monkeypatch.setattr(notices, "tell", lambda conn, session_id, seq: None)
+    monkeypatch.setattr(notices, "PING_TIMEOUT", 0.2)
+    monkeypatch.setattr(notices, "notify_appended", lambda conn, session_id, seq: None)
     database = Database(postgres_url)
-    with pytest.raises(notices.NotHeard):
-        await anext(notices.grown(database, asyncio.Event().wait))
+    with pytest.raises(notices.ListenFailed):
+        await anext(notices.listen_for_appends(database, asyncio.Event().wait))
     database.close()
 
 
@@ -128,19 +128,21 @@ async def test_a_line_that_falls_silent_later_is_noticed(
     postgres_url: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def falls_silent() -> None:
-        monkeypatch.setattr(notices, "HEARD_WITHIN", 0.2)
-        monkeypatch.setattr(notices, "tell", lambda conn, session_id, seq: None)
+        monkeypatch.setattr(notices, "PING_TIMEOUT", 0.2)
+        monkeypatch.setattr(notices, "notify_appended", lambda conn, session_id, seq: None)
 
-    monkeypatch.setattr(notices, "QUIET", 0.1)
+    monkeypatch.setattr(notices, "PING_INTERVAL", 0.1)
     database = Database(postgres_url)
-    with pytest.raises(notices.NotHeard):
-        await asyncio.wait_for(anext(notices.grown(database, falls_silent)), 10)
+    with pytest.raises(notices.ListenFailed):
+        await asyncio.wait_for(anext(notices.listen_for_appends(database, falls_silent)), 10)
     database.close()
 
 
 async def test_whatever_password_opens_the_database_opens_the_line(postgres_url: str) -> None:
     database = Database(postgres_url.replace("chibo@", "chibo:mat%20khau@"))
-    news = notices.grown(database, lambda: database.write(notices.tell, "one", 7))
+    news = notices.listen_for_appends(
+        database, lambda: database.write(notices.notify_appended, "one", 7)
+    )
     assert await anext(news) == ("one", 7)
     await news.aclose()
     database.close()

@@ -10,17 +10,17 @@ from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
 
-from server.session.law.case import Case
-from server.session.law.commands import LAWS, allowed
-from server.session.law.leaderless import lapsed
+from server.session.law.case import CommandContext
+from server.session.law.commands import LAWS, allowed_commands
+from server.session.law.leaderless import leaderless_timeout_events
 from server.session.law.refusal import Unlawful
-from server.session.law.replay import breaches
+from server.session.law.replay import find_breaches
 from server.session.log import events as e
 from server.session.log.attendance import base_now, quorum_now, tally_of
 from server.session.log.chain import GENESIS
 from server.session.log.decided import paper_result
 from server.session.log.fold import fold
-from server.session.log.stages import ENDED, MOVES, Stage
+from server.session.log.stages import ENDED, TRANSITIONS, Stage
 from server.session.log.state import MotionStage
 from server.session.log.times import to_text
 from server.session.view.view import view_of
@@ -309,7 +309,9 @@ class Sessions(RuleBasedStateMachine):
         state = self.m.state
         for person in state.members:
             view = self.m.view(person)
-            assert view.may == allowed(Case(state, None, person, self.m.now, self.m.facts()))
+            assert view.may == allowed_commands(
+                CommandContext(state, None, person, self.m.now, self.m.facts())
+            )
             assert state.stage not in ENDED or set(view.may) <= {"correct-report"}
 
     @invariant()
@@ -343,7 +345,7 @@ class Sessions(RuleBasedStateMachine):
         if not hasattr(self, "m"):
             return
         self.m.wait(13 * 3600)  # who presides may have gone: then the session ends itself
-        self.m.append(lapsed(self.m.state, START, self.m.now), e.SYSTEM)
+        self.m.append(leaderless_timeout_events(self.m.state, START, self.m.now), e.SYSTEM)
         self.screens_follow(set())
         for reader in self.readers:
             assert [h["hash"] for h in reader.headers] == [x.hash for x in self.m.entries]
@@ -354,7 +356,7 @@ class Sessions(RuleBasedStateMachine):
         assert again == self.m.state
         decided_once(self.m)
         assert faults(entries) == []  # what the law allows, the verifier finds lawful
-        assert list(breaches("s1", [x.logged() for x in entries])) == []
+        assert list(find_breaches("s1", [x.logged() for x in entries])) == []
 
 
 def _counting(first: e.Convened) -> Hall:
@@ -375,8 +377,8 @@ def _casts(m: Meeting) -> dict[str, Any]:
 
 def _reachable(stage: Any) -> frozenset[Any]:
     """One command may make two moves at most."""
-    once = MOVES[stage]
-    return once | frozenset(further for way in once for further in MOVES[way])
+    once = TRANSITIONS[stage]
+    return once | frozenset(further for way in once for further in TRANSITIONS[way])
 
 
 Sessions.TestCase.settings = settings(

@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
-from server.minutes.facts import told_by
-from server.reports.html import html
-from server.reports.report import report
-from server.session.law.replay import breaches
+from server.minutes.facts import fold_ended_log
+from server.reports.html import render_html
+from server.reports.report import report_document
+from server.session.law.replay import find_breaches
 from server.session.log.attendance import base_now
 from tests.server.session.meeting import AGENDA, Meeting, at_vote, meeting
 from tests.server.verify.evidence import faults
@@ -17,8 +17,8 @@ def reported(m: Meeting) -> str:
     """The report of an ended session, in which law and verifier find nothing."""
     log = [entry.logged() for entry in m.entries]
     assert faults(m.entries) == []
-    assert list(breaches("s1", log)) == []
-    return html(report(told_by("s1", log).ended)).decode()
+    assert list(find_breaches("s1", log)) == []
+    return render_html(report_document(fold_ended_log("s1", log).ended)).decode()
 
 
 def test_one_room_is_held_to_its_close_without_a_recorder() -> None:

@@ -25,7 +25,9 @@ def alone(**settings: Any) -> Meeting:
 
 def lapse(m: Meeting) -> Meeting:
     """The application looks, as it does every few seconds."""
-    m.append(leaderless.lapsed(m.state, START - timedelta(days=1), m.now), e.SYSTEM)
+    m.append(
+        leaderless.leaderless_timeout_events(m.state, START - timedelta(days=1), m.now), e.SYSTEM
+    )
     return m
 
 
@@ -141,8 +143,8 @@ def test_a_session_that_nobody_came_to_waits_for_its_leaders():
 def test_no_time_runs_while_nobody_could_have_come_in():
     m = alone().wait(300 * MINUTE)
     back = m.now - timedelta(minutes=119)
-    assert leaderless.lapsed(m.state, back, m.now) == []
-    assert leaderless.lapsed(m.state, back, m.now + timedelta(minutes=1))
+    assert leaderless.leaderless_timeout_events(m.state, back, m.now) == []
+    assert leaderless.leaderless_timeout_events(m.state, back, m.now + timedelta(minutes=1))
 
 
 def test_screens_tell_who_may_end_it_and_when_it_ends_itself():
@@ -188,13 +190,13 @@ async def test_the_application_ends_it_and_tells_everybody_summoned(config: Conf
     await log.append(
         SESSION, "p01", None, begun, lambda s, _: [e.Opened("", 0, "", s.rules.version)]
     )
-    await hub.look_at(SESSION)  # no lease is held: both have dropped
+    await hub.reconcile_presence(SESSION)  # no lease is held: both have dropped
     assert not (await log.state(SESSION)).members["p01"].connected
     now = begun + timedelta(minutes=119)
-    await hub.look_at(SESSION)
+    await hub.reconcile_presence(SESSION)
     assert (await log.state(SESSION)).stage not in ENDED
     now = begun + timedelta(minutes=121)
-    await hub.look_at(SESSION)
+    await hub.reconcile_presence(SESSION)
     state = await log.state(SESSION)
     assert (state.stage, state.ended_by) == (Stage.ABANDONED, e.SYSTEM)
     told = await services.database.read(lambda conn: conn.execute(notice.select()).all())

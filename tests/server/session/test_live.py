@@ -14,7 +14,7 @@ import pytest
 from websockets.exceptions import InvalidStatus
 
 from server.config import Config
-from server.session.view.patch import patched
+from server.session.view.patch import apply_patch
 from server.verify.command import verify
 from tests.server.session.town import (
     SESSION,
@@ -73,7 +73,7 @@ async def test_a_vote_goes_from_the_waiting_room_to_its_result_over_the_wire(
         view = snapshot["view"]
         async with asyncio.timeout(40):  # without a word from anybody
             while (view["next"]["blocked"] or {}).get("code") != "roster_changed":
-                view = patched(view, (await heard(first, "update"))["patch"])
+                view = apply_patch(view, (await heard(first, "update"))["patch"])
         told = (await chair.view())["next"]["blocked"]
         assert told["code"] == "roster_changed"
         early = await chair.post("commands/open", {"command_id": "too-early"})
@@ -111,7 +111,7 @@ async def test_a_vote_goes_from_the_waiting_room_to_its_result_over_the_wire(
         async with asyncio.timeout(40):  # one patch may tell of many acts
             while (view["motion"] or {}).get("state") != "announced":
                 update = await heard(first, "update")
-                view = patched(view, update["patch"])
+                view = apply_patch(view, update["patch"])
         motion = view["motion"]
         assert motion["arithmetic"] == "4/5, cần 3: thông qua"
         assert update["patch"]["now"]

@@ -18,7 +18,7 @@ from livekit import api, rtc
 from server.config import Config
 from server.session.log.stages import Stage
 from server.session.running.gathering import person_of
-from server.session.running.media import Devices, MediaKeeper
+from server.session.running.media import AuthorisedDevices, MediaReconciler
 from tests.interop.engine_rig import KEY, SECRET, EngineProcess, running_engine
 from tests.server.session.town import (
     SESSION,
@@ -224,17 +224,17 @@ def _proto(message: Any) -> web.Response:
     return web.Response(body=message.SerializeToString(), content_type="application/protobuf")
 
 
-def keeper_of(url: str) -> MediaKeeper:
+def keeper_of(url: str) -> MediaReconciler:
     config = SimpleNamespace(
         livekit_internal_url=url,
         livekit_api_key=KEY,
         livekit_api_secret=SimpleNamespace(value=SECRET),
     )
-    return MediaKeeper(config, Nobody(), Logs(), lambda: datetime.now(UTC), lambda _: None)
+    return MediaReconciler(config, Nobody(), Logs(), lambda: datetime.now(UTC), lambda _: None)
 
 
 async def test_an_engine_that_never_answers_is_down(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("server.session.running.media.ANSWERS", 0.2)
+    monkeypatch.setattr("server.session.running.media.ENGINE_TIMEOUT", 0.2)
     with socket.create_server(("127.0.0.1", 0)) as hung:
         keeper = keeper_of(f"http://127.0.0.1:{hung.getsockname()[1]}")
         keeper.start()
@@ -263,8 +263,8 @@ async def test_a_room_that_the_engine_cannot_close_leaves_the_others_kept() -> N
 
 
 class Nobody:
-    async def read(self, *_: Any) -> Devices:
-        return Devices(frozenset(), frozenset())
+    async def read(self, *_: Any) -> AuthorisedDevices:
+        return AuthorisedDevices(frozenset(), frozenset())
 
 
 class Logs:

@@ -18,7 +18,7 @@ from server.config import Config
 from server.session.log import events as e
 from server.session.log.chain import Entry
 from server.session.log.times import to_text
-from server.session.running.gathering import witnessed_lately
+from server.session.running.gathering import recently_witnessed
 from server.store import database, events
 from tests import disks
 from tests.conftest import Cluster
@@ -205,11 +205,11 @@ def test_a_silent_upper_committee_is_seen_and_its_return_too() -> None:
         said = e.HeadWitnessed(m.state.seq, m.state.head, to_text(m.now), "key", "signature")
         m.append([said], e.UPPER)
 
-    assert not witnessed_lately(m.state, m.now)
+    assert not recently_witnessed(m.state, m.now)
     witnessed()
-    assert witnessed_lately(m.state, m.now)
+    assert recently_witnessed(m.state, m.now)
     m.wait(80)
-    assert not witnessed_lately(m.state, m.now)
+    assert not recently_witnessed(m.state, m.now)
     m.give("p01", "start-roll-call")
     witnessed()
-    assert witnessed_lately(m.state, m.now)
+    assert recently_witnessed(m.state, m.now)

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from server.cli import main
-from server.minutes.minutes import read_out
-from server.reports.bundle import packed, seal
-from server.session.law.replay import findings
+from server.minutes.minutes import minutes_to_read_out
+from server.reports.bundle import build_signed_report, pack_report
+from server.session.law.replay import replay_findings
 from server.session.log import events as e
 from server.verify.command import verify
 from tests.server.session.hall import Hall, classified, confirmation, hall, people, photo
@@ -156,7 +156,7 @@ def test_when_the_board_breaks_up_the_vote_is_repeated_with_another():
     again = m.refused("p06", "photograph-sheet", motion=m.motion.id, jpeg=photo())
     assert again.code == "photo_of_another"
     m.entered([7], [6], [5], [2]).confirm().press().holds()
-    assert "lần 2" in read_out(m.state)
+    assert "lần 2" in minutes_to_read_out(m.state)
 
 
 def test_nothing_is_announced_unrecorded():
@@ -168,7 +168,7 @@ def test_minutes_report_verifier_and_recount_carry_it(tmp_path, capsys):
     key = PrivateKey.generate()
     m = election(seal=key).board()
     m.on_paper([7], [6], [5], [2], invalid=1)
-    package = seal("s1", m.closed().entries, key)
+    package = build_signed_report("s1", m.closed().entries, key)
     for name in ("minutes.html", "report.html"):
         page = package.files[name].decode()
         assert "Phát ra 8 phiếu, thu về 8 phiếu; 7 phiếu hợp lệ, 1 phiếu không hợp lệ." in page
@@ -176,8 +176,8 @@ def test_minutes_report_verifier_and_recount_carry_it(tmp_path, capsys):
     assert "Đảng viên 04: được bầu 2 phiếu. Kết quả: không trúng cử." in m.state.minutes_text
     votes = json.loads(package.files["report.json"])["items"][0]["votes"]
     assert [vote["matter"]["purpose"] for vote in votes] == ["board", "committee"]
-    (path := tmp_path / "report.zip").write_bytes(packed(package, key.public.spki))
-    assert verify(path, findings).intact
+    (path := tmp_path / "report.zip").write_bytes(pack_report(package, key.public.spki))
+    assert verify(path, replay_findings).intact
     assert main(["recount", str(path), "--sheets", str(tmp_path / "ảnh")]) == 0
     assert "Đảng viên 03: 5 phiếu, trúng cử" in capsys.readouterr().out
     [sheet] = (tmp_path / "ảnh").iterdir()

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from server.session.view.patch import UNCHANGED, diff, patched
+from server.session.view.patch import UNCHANGED, apply_patch, diff
 from tests.server.session.meeting import at_vote, meeting
 from tests.server.session.reader import Reader, Showing
 from voting.signing import statement_hash
@@ -38,20 +38,20 @@ def test_any_value_becomes_any_other_through_json(old: Any, new: Any) -> None:
         assert old == new
     else:
         before = json.dumps(old)
-        assert patched(old, json.loads(json.dumps(patch))) == new
+        assert apply_patch(old, json.loads(json.dumps(patch))) == new
         assert json.dumps(old) == before
 
 
 @pytest.mark.parametrize("case", VECTORS["cases"], ids=lambda case: case["name"])
 def test_vectors_that_the_web_client_reads_too(case: dict[str, Any]) -> None:
-    assert patched(case["old"], case["patch"]) == case["new"]
+    assert apply_patch(case["old"], case["patch"]) == case["new"]
     assert diff(case["old"], case["new"]) == case["patch"]
 
 
 def test_a_recorded_session_that_the_web_client_follows_too() -> None:
     view = VECTORS["session"]["view"]
     for step in VECTORS["session"]["steps"]:
-        view = patched(view, step["patch"])
+        view = apply_patch(view, step["patch"])
         assert statement_hash(view) == step["sha256"]
 
 

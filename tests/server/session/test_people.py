@@ -6,12 +6,18 @@ from datetime import timedelta
 import pytest
 
 from server.minutes.document import time_vi
-from server.minutes.minutes import read_out
+from server.minutes.minutes import minutes_to_read_out
 from server.session.law.refusal import Unlawful
-from server.session.log.attendance import base_now, counts, present, quorum_now, seconds_present
+from server.session.log.attendance import (
+    base_now,
+    count_attendance,
+    present,
+    quorum_now,
+    seconds_present,
+)
 from server.session.log.state import Attendance, Place
-from server.session.running.media import Devices, admitted
-from server.session.view.surroundings import Surroundings
+from server.session.running.media import AuthorisedDevices, may_join_media_room
+from server.session.view.surroundings import ViewContext
 from tests.server.session.meeting import Meeting, at_vote, convened, meeting
 from tests.server.verify.evidence import faults
 
@@ -240,14 +246,14 @@ def test_who_goes_home_from_the_room_is_counted_over_the_line_from_then_on():
 def test_the_minutes_tell_both_places_and_count_the_person_once():
     m = gone_home(meeting().gather().open().give("p01", "start-roll-call"))
     at = time_vi(m.now)
-    text = read_out(m.state)
+    text = minutes_to_read_out(m.state)
     assert f"Đồng chí Đảng viên 04 dự tại phòng họp, từ {at} dự trực tuyến." in text
-    assert counts(m.state).attended == 1
+    assert count_attendance(m.state).attended == 1
     m.give("p04", "check-in-by-code", code="123456")
     assert f"Đồng chí Đảng viên 04 dự trực tuyến, từ {time_vi(m.now)} dự tại phòng họp." in (
-        read_out(m.state)
+        minutes_to_read_out(m.state)
     )
-    assert counts(m.state).attended == 1
+    assert count_attendance(m.state).attended == 1
 
 
 def test_who_walks_into_the_room_scans_its_code_or_is_called_there_with_the_phone_off():
@@ -291,7 +297,7 @@ def test_a_vouched_check_in_stays_told_after_another_one():
     m.give("p01", "vouch", person="p04").give("p03", "vouch", person="p04")
     m.code_good = True
     m.give("p04", "check-in-by-code", code="123456")
-    assert f"{VOUCHED}: đồng chí Đảng viên 04" in read_out(m.state)
+    assert f"{VOUCHED}: đồng chí Đảng viên 04" in minutes_to_read_out(m.state)
 
 
 def test_the_chair_recounts_the_room_when_a_vote_hangs_on_those_without_a_device():
@@ -326,7 +332,7 @@ def test_who_was_entered_in_the_meeting_room_by_mistake_was_never_there():
     assert m.view("p03").quorum.present == 3
     m.give("p01", "finish-roll-call").to_items()
     assert m.state.members["p04"].attendance is Attendance.ABSENT
-    assert "p04" in counts(m.state).absent
+    assert "p04" in count_attendance(m.state).absent
 
 
 def test_the_mistake_is_seen_after_the_roll_call_too():
@@ -359,7 +365,9 @@ def test_no_session_rests_on_an_entry_that_is_struck_later():
 def test_the_minutes_tell_an_entry_that_was_struck_after_the_roll():
     m = in_room_by_mistake().give("p01", "finish-roll-call").to_items()
     m.give("p03", "strike-check-in", person="p04")
-    assert "Đảng viên 04 đã được ghi nhầm là có mặt tại phòng họp từ" in read_out(m.state)
+    assert "Đảng viên 04 đã được ghi nhầm là có mặt tại phòng họp từ" in minutes_to_read_out(
+        m.state
+    )
 
 
 def test_who_was_cut_off_when_entered_by_mistake_is_cut_off_again():
@@ -411,14 +419,14 @@ def test_who_was_called_absent_by_mistake_was_there_all_along():
     assert m.refused("p03", "mark-in-room", **body).code == "not_marked_absent"
     m.give("p03", "mark-absent", person="p04", with_reason=False).give("p01", "finish-roll-call")
     m.to_items().wait(600).give("p03", "mark-in-room", **body)
-    words = read_out(m.state)
+    words = minutes_to_read_out(m.state)
     assert "Đảng viên 04 có mặt từ đầu; khi điểm danh bị ghi nhầm là vắng" in words
     assert "Đảng viên 04 đến lúc" not in words
 
 
 def test_who_calls_the_roll_reads_the_reason_given_in_answer_to_the_summons():
     m = meeting().gather("p01", "p02", "p03").open().give("p01", "start-roll-call")
-    around = Surroundings(excuses={"p04": "Đau chân", "p02": "Về kịp"})
+    around = ViewContext(excuses={"p04": "Đau chân", "p02": "Về kịp"})
     m.check_in("p02")
     reasons = {one.id: one.reason for one in m.view("p03", around).people}
     assert (reasons["p04"], reasons["p02"]) == ("Đau chân", "")
@@ -454,10 +462,14 @@ def test_many_who_are_missing_at_the_roll_are_counted_not_listed():
 
 def test_a_removed_secretary_takes_along_the_rooms_device_that_they_paired():
     m = at_vote()
-    known = Devices(frozenset(), {"theirs": "p03", "chairs": "p01", "older": None})
+    known = AuthorisedDevices(frozenset(), {"theirs": "p03", "chairs": "p01", "older": None})
 
     def watching() -> list[str]:
-        return [device for device in known.rooms if admitted(m.state, f"room.{device}", known)]
+        return [
+            device
+            for device in known.rooms
+            if may_join_media_room(m.state, f"room.{device}", known)
+        ]
 
     assert watching() == ["theirs", "chairs", "older"]
     m.give("p01", "remove", person="p03", reason="Gây rối")

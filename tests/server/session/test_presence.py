@@ -8,7 +8,7 @@ import pytest
 
 from server.app import build_services
 from server.config import Config
-from server.session.running.hub import Heard
+from server.session.running.hub import DeviceHeartbeat
 from server.store import presence
 from server.store.database import Database
 from server.store.presence import Lease
@@ -38,17 +38,21 @@ async def test_another_instance_writes_the_leave_of_a_dead_ones_people_once(
     config: Config,
 ) -> None:
     dead, other = build_services(config), build_services(config)
-    await dead.session.hub.heard(SESSION, "p02", "device1", Heard(time.monotonic()))
-    await dead.session.hub.heard(SESSION, "p02", "device2", Heard(time.monotonic()))
+    await dead.session.hub.record_heartbeat(
+        SESSION, "p02", "device1", DeviceHeartbeat(time.monotonic())
+    )
+    await dead.session.hub.record_heartbeat(
+        SESSION, "p02", "device2", DeviceHeartbeat(time.monotonic())
+    )
     state = await other.session.state(SESSION)
     assert state.members["p02"].connected
     joined = state.seq
     await dead.database.write(presence.renew, "dead", [lease("p02", "device1", 20)])
-    await other.session.hub.look_at(SESSION)
+    await other.session.hub.reconcile_presence(SESSION)
     assert (await other.session.state(SESSION)).members["p02"].connected  # the second device
     await dead.database.write(presence.renew, "dead", [lease("p02", "device2", 20)])
-    await other.session.hub.look_at(SESSION)
-    await dead.session.hub.look_at(SESSION)
+    await other.session.hub.reconcile_presence(SESSION)
+    await dead.session.hub.reconcile_presence(SESSION)
     state = await dead.session.state(SESSION)
     assert not state.members["p02"].connected
     assert state.seq == joined + 1
@@ -61,8 +65,10 @@ async def test_an_instance_tells_its_readers_what_another_one_wrote(config: Conf
     await one.session.state(SESSION)
     with one.session.subscribe(SESSION) as watch:
         watch.dirty.clear()
-        await other.session.hub.heard(SESSION, "p03", "device1", Heard(time.monotonic()))
-        await one.session.log.moved([SESSION])
+        await other.session.hub.record_heartbeat(
+            SESSION, "p03", "device1", DeviceHeartbeat(time.monotonic())
+        )
+        await one.session.log.refresh_stale([SESSION])
         assert watch.dirty.is_set()
     seen = one.session.log.cached(SESSION)
     assert seen is not None
@@ -75,9 +81,9 @@ async def test_who_is_heard_keeps_the_lease_however_long_a_turn_takes(
     config: Config, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     services = build_services(config)
-    hub, heard = services.session.hub, Heard(time.monotonic() - 20)
+    hub, heard = services.session.hub, DeviceHeartbeat(time.monotonic() - 20)
     monkeypatch.setattr(hub, "_turn", lambda turn: asyncio.sleep(600))
-    await hub.heard(SESSION, "p02", "device1", heard)
+    await hub.record_heartbeat(SESSION, "p02", "device1", heard)
     assert not await services.database.read(presence.devices, [SESSION])
     heard.at = time.monotonic()
     hub.start()

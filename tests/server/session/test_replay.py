@@ -6,9 +6,9 @@ from dataclasses import replace
 import pytest
 
 from server.minutes import document
-from server.minutes.first_words import first_words
+from server.minutes.first_words import first_version_minutes
 from server.minutes.minutes import text_hash
-from server.session.law.replay import findings
+from server.session.law.replay import replay_findings
 from server.session.log import events as e
 from server.texts import catalogue
 from tests.server.session.meeting import Meeting, at_vote, convened, meeting
@@ -18,7 +18,7 @@ FORGED = "command-forged"
 
 
 def judged(m: Meeting) -> list[tuple[str, str]]:
-    return [(one.level, one.sentence) for one in findings(lines(m.entries))]
+    return [(one.level, one.sentence) for one in replay_findings(lines(m.entries))]
 
 
 def absent_ballot() -> Meeting:
@@ -196,7 +196,7 @@ def test_a_session_that_claims_an_older_law_has_its_minutes_compared() -> None:
         m.give("p01", "postpone-item", item="i3", reason="Thiếu").give(
             "p01", "conclude", text="Xong"
         )
-        text = first_words(m.state) + words
+        text = first_version_minutes(m.state) + words
         m.append([e.MinutesRead(text, text_hash(text))], "p01", FORGED)
         return m
 
@@ -218,7 +218,7 @@ def test_minutes_in_the_words_of_the_release_before_are_lawful(
     # Without what stands there of the release before that one.
     for code in [code for code in texts if ".former." in code]:
         monkeypatch.delitem(texts, code)
-    monkeypatch.setattr(document, "in_former_words", lambda: False)
+    monkeypatch.setattr(document, "uses_former_wording", lambda: False)
     was, now = "reports.minutes.former.agenda_approved", "reports.minutes.agenda_approved"
     monkeypatch.setitem(texts, was, texts[now])
     monkeypatch.setitem(texts, now, "Chương trình được duyệt lúc {time}.")

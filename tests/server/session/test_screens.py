@@ -6,8 +6,8 @@ import time
 from types import SimpleNamespace
 from typing import Any
 
-from server.session.running.screens import Screens
-from server.store.database import IN_TURN, Database
+from server.session.running.screens import ViewThrottle
+from server.store.database import MAX_QUEUED_READS, Database
 
 COST = 0.05  # seconds of making and sending one edition
 
@@ -18,7 +18,7 @@ async def test_sessions_share_the_time_that_screens_may_take() -> None:
     async def made(_session: str, number: int) -> Any:
         return SimpleNamespace(number=number, cost=COST)
 
-    screens = Screens(lambda _session: version, made)
+    screens = ViewThrottle(lambda _session: version, made)
     for session in "abcd":
         await screens.newest(session)
     begun, version = time.monotonic(), 1
@@ -38,12 +38,12 @@ async def test_a_crowd_is_served_before_screens_and_keeps_nothing_else_waiting(t
         done.append(f"screen {number}")
         return SimpleNamespace(number=number, cost=0.0)
 
-    screens = Screens(lambda _session: version, made, database.crowded)
+    screens = ViewThrottle(lambda _session: version, made, database.is_congested)
     await screens.newest("a")
     version = 1
     asyncio.get_running_loop().call_later(0.3, gate.set)
-    ballots = [database.read_in_turn(read, "ballot") for _ in range(10 * IN_TURN)]
+    ballots = [database.read_queued(read, "ballot") for _ in range(10 * MAX_QUEUED_READS)]
     await asyncio.gather(*ballots, database.read(read, "statement"), screens.newest("a"))
     database.close()
-    assert done.index("statement") < 5 * IN_TURN
-    assert done.index("screen 1") > 8 * IN_TURN
+    assert done.index("statement") < 5 * MAX_QUEUED_READS
+    assert done.index("screen 1") > 8 * MAX_QUEUED_READS

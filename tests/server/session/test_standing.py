@@ -5,11 +5,11 @@ from dataclasses import replace
 
 import pytest
 
-from server.minutes.facts import told_by
-from server.minutes.minutes import minutes
-from server.reports.html import html
-from server.reports.report import report
-from server.session.law.replay import findings as replayed
+from server.minutes.facts import fold_ended_log
+from server.minutes.minutes import minutes_document
+from server.reports.html import render_html
+from server.reports.report import report_document
+from server.session.law.replay import replay_findings as replayed
 from server.session.log.attendance import base_now
 from server.verify.chain import read_log
 from server.verify.findings import Findings
@@ -55,8 +55,11 @@ def test_who_is_suspended_since_the_roll_call_counts_no_more(standing: str, by: 
 
 def test_minutes_and_report_say_who_counts_no_more_since_when_and_by_which_document() -> None:
     m = noted(at_vote(), "p05").voted(p01="approve", p02="approve", p03="approve").to_close()
-    facts = told_by("s1", [entry.logged() for entry in m.entries]).ended
-    documents = [html(minutes(facts)).decode(), html(report(facts)).decode()]
+    facts = fold_ended_log("s1", [entry.logged() for entry in m.entries]).ended
+    documents = [
+        render_html(minutes_document(facts)).decode(),
+        render_html(report_document(facts)).decode(),
+    ]
     for words in (m.state.minutes_text, *documents):
         assert "đồng chí Đảng viên 05 không dự hội nghị và không được tính khi biểu quyết" in words
         assert f"từ ngày 01/12/2026, theo {DECISION}." in words

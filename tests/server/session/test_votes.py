@@ -8,7 +8,7 @@ import pytest
 from server.session.log import events as e
 from server.session.log.attendance import tally_of
 from server.session.log.state import MotionStage
-from server.session.view.motions import Sight
+from server.session.view.motions import MotionVisibility
 from tests.server.session.meeting import at_vote, meeting
 from voting.signing import PrivateKey
 
@@ -48,7 +48,7 @@ def test_the_vote_sheet_names_the_base_that_is_counted():
     m = at_vote()
     m.give("p01", "propose-motion", item="i2", text="Bầu thư ký", decision="elect_presidium")
     (resolution, presidium) = m.parts().state.motions.values()
-    seen = [m.parts().motion(one, Sight.TEXT).rule for one in (resolution, presidium)]
+    seen = [m.parts().motion(one, MotionVisibility.TEXT).rule for one in (resolution, presidium)]
     assert seen == [
         "Quá nửa tổng số đảng viên chính thức",
         "Quá nửa số đảng viên chính thức có mặt",

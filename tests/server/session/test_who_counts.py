@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from server.session.law.refusal import Unlawful
-from server.session.log.attendance import base_now, counts
+from server.session.log.attendance import base_now, count_attendance
 from tests.server.session.meeting import Meeting, convened
 from voting.electorate import official_members
 from voting.eligibility import Circumstance, MemberCircumstance, eligibility
@@ -90,7 +90,7 @@ def test_who_counts_where(row: str) -> None:
         base_away=away,
         online=eligibility(people, m.state.rules, date(2026, 12, 3)).denominator == 5,
         size=official_members(standings, m.state.rules) == 5,
-        roll=counts(m.state).own.members == 5,
+        roll=count_attendance(m.state).own.members == 5,
         presides=allowed(m, "p01", "hand-chair", person="p05"),
     )
     assert found == wanted

@@ -7,15 +7,15 @@ from typing import Any
 import pytest
 
 from server.minutes.document import Heading
-from server.minutes.facts import facts
-from server.reports.bundle import contents
-from server.reports.report import report
-from server.session.law.replay import breaches
+from server.minutes.facts import session_facts
+from server.reports.bundle import report_contents
+from server.reports.report import report_document
+from server.session.law.replay import find_breaches
 from server.session.log.chain import Entry
 from server.verify.chain import read_log
-from server.verify.documents import word_faults
+from server.verify.documents import wording_faults
 from server.verify.findings import Findings
-from server.verify.source import Zip
+from server.verify.source import ZipSource
 from tests.server.session.meeting import at_vote
 from tests.server.session.test_kinds import YES, reported
 from tests.server.session.working import TASK, at_work, concluded, full_marks, worked
@@ -46,13 +46,13 @@ def test_the_minutes_tell_what_became_of_tasks_and_what_follows() -> None:
 @pytest.mark.parametrize("left_out", ["", "Sửa cầu treo", "Vận động làm đường"])
 def test_the_verifier_misses_in_a_report_only_what_stands(left_out: str) -> None:
     m = worked()
-    _, files = contents("s1", m.entries)
+    _, files = report_contents("s1", m.entries)
     files["report.html"] = files["report.html"].replace(left_out.encode(), b"")
     with zipfile.ZipFile(io.BytesIO(), "w") as package:
         for name, data in files.items():
             package.writestr(name, data)
         log = read_log(lines(m.entries).splitlines(), Findings())
-        assert len(word_faults(Zip(package), log, m.state.minutes_hash)) == bool(left_out)
+        assert len(wording_faults(ZipSource(package), log, m.state.minutes_hash)) == bool(left_out)
 
 
 @pytest.mark.parametrize(
@@ -113,7 +113,7 @@ def test_a_score_that_flatters_is_named_by_law_and_verifier() -> None:
 
     entries = forged(worked().entries, longer)
     assert any("ghi điểm khác" in fault for fault in faults(entries))
-    assert next(breaches("s1", [entry.logged() for entry in entries])).type == "score-claimed"
+    assert next(find_breaches("s1", [entry.logged() for entry in entries])).type == "score-claimed"
 
 
 def test_a_congress_is_not_scored() -> None:
@@ -123,7 +123,7 @@ def test_a_congress_is_not_scored() -> None:
 
 def test_petitions_have_a_section_of_their_own_in_the_report() -> None:
     state = worked().state
-    *before, heading, petition = report(facts(state, state.time)).blocks
+    *before, heading, petition = report_document(session_facts(state, state.time)).blocks
     assert heading == Heading("6. Kiến nghị với cấp trên")
     assert "Sửa cầu treo" in str(petition)
     assert "Sửa cầu treo" not in str(before)

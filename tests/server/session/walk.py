@@ -9,9 +9,9 @@ from typing import Any
 
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
-from server.session.log.decided import elected, motions_for, voters_now
+from server.session.log.decided import elected, standing_matters, voters_now
 from server.session.log.state import Motion, MotionStage
-from server.session.view.paper import offers
+from server.session.view.paper import matter_offers
 from tests.server.session.hall import confirmation, photo, recounted
 from tests.server.session.meeting import Meeting
 from tests.voting.test_methods import filled_in
@@ -69,7 +69,7 @@ class Walk:
 
     def propose(self, purpose: str | None) -> None:
         chance = self.chance
-        offered = [one for one in offers(self.m.state) if purpose in (None, one.purpose)]
+        offered = [one for one in matter_offers(self.m.state) if purpose in (None, one.purpose)]
         weights = [1 if one.refused else 20 if one.of or one.asks_seats else 4 for one in offered]
         [offer] = chance.choices(offered, weights)
         number = min(chance.randint(2, 4), offer.most, len(offer.people))
@@ -118,7 +118,7 @@ def decided_once(m: Meeting) -> None:
     told = [x.event.motion for x in log if isinstance(x.event, e.CountAnnounced | e.VoteAnnounced)]
     assert len(told) == len(set(told))
     for office in ELECTIONS:
-        seats = [matter.seats for _, matter in motions_for(state, office) if matter.of is None]
+        seats = [matter.seats for _, matter in standing_matters(state, office) if matter.of is None]
         assert len(seats) <= 1
         assert len(set(elected(state, office))) == len(elected(state, office)) <= sum(seats)
     if committee := elected(state, Purpose.COMMITTEE):

@@ -14,11 +14,11 @@ from cryptography.hazmat.primitives.serialization import Encoding
 from server.cli import main
 from server.config import Config
 from server.setup import command, machine
-from server.setup.checks import of_parts
+from server.setup.checks import check_components
 from server.setup.file import read
 from server.setup.questions import QUESTIONS
 from server.texts import say
-from server.vault.space import of_sessions
+from server.vault.space import estimate_bytes
 from tests.authority import Authority
 from tests.ports import free_port
 from tests.server.setup.administrator import Administrator
@@ -230,7 +230,7 @@ def test_check_names_what_is_to_be_mended(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     cert, key = authority.issue("cu.example.vn", file="short", days=5, chain=False)
-    monkeypatch.setattr(machine, "clock_is_kept", lambda: False)
+    monkeypatch.setattr(machine, "is_clock_synchronised", lambda: False)
     monkeypatch.setattr(machine, "media_buffer", lambda: 208 << 10)
     monkeypatch.setattr(machine, "free_bytes", lambda _: 100 << 20)
     monkeypatch.delenv("CHIBO_SETTINGS")
@@ -259,7 +259,7 @@ def test_the_disk_lasts_as_long_as_the_screens_say(
 ) -> None:
     for minutes, said in ((95, "95 phút"), (600, "10 giờ")):
         session: Any = {"people": 25, "minutes": minutes}
-        needed = of_sessions([session], moved=False)
+        needed = estimate_bytes([session], moved=False)
         monkeypatch.setattr(machine, "free_bytes", lambda _, free=needed: free)
         assert f"khoảng {said} họp với 25 máy ảnh" in admin.types("check")[1]
     admin.writes("CHIBO_KIND=committee")
@@ -268,7 +268,7 @@ def test_the_disk_lasts_as_long_as_the_screens_say(
 
 def test_a_disk_too_small_for_the_sessions_convened_is_told() -> None:
     said = {"checks": {}, "warnings": ["disk_short", "disk_low"]}
-    (found,) = of_parts(Config.load({}, at_work=False), said)
+    (found,) = check_components(Config.load({}, at_work=False), said)
     assert "không đủ cho các buổi họp đã triệu tập" in found.text
 
 

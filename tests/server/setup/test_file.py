@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from server.cli import main
-from server.setup.file import BadSettings, apply, changed, read, written
+from server.setup.file import BadSettings, apply, apply_changes, quote_value, read
 
 GOOD = """\
 # who
@@ -108,12 +108,12 @@ def test_the_environment_wins_over_the_file_and_children_read_none(tmp_path: Pat
 
 @pytest.mark.parametrize("value", ["x", "Chi bộ số 1", ' "$HOME" \\ `a` # ', "it's", "", "“a"])
 def test_what_is_written_is_read_back(tmp_path: Path, value: str) -> None:
-    assert read(saved(tmp_path, f"CHIBO_NAME={written(value)}")) == {"CHIBO_NAME": value}
+    assert read(saved(tmp_path, f"CHIBO_NAME={quote_value(value)}")) == {"CHIBO_NAME": value}
 
 
 def test_a_change_leaves_the_rest_of_the_file_as_it_is(tmp_path: Path) -> None:
     changes = {"CHIBO_PORT": "8443", "CHIBO_NAME": None, "CHIBO_PLACE": "Trụ sở xã"}
-    assert changed(GOOD, changes, tmp_path) == (
+    assert apply_changes(GOOD, changes, tmp_path) == (
         "# who\nCHIBO_PORT=8443\n\n; where\n"
         'CHIBO_PUBLIC_URL=https://hop.example.vn\nCHIBO_PLACE="Trụ sở xã"\n'
     )

@@ -11,9 +11,9 @@ import pytest
 
 from server.config import Config
 from server.setup import checks, hearing
-from server.setup.hearing import Heard, hear_oneself
+from server.setup.hearing import EchoTestResult, run_echo_test
 from server.setup.reach import Unreachable
-from server.supervisor import port_trouble
+from server.supervisor import bind_errno
 from tests import media_engine
 from tests.authority import Authority
 from tests.ports import free_port
@@ -41,7 +41,7 @@ def engine_with(folder: Path, **settings: str) -> Iterator[int]:
     process = own_engine(folder)
     port = int(process.environment["CHIBO_MEDIA_PORT"])
     with running(replace(process, url="", environment=process.environment | settings)):
-        until(lambda: port_trouble("127.0.0.1", port))
+        until(lambda: bind_errno("127.0.0.1", port))
         yield port
 
 
@@ -71,7 +71,7 @@ def config(secret: str = media_engine.SECRET) -> Config:
 
 
 async def test_it_hears_itself_over_the_address_of_browsers(engine: int) -> None:
-    await hear_oneself(config(), f"wss://{NAME}:{engine}")
+    await run_echo_test(config(), f"wss://{NAME}:{engine}")
 
 
 @pytest.mark.parametrize(
@@ -91,51 +91,51 @@ async def test_what_fails_is_said_in_one_sentence(
     engine: int, host: str, secret: str, code: str, said: str
 ) -> None:
     with pytest.raises(Unreachable, match=said) as caught:
-        await hear_oneself(config(secret or media_engine.SECRET), f"wss://{host}:{engine}")
+        await run_echo_test(config(secret or media_engine.SECRET), f"wss://{host}:{engine}")
     assert caught.value.code == code
 
 
 async def test_a_closed_port_of_this_machine_is_nobody_elses_fault() -> None:
     with pytest.raises(Unreachable, match="nginx") as caught:
-        await hear_oneself(config(), f"wss://{NAME}:{free_port()}")
+        await run_echo_test(config(), f"wss://{NAME}:{free_port()}")
     assert (caught.value.code, caught.value.only_here) == ("closed", False)
 
 
 async def test_a_media_path_that_does_not_pass_is_named(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("server.setup.hearing.WITHIN", 3.0)
+    monkeypatch.setattr("server.setup.hearing.TIMEOUT_SECONDS", 3.0)
     # The engine's media port is open at 127.0.0.1 alone.
     with (
         engine_with(tmp_path, CHIBO_MEDIA_NODE_IP="127.0.0.9") as port,
         pytest.raises(Unreachable, match="UDP") as caught,
     ):
-        await hear_oneself(config(), f"ws://127.0.0.1:{port}")
+        await run_echo_test(config(), f"ws://127.0.0.1:{port}")
     assert caught.value.code == "no_sound"
 
 
 async def test_it_is_ready_only_when_the_application_too_says_so(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    async def heard(_: Config) -> Heard:
-        return Heard(f"wss://{NAME}")
+    async def heard(_: Config) -> EchoTestResult:
+        return EchoTestResult(f"wss://{NAME}")
 
     answers = [{"why": ["disk_full"]}, {"why": ["disk_full"]}, {"why": []}]
-    monkeypatch.setattr(hearing, "try_installation", heard)
-    monkeypatch.setattr(hearing, "readiness", lambda *_: answers.pop(0))
-    monkeypatch.setattr(hearing, "AGAIN", 0)
-    await hearing.until_heard(config())
+    monkeypatch.setattr(hearing, "probe_installation", heard)
+    monkeypatch.setattr(hearing, "fetch_readiness", lambda *_: answers.pop(0))
+    monkeypatch.setattr(hearing, "RETRY_SECONDS", 0)
+    await hearing.retry_until_success(config())
     said = capsys.readouterr().out.splitlines()
     assert [line.partition(":")[0] for line in said[:2]] == ["Chưa sẵn sàng", "Sẵn sàng"]
     assert "Ổ đĩa đầy" in said[0]
 
 
 def test_check_does_not_call_ready_what_readyz_does_not(monkeypatch: pytest.MonkeyPatch) -> None:
-    async def heard(_: Config) -> Heard:
-        return Heard(f"wss://{NAME}")
+    async def heard(_: Config) -> EchoTestResult:
+        return EchoTestResult(f"wss://{NAME}")
 
-    monkeypatch.setattr(checks, "try_installation", heard)
-    assert "Sẵn sàng" in str(checks.of_room(config(), {"why": []}))
-    found = str(checks.of_room(config(), {"why": ["certificate_other_name"]}))
+    monkeypatch.setattr(checks, "probe_installation", heard)
+    assert "Sẵn sàng" in str(checks.check_media_room(config(), {"why": []}))
+    found = str(checks.check_media_room(config(), {"why": ["certificate_other_name"]}))
     assert "Sẵn sàng" not in found
     assert "nghe lại được tiếng" in found

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from server.setup.names import INNER, NAMES, SECRETS, known, nearest
+from server.setup.names import INTERNAL, NAMES, SECRETS, closest_setting, is_known_setting
 
 ROOT = Path(__file__).parents[3]
 NAME = re.compile(r"(?:CHIBO|LIVEKIT)_[A-Z0-9_]*[A-Z0-9]")
@@ -43,13 +43,13 @@ def test_the_table_lists_the_settings_that_exist() -> None:
 def test_the_source_reads_no_other_setting() -> None:
     read = set(read_by_the_source())
     assert len(read) > 40
-    new = [name for name in read if not known(name) and name not in INNER]
+    new = [name for name in read if not is_known_setting(name) and name not in INTERNAL]
     assert not new, "they belong into server/setup/names.py and docs/settings.md"
 
 
 def test_a_mistyped_name_finds_the_one_that_was_meant() -> None:
-    assert nearest("CHIBO_PUBLIC_ULR") == "CHIBO_PUBLIC_URL"
-    assert nearest("CHIBO_TLS_CERTIFICATE") == "CHIBO_TLS_CERT"
-    assert nearest("CHIBO_COFFEE_MACHINE") == ""
-    assert known("LIVEKIT_API_SECRET_FILE")
-    assert not known("CHIBO_PORT_FILE")
+    assert closest_setting("CHIBO_PUBLIC_ULR") == "CHIBO_PUBLIC_URL"
+    assert closest_setting("CHIBO_TLS_CERTIFICATE") == "CHIBO_TLS_CERT"
+    assert closest_setting("CHIBO_COFFEE_MACHINE") == ""
+    assert is_known_setting("LIVEKIT_API_SECRET_FILE")
+    assert not is_known_setting("CHIBO_PORT_FILE")

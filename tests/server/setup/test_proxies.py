@@ -13,7 +13,7 @@ import httpx
 import pytest
 
 from server.cli import main
-from server.supervisor import port_trouble
+from server.supervisor import bind_errno
 from tests.authority import Authority
 from tests.ports import free_port
 from tests.recording.recorder_rig import until
@@ -86,7 +86,7 @@ def running(site: Site, *command: str, **env: str) -> Iterator[None]:
     with (site.folder / f"{command[0]}.log").open("w") as log:
         process = subprocess.Popen(command, env=os.environ | env, stdout=log, stderr=log)
     try:
-        until(lambda: process.poll() is not None or port_trouble("127.0.0.1", site.front))
+        until(lambda: process.poll() is not None or bind_errno("127.0.0.1", site.front))
         assert process.poll() is None, Path(log.name).read_text()
         yield
     finally:

@@ -9,10 +9,10 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from server.config import Config
-from server.launch import planned, programs
-from server.operations.backup_times import keep_outcome
+from server.launch import plan_from_environment, programs
+from server.operations.backup_times import record_outcome
 from server.operations.copies import mark_copy
-from server.setup.checks import of_parts
+from server.setup.checks import check_components
 from server.setup.file import read
 from server.store.database import Database
 from server.supervisor import Supervisor
@@ -25,7 +25,7 @@ def config_of(admin: Administrator) -> Config:
 
 
 def warned(admin: Administrator, code: str) -> str:
-    (found,) = of_parts(config_of(admin), {"checks": {}, "warnings": [code]})
+    (found,) = check_components(config_of(admin), {"checks": {}, "warnings": [code]})
     return found.text
 
 
@@ -42,7 +42,7 @@ def test_a_bad_backup_is_told_with_its_reason(admin: Administrator) -> None:
     assert not admin.data.exists()
     admin.types("migrate")
     with closing(Database(config_of(admin).database_url)) as database:
-        database.write_now(keep_outcome, "Ổ sao lưu không đủ chỗ.", datetime.now(UTC))
+        database.write_blocking(record_outcome, "Ổ sao lưu không đủ chỗ.", datetime.now(UTC))
     assert "Ổ sao lưu không đủ chỗ. Sửa" in warned(admin, "backup_bad")
 
 
@@ -50,7 +50,7 @@ async def test_ports_of_a_server_that_is_starting_are_not_another_programs(
     admin: Administrator, tmp_path: Path
 ) -> None:
     """Its supervisor holds the engine's port, and the application does not listen yet."""
-    app, media, *_ = programs(planned(read(admin.file)))
+    app, media, *_ = programs(plan_from_environment(read(admin.file)))
     supervisor = Supervisor([replace(app, port=media.port)])
     await supervisor.start()
     try:
@@ -73,7 +73,7 @@ def test_a_restored_copy_is_to_be_taken_over_first(admin: Administrator) -> None
     admin.types("migrate")
     assert f"Khởi động bằng: chibo serve --settings {admin.file}" in admin.types("check")[1]
     with closing(Database(config_of(admin).database_url)) as database:
-        database.write_now(mark_copy, datetime.now(UTC))
+        database.write_blocking(mark_copy, datetime.now(UTC))
     status, said = admin.types("check")
     assert (status, f"chibo take-over --settings {admin.file} rồi" in said) == (1, True)
     assert "Khởi động bằng" not in said

@@ -19,8 +19,8 @@ def test_no_transaction_counts_on_what_an_earlier_one_prepared(postgres_url: str
 
     database = Database(postgres_url)
     for _ in range(10):
-        database.write_now(leases.take, "worker", "one", 6)
-    assert database.write_now(prepared) == 0
+        database.write_blocking(leases.acquire, "worker", "one", 6)
+    assert database.write_blocking(prepared) == 0
     database.close()
 
 
@@ -34,10 +34,10 @@ async def test_a_database_that_only_reads_is_away_until_it_writes_again(postgres
     await database.write(run, "SET default_transaction_read_only = on")  # as is this, in the pool
     await operator.write(run, f"{only_reads} on")
     with pytest.raises(Unavailable, match="database_away"):
-        await database.write(leases.take, "worker", "one", 6)
+        await database.write(leases.acquire, "worker", "one", 6)
     with pytest.raises(Unavailable, match="database_away"):
         await database.read(require_current)  # what /readyz asks
     await operator.write(run, f"{only_reads} off")
-    assert await database.write(leases.take, "worker", "one", 6)
+    assert await database.write(leases.acquire, "worker", "one", 6)
     database.close()
     operator.close()

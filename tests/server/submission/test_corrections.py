@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from server.reports.bundle import unpacked
+from server.reports.bundle import unpack_report
 from server.session.log import events as e
 from server.session.log.times import from_text, to_text
 from server.store import events as event_store
@@ -162,7 +162,7 @@ async def test_a_return_gives_no_leave_to_tell_another_history(pair: Pair):
     other = package_of(cell_side, closed(cell_side, "rà soát danh sách"))
     refused = await deliver(cell_side, committee, other)
     assert (refused.status_code, refused.json()["code"]) == (409, "report_differs")
-    digest = unpacked(first).sha256
+    digest = unpack_report(first).sha256
     elsewhere = closed(cell_side, "rà soát danh sách")
     elsewhere.append([e.ReportSealed(digest, (), "", "")], e.SYSTEM)
     returned(elsewhere, digest).give("p03", "correct-report", text=TEXT)

@@ -14,7 +14,7 @@ import pytest
 
 from server.http.errors import Unavailable
 from server.keys import Keyring
-from server.reports.bundle import packed, seal, unpacked
+from server.reports.bundle import build_signed_report, pack_report, unpack_report
 from server.session.log.events import SYSTEM, UPPER, ReportReviewed, ReportSealed
 from server.session.log.times import to_text
 from server.store import submission as store
@@ -23,12 +23,12 @@ from server.submission.delivery import (
     FIRST_DELAY,
     LONGEST_DELAY,
     BadReceipt,
+    backoff_delay,
     check_receipt,
-    delay,
 )
-from server.submission.inbox import take_schedule
+from server.submission.inbox import store_schedule
 from server.submission.models import ReportReceipt, ScheduleBody
-from server.submission.witness import EVERY
+from server.submission.witness import SEND_INTERVAL
 from tests.server.session.meeting import START, Meeting
 from tests.server.submission.installations import (
     SESSION,
@@ -55,7 +55,7 @@ def closed(cell_side: Installation, conclusion: str = "") -> Meeting:
 
 def package_of(cell_side: Installation, meeting: Meeting, key: PrivateKey | None = None) -> bytes:
     key = key or Keyring.open(cell_side.config.keys_dir).seal
-    return packed(seal(SESSION, meeting.entries, key), key.public.spki)
+    return pack_report(build_signed_report(SESSION, meeting.entries, key), key.public.spki)
 
 
 async def deliver(cell_side: Installation, committee: Installation, data: bytes) -> httpx.Response:
@@ -156,7 +156,7 @@ async def test_another_report_for_the_session_needs_the_first_to_be_returned(pai
     meeting = closed(cell_side)
     first = package_of(cell_side, meeting)
     ok(await deliver(cell_side, committee, first))
-    digest, note = unpacked(first).sha256, "Thiếu phần giao việc"
+    digest, note = unpack_report(first).sha256, "Thiếu phần giao việc"
     meeting.append([ReportSealed(digest, (), "", "")], SYSTEM)
     meeting.append([ReportReviewed(digest, "returned", note, to_text(START), "", "")], UPPER)
     second = package_of(cell_side, meeting.give("p03", "correct-report", text="Đã giao việc"))
@@ -285,10 +285,10 @@ async def test_a_receipt_signed_by_another_or_for_another_report_is_no_receipt(p
 
 
 def test_retries_double_from_one_second_to_five_minutes():
-    assert [delay(n, 0.5) for n in range(4)] == [FIRST_DELAY, 2, 4, 8]
-    assert delay(50, 0.5) == LONGEST_DELAY
-    assert delay(0, 0.0) < delay(0, 1.0)
-    assert EVERY.total_seconds() == 10
+    assert [backoff_delay(n, 0.5) for n in range(4)] == [FIRST_DELAY, 2, 4, 8]
+    assert backoff_delay(50, 0.5) == LONGEST_DELAY
+    assert backoff_delay(0, 0.0) < backoff_delay(0, 1.0)
+    assert SEND_INTERVAL.total_seconds() == 10
 
 
 async def test_a_convened_session_stands_on_the_board_as_due(pair: Pair):
@@ -339,7 +339,7 @@ async def test_of_schedule_messages_the_one_of_the_later_line_wins(pair: Pair):
     )
 
     async def told(**more: Any) -> tuple[Any, str]:
-        await take_schedule(committee.services, peer_id, body.model_copy(update=more), now)
+        await store_schedule(committee.services, peer_id, body.model_copy(update=more), now)
         row = await committee.services.database.read(store.followed_row, peer_id, SESSION)
         assert row is not None
         return row["starts_at"], row["stage"]

@@ -9,7 +9,7 @@ import pytest
 from server.store import key_directory as directory
 from server.store.database import Connection
 from server.store.peer_tables import key_directory
-from server.submission.directory import Told, findings
+from server.submission.directory import DeviceKeyEvent, check_device_keys
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from tests.server.session.meeting import Meeting, meeting
@@ -82,13 +82,15 @@ def compared(m: Meeting, change: Any = None, elsewhere: frozenset[str] = frozens
     rows = ({**x.header(), "hash": x.hash, "salt": x.salt, "body": x.body} for x in m.entries)
     log = read_log([canonical_bytes(row) for row in rows], Findings())
     known = [
-        Told(line.seq, line.type, line.data["person"], line.data["key_id"], line.data["spki"])
+        DeviceKeyEvent(
+            line.seq, line.type, line.data["person"], line.data["key_id"], line.data["spki"]
+        )
         for line in log
         if line.type == "device-certified" and line.data
     ]
     return [
         f"{x.level}: {x.sentence}"
-        for x in findings(log, change(known) if change else known, elsewhere)
+        for x in check_device_keys(log, change(known) if change else known, elsewhere)
     ]
 
 
@@ -106,7 +108,7 @@ def test_a_second_key_of_a_member_is_a_finding_with_its_line(held: Meeting):
 
 
 def test_a_key_told_but_not_in_the_log_and_one_in_the_log_but_not_told(held: Meeting):
-    extra = Told(2, "device-certified", "p01", "f" * 16, "")
+    extra = DeviceKeyEvent(2, "device-certified", "p01", "f" * 16, "")
     assert "broken: Khóa máy ở dòng 2 khác" in compared(held, lambda known: [*known, extra])[0]
     said = compared(held, lambda known: known[1:])
     assert [one.partition(":")[0] for one in said] == ["ok", "note"]

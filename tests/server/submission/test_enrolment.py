@@ -66,7 +66,7 @@ async def test_who_comes_with_the_next_code_is_not_confirmed_in_anothers_place(
         [shown] = ok(await there.get("/api/admin/peers"))["peers"]
         code = ok(await there.post("/api/admin/peers/code"))["code"]
         false = replace(cell_side.services.keys, seal=PrivateKey.generate())
-        hello = enrolment.our_hello(replace(cell_side.services, keys=false), code)
+        hello = enrolment.build_hello(replace(cell_side.services, keys=false), code)
         ok(await there.post("/api/peer/enrol", json=hello.model_dump()))
         refused = await confirm(there, shown)
         assert (refused.status_code, refused.json()["code"]) == (409, "peer_changed")
@@ -91,7 +91,7 @@ async def test_a_report_reaches_a_committee_that_moved_once_its_address_is_chang
     assert cell_side.services
     database, upper = cell_side.services.database, Keyring.open(committee.config.keys_dir)
     path = f"/api/admin/peers/{upper.installation_id}/address"
-    await database.write(store.move_peer, upper.installation_id, "http://127.0.0.1:9", START)
+    await database.write(store.set_peer_url, upper.installation_id, "http://127.0.0.1:9", START)
     await cell_side.hold(closed(cell_side))
     async with cell_side.worker(), await cell_side.officer("administrator") as administrator:
 
@@ -137,7 +137,7 @@ async def test_a_code_holds_ten_minutes_and_once(cell_side: Installation):
     database, now = cell_side.services.database, datetime.now(UTC)
     code = enrolment.new_code(b"0123456789")
     hashed = enrolment.code_hash(code)
-    await database.write(store.put_code, hashed, now + enrolment.CODE_LIFE)
+    await database.write(store.put_code, hashed, now + enrolment.CODE_TTL)
     late = now + timedelta(minutes=10)
     assert not await database.write(store.use_code, hashed, late)
     typed = enrolment.code_hash(code.lower().replace("-", " "))
@@ -148,14 +148,14 @@ async def test_a_code_holds_ten_minutes_and_once(cell_side: Installation):
 async def test_a_hello_with_a_changed_word_or_of_our_own_kind_is_refused(
     cell_side: Installation, committee: Installation
 ):
-    hello = enrolment.our_hello(cell_side.services, "CODE")
+    hello = enrolment.build_hello(cell_side.services, "CODE")
     keys = committee.services.keys
-    assert enrolment.key_of(hello, "CODE", keys, "committee").key_id == hello_key(cell_side)
+    assert enrolment.verify_card(hello, "CODE", keys, "committee").key_id == hello_key(cell_side)
     for change in ({"url": "http://elsewhere"}, {"name": "Another"}, {"signature": ""}):
         with pytest.raises(BadInput):
-            enrolment.key_of(hello.model_copy(update=change), "CODE", keys, "committee")
+            enrolment.verify_card(hello.model_copy(update=change), "CODE", keys, "committee")
     with pytest.raises(Refused) as caught:
-        enrolment.key_of(hello, "CODE", keys, "cell")
+        enrolment.verify_card(hello, "CODE", keys, "cell")
     assert caught.value.code == "peer_kind"
 
 
@@ -168,16 +168,16 @@ def hello_key(installation: Installation) -> str:
 )
 def test_an_address_is_scheme_host_and_port(url: str):
     with pytest.raises(BadInput):
-        enrolment.checked_url(url)
-    assert enrolment.checked_url(" https://Cap-tren.vn:8443/ ") == "https://Cap-tren.vn:8443"
+        enrolment.validate_peer_url(url)
+    assert enrolment.validate_peer_url(" https://Cap-tren.vn:8443/ ") == "https://Cap-tren.vn:8443"
 
 
 def test_reports_go_encrypted_unless_they_stay_on_this_machine():
     for here in ("http://localhost:8001", "http://127.0.0.1:8001", "http://cap-tren.localhost"):
-        assert enrolment.checked_url(here) == here
+        assert enrolment.validate_peer_url(here) == here
     for plain in ("http://cap-tren.vn", "http://10.0.0.5:8001", "http://localhost.cap-tren.vn"):
         with pytest.raises(BadInput, match="peer_url_plain"):
-            enrolment.checked_url(plain)
+            enrolment.validate_peer_url(plain)
 
 
 def test_fingerprints_are_groups_of_four_to_read_aloud():

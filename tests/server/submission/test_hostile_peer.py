@@ -13,10 +13,10 @@ import pytest
 
 from server.blobs import LocalBlobs
 from server.http.peers import signed_headers
-from server.http.rates import MOST_LARGE, REPORT
+from server.http.rates import MAX_LARGE_BODIES, REPORT_RATE
 from server.keys import Keyring
 from server.portal import dossiers
-from server.reports.bundle import packed, seal
+from server.reports.bundle import build_signed_report, pack_report
 from server.session.log import events as e
 from server.session.log.times import to_text
 from server.store import submission as store
@@ -45,10 +45,10 @@ BOARD = "/api/officer/board"
 def report(cell_side: Installation, m: Meeting, **change: str) -> bytes:
     """Sealed by that installation; `change` is what its manifest says otherwise than the log."""
     key = Keyring.open(cell_side.config.keys_dir).seal
-    package = seal(SESSION, m.entries, key)
+    package = build_signed_report(SESSION, m.entries, key)
     manifest = package.manifest | change
     sealed = replace(package, manifest=manifest, signature=key.sign(manifest))
-    return packed(sealed, key.public.spki)
+    return pack_report(sealed, key.public.spki)
 
 
 def otherwise(cell_side: Installation) -> Meeting:
@@ -79,7 +79,7 @@ async def kept(committee: Installation) -> tuple[list[Any], int]:
     assert committee.services
     rows = await committee.services.database.read(read)
     peer_id = rows[0]["peer_id"]
-    former = await committee.services.database.read(store.former, peer_id, SESSION)
+    former = await committee.services.database.read(store.returned_reports, peer_id, SESSION)
     return rows, len(former)
 
 
@@ -189,7 +189,7 @@ async def test_what_one_officer_accepts_no_other_returns_at_the_same_time(
     data = report(cell_side, closed(cell_side))
     ok(await signed_post(cell_side, committee, "/api/peer/reports", data))
     looking, accepted = asyncio.Event(), asyncio.Event()
-    looked = dossiers.received
+    looked = dossiers.access_dossier
 
     async def late(call: Any) -> Any:
         row = await looked(call)
@@ -198,7 +198,7 @@ async def test_what_one_officer_accepts_no_other_returns_at_the_same_time(
             await accepted.wait()
         return row
 
-    monkeypatch.setattr(dossiers, "received", late)
+    monkeypatch.setattr(dossiers, "access_dossier", late)
     async with await committee.officer() as one, await committee.officer() as other:
         returns = asyncio.create_task(review(other, accept=False, note="Thiếu chữ ký"))
         await looking.wait()
@@ -242,9 +242,9 @@ async def test_a_peers_package_does_not_hold_up_the_event_loop(pair: Pair):
     """While a package of the greatest size is unpacked, others are answered as ever."""
     cell_side, committee = pair
     key = Keyring.open(cell_side.config.keys_dir).seal
-    package = seal(SESSION, closed(cell_side).entries, key)
+    package = build_signed_report(SESSION, closed(cell_side).entries, key)
     big = replace(package, files={**package.files, "log.jsonl": bytes(47 << 20)})
-    data = packed(big, key.public.spki)
+    data = pack_report(big, key.public.spki)
     answered = 0
 
     async def ask() -> None:
@@ -277,18 +277,18 @@ async def test_one_installation_has_few_reports_on_the_way_at_once(pair: Pair):
         async with httpx.AsyncClient() as http:
             return await http.post(committee.url + path, content=slowly(), headers=headers)
 
-    posts = [asyncio.create_task(send()) for _ in range(MOST_LARGE)]
+    posts = [asyncio.create_task(send()) for _ in range(MAX_LARGE_BODIES)]
 
     async def all_are_there() -> bool:
         assert committee.services
-        return committee.services.rates.large_now(installation) == MOST_LARGE
+        return committee.services.rates.large_bodies_in_flight(installation) == MAX_LARGE_BODIES
 
     await until(all_are_there)
     one_more = await signed_post(cell_side, committee, path, b"PK")
     sending.set()
     assert (one_more.status_code, one_more.json()["code"]) == (429, "large_on_the_way")
     answers = await asyncio.gather(*posts)
-    assert [answer.status_code for answer in answers] == [400] * MOST_LARGE
+    assert [answer.status_code for answer in answers] == [400] * MAX_LARGE_BODIES
     assert (await signed_post(cell_side, committee, path, b"PK")).status_code == 400
 
 
@@ -312,7 +312,7 @@ async def test_a_report_that_no_officer_could_open_is_not_received(
     """Sealed by its sender, and still not what a dossier can be drawn from."""
     cell_side, committee = pair
     key = Keyring.open(cell_side.config.keys_dir).seal
-    package = seal(SESSION, closed(cell_side).entries, key)
+    package = build_signed_report(SESSION, closed(cell_side).entries, key)
     kept = package.files | files
     listed = [
         {
@@ -326,7 +326,7 @@ async def test_a_report_that_no_officer_could_open_is_not_received(
     manifest = package.manifest | {k: v for k, v in names.items() if k != "pages"}
     manifest |= {"files": listed}
     sealed = replace(package, manifest=manifest, files=kept, signature=key.sign(manifest))
-    data = packed(sealed, key.public.spki)
+    data = pack_report(sealed, key.public.spki)
     answer = await signed_post(cell_side, committee, "/api/peer/reports", data)
     assert (answer.status_code, answer.json()["code"]) == (400, "report_unusable")
     async with await committee.officer() as officer:
@@ -348,7 +348,7 @@ async def test_a_peer_that_asks_without_end_is_stopped_before_anything_is_writte
     committee.services.database.write = counted  # type: ignore[method-assign]
     answers = [
         await signed_post(cell_side, committee, "/api/peer/reports", b"")
-        for _ in range(REPORT.burst + 5)
+        for _ in range(REPORT_RATE.burst + 5)
     ]
     slowed = [answer for answer in answers if answer.status_code == 429]
     assert slowed

@@ -8,10 +8,10 @@ from datetime import UTC, datetime
 import pytest
 
 from server.http.errors import Unavailable
-from server.submission.client import PeerAway, PeerClient, PeerRefused, To
+from server.submission.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.submission.delivery import reason_vi
 from server.submission.models import ReportReceipt
-from server.submission.pieces import PIECE, send
+from server.submission.pieces import CHUNK_BYTES, upload_resumable
 from tests.server.submission.installations import SESSION, confirm, ok, signed_post
 from tests.server.submission.test_delivery import closed, package_of
 from voting.signing import canonical_bytes
@@ -39,9 +39,9 @@ async def bad_line(port: int, breaks_after: int):
 
 async def sent(pair, data: bytes, url: str = "", again: bool = True) -> ReportReceipt:
     cell, committee = pair
-    to = To(committee.services.keys.installation_id, url or committee.url)
+    to = PeerAddress(committee.services.keys.installation_id, url or committee.url)
     async with PeerClient(cell.services.keys, cell.services.clock) as client:
-        return await send(client, to, REPORTS, data, ReportReceipt, again)
+        return await upload_resumable(client, to, REPORTS, data, ReportReceipt, again)
 
 
 async def test_what_never_passes_whole_arrives_in_pieces_and_waits_for_room(pair, monkeypatch):
@@ -54,9 +54,9 @@ async def test_what_never_passes_whole_arrives_in_pieces_and_waits_for_room(pair
     told = []
     with monkeypatch.context() as patch:
         patch.setattr(type(committee.services.blobs), "put", full)
-        async with bad_line(committee.port, PIECE + 4096) as url:
-            for attempt in range(len(data) // PIECE + 2):
-                with pytest.raises(PeerAway) as raised:
+        async with bad_line(committee.port, CHUNK_BYTES + 4096) as url:
+            for attempt in range(len(data) // CHUNK_BYTES + 2):
+                with pytest.raises(PeerUnavailable) as raised:
                     await sent(pair, data, url, again=attempt > 0)
                 told.append(reason_vi(raised.value))
     assert ("chưa trả lời" in told[0], "hết chỗ" in told[-1]) == (True, True)
@@ -71,9 +71,9 @@ async def test_wrong_pieces_are_sent_anew_and_only_its_own_words_bind_a_committe
     data = package_of(cell, closed(cell))
     parcel = f"/api/peer/parcels/{hashlib.sha256(data).hexdigest()}"
     assert (await signed_post(*pair, f"{parcel}/800", b"x")).status_code == 404
-    assert (await signed_post(*pair, f"{parcel}/0", bytes(PIECE + 1))).status_code == 413
+    assert (await signed_post(*pair, f"{parcel}/0", bytes(CHUNK_BYTES + 1))).status_code == 413
     ok(await signed_post(*pair, f"{parcel}/0", b"other"))
-    with pytest.raises(PeerAway):
+    with pytest.raises(PeerUnavailable):
         await sent(pair, data)
     receipt = (await sent(pair, data)).model_dump(mode="json")
     accepted = {name: receipt[name] for name in ("session_id", "sha256", "key_id", "signature")}

@@ -19,13 +19,13 @@ from server.http.peers import signed_headers
 from server.keys import FILES, Keyring, KeysUnusable, rotate
 from server.operations.lost_keys import replace_lost_keys
 from server.operations.rotation import RotationRefused, rotate_key
-from server.reports.export import export
+from server.reports.export import write_export
 from server.store import heartbeats, peer_keys, people
 from server.store import submission as store
 from server.store.database import Database
 from server.submission.fingerprints import fingerprint
 from server.verify.command import verify
-from server.witnessing import HistoryChanged, Watch
+from server.witnessing import HistoryChanged, LogVerifier
 from tests.server.session.meeting import Meeting, convened
 from tests.server.submission.installations import (
     SESSION,
@@ -109,7 +109,7 @@ async def test_a_change_that_the_old_key_signed_is_taken_by_itself_and_told(
     async def told() -> bool:
         assert cell_side.services
         untold = await cell_side.services.database.read(
-            peer_keys.untold, keys(cell_side).seal.key_id
+            peer_keys.peers_unaware_of_key, keys(cell_side).seal.key_id
         )
         return not untold
 
@@ -308,7 +308,7 @@ def test_a_change_broken_off_halfway_is_noticed_and_goes_on(
         Keyring.open(tmp_path)
     rotate(tmp_path, "t")
     after = Keyring.open(tmp_path)
-    assert after.seals == [after.seal.public, first.seal.public]
+    assert after.public_keys == [after.seal.public, first.seal.public]
     assert len(after.rotations) == 1
     assert all(file.stat().st_mode & 0o077 == 0 for file in tmp_path.iterdir())
 
@@ -329,7 +329,7 @@ async def test_an_old_session_still_verifies_after_the_change(
     meeting.voted(p01="approve", p02="approve", p03="approve").to_close()
     await cell_side.hold(meeting)
     await change_key(cell_side)
-    path = await export(cell_side.services, SESSION, NOW, with_recording=False)
+    path = await write_export(cell_side.services, SESSION, NOW, with_recording=False)
     findings = verify(path)
     assert findings.first_break is None
     assert any("đã đổi khóa 1 lần" in one.sentence for one in findings.found)
@@ -392,7 +392,7 @@ async def test_a_committees_key_taken_by_its_fingerprint_is_told_with_who_took_i
     await introduce(cell_side, committee)
     async with httpx.AsyncClient() as http:
         before = ok(await http.get(cell_side.url + "/api/installation"))
-    device = Watch.of("session1", before)
+    device = LogVerifier.for_session("session1", before)
     old = keys(committee).seal
     await new_unsigned_key(committee)
     new = keys(committee).seal
@@ -409,27 +409,27 @@ async def test_a_committees_key_taken_by_its_fingerprint_is_told_with_who_took_i
         told = ok(await here.get("/api/installation"))
     [word] = told["witness"]["acceptances"]
     assert (word["by"], word["former"]) == ("administrator", to_base64url(old.public.spki))
-    assert not device.knows(new.key_id)
-    device.renewed(told)
-    assert device.knows(new.key_id)
+    assert not device.knows_key(new.key_id)
+    device.update_keys(told)
+    assert device.knows_key(new.key_id)
     assert (device.witness, device.accepted) == (old.public, word)
     ours = keys(cell_side).seal
     by_new = countersigned(new, ours)
-    device.take(*by_new)  # not called forged
+    device.verify_update(*by_new)  # not called forged
     assert not device.confirm(fingerprint(old.public.spki))
     assert device.witness == old.public
     assert device.confirm(typed.lower())
     assert (device.witness, device.accepted) == (new.public, None)
-    device.take(*by_new)
-    device.take(*countersigned(old, ours))  # what it signed stands
+    device.verify_update(*by_new)
+    device.verify_update(*countersigned(old, ours))  # what it signed stands
     for name, value in (("by", "Khác"), ("former", word["spki"]), ("signature", "A" * 86)):
         forged = copy.deepcopy(told)
         forged["witness"]["acceptances"][0][name] = value
-        other = Watch.of("session1", before)
-        other.renewed(forged)
-        assert not other.knows(new.key_id)
+        other = LogVerifier.for_session("session1", before)
+        other.update_keys(forged)
+        assert not other.knows_key(new.key_id)
         with pytest.raises(HistoryChanged, match="forged"):
-            other.take(*by_new)
+            other.verify_update(*by_new)
 
 
 def test_a_headless_device_follows_a_committees_signed_changes():
@@ -441,15 +441,15 @@ def test_a_headless_device_follows_a_committees_signed_changes():
         own = {"spki": to_base64url(seal.public.spki), "rotations": []}
         return {"seal": own, "witness": key | {"rotations": [asdict(one) for one in rotations]}}
 
-    device = Watch.of("session1", told(second, changes[0]))
-    device.take(*countersigned(first, seal))
+    device = LogVerifier.for_session("session1", told(second, changes[0]))
+    device.verify_update(*countersigned(first, seal))
     with pytest.raises(HistoryChanged):
-        device.take(*countersigned(third, seal))
-    device.renewed(told(third, *changes))
+        device.verify_update(*countersigned(third, seal))
+    device.update_keys(told(third, *changes))
     assert device.witness == third.public
     for key in (first, second, third):
-        device.take(*countersigned(key, seal))
+        device.verify_update(*countersigned(key, seal))
     stolen = replace(changes[1], signature=changes[0].signature)
-    device = Watch.of("session1", told(second, changes[0]))
-    device.renewed(told(third, changes[0], stolen))
-    assert (device.witness, device.knows(third.key_id)) == (second.public, False)
+    device = LogVerifier.for_session("session1", told(second, changes[0]))
+    device.update_keys(told(third, changes[0], stolen))
+    assert (device.witness, device.knows_key(third.key_id)) == (second.public, False)

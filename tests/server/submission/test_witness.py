@@ -5,8 +5,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from server.keys import Keyring
-from server.operations.condition import alarms_of
-from server.operations.looking import Senses, look
+from server.operations.condition import evaluate_alarms
+from server.operations.looking import ProbeState, check_health
 from server.session.log import events as e
 from server.session.log.fold import fold
 from server.store import submission as store
@@ -14,9 +14,9 @@ from server.store import upkeep
 from server.store.database import Connection
 from server.store.peer_tables import followed, followed_header
 from server.submission import statements
-from server.submission.links import BadHeaders, check_links
+from server.submission.links import BadHeaders, check_hash_chain
 from server.submission.models import Countersignature, RunningBody
-from server.submission.running import header_of, keys_of, running_body
+from server.submission.running import build_live_status, event_payloads, header_of
 from server.submission.witness import BadCountersignature
 from server.worker import Worker
 from tests.server.session.meeting import Meeting, at_vote, meeting
@@ -30,7 +30,7 @@ def told(m: Meeting, after: int, until: int | None = None) -> RunningBody:
     headers = [header_of(entry) for entry in m.entries]
     state = fold("s1", [entry.logged() for entry in m.entries[:until]])
     assert state
-    return running_body(state, headers, keys_of(m.entries), after, until)
+    return build_live_status(state, headers, event_payloads(m.entries), after, until)
 
 
 async def say(cell_side: Installation, committee: Installation, body: RunningBody):
@@ -86,7 +86,10 @@ async def test_a_committee_that_holds_another_history_is_not_called_away(pair: P
 
     async def alarms() -> list[str]:
         now = services.clock()
-        codes = [one.code for one in alarms_of(await look(services, Senses(), now), now)]
+        codes = [
+            one.code
+            for one in evaluate_alarms(await check_health(services, ProbeState(), now), now)
+        ]
         return codes if "history_differs" in codes else []
 
     async with cell_side.worker():
@@ -192,23 +195,23 @@ async def test_a_countersignature_by_another_key_never_enters_the_log(pair: Pair
 
 
 def test_links_are_checked_one_by_one(simple_headers: list[dict]):
-    check_links("s1", simple_headers)
-    check_links("s1", simple_headers[3:])
+    check_hash_chain("s1", simple_headers)
+    check_hash_chain("s1", simple_headers[3:])
     for change in ({"actor": "p09"}, {"hash": "0" * 64}, {"seq": 9}, {"more": 1}, {"prev": "x"}):
         wrong = [dict(header) for header in simple_headers]
         wrong[4] |= change
         with pytest.raises(BadHeaders) as caught:
-            check_links("s1", wrong)
+            check_hash_chain("s1", wrong)
         assert caught.value.seq == 5
     relinked = [dict(header) for header in simple_headers]
     relinked[4]["actor"] = "p09"
     del relinked[4]["hash"]
     relinked[4]["hash"] = statement_hash(relinked[4])
     with pytest.raises(BadHeaders) as caught:
-        check_links("s1", relinked)
+        check_hash_chain("s1", relinked)
     assert caught.value.seq == 6
     with pytest.raises(BadHeaders):
-        check_links("s2", simple_headers)
+        check_hash_chain("s2", simple_headers)
 
 
 @pytest.fixture
@@ -265,7 +268,7 @@ async def test_an_opened_session_cannot_be_talked_off_the_board(pair: Pair):
 
 
 async def test_the_end_of_the_recording_does_not_wait_for_the_beat(pair: Pair, monkeypatch):
-    monkeypatch.setattr("server.submission.witness.EVERY", timedelta(hours=1))
+    monkeypatch.setattr("server.submission.witness.SEND_INTERVAL", timedelta(hours=1))
     cell_side, committee = pair
     m = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()
     sums = {"manifest_seq": 1, "tracks": 1, "segments": 1, "bytes": 1}
@@ -281,5 +284,5 @@ async def test_the_end_of_the_recording_does_not_wait_for_the_beat(pair: Pair, m
     async with cell_side.worker():
         await until(lambda: cell_side.events("head-witnessed"))
         session, now = cell_side.services.session, datetime.now(UTC)
-        await session.note_system(m.state.session, e.RecordingFinished.TYPE, end, now)
+        await session.append_system_event(m.state.session, e.RecordingFinished.TYPE, end, now)
         assert (await until(recorded))["head"] == end["head"]

@@ -75,22 +75,22 @@ async def test_the_worker_stops_when_told_and_leaves_its_lease(tmp_path: Path):
 
 async def test_of_two_workers_one_works_until_it_goes(cell_side: Installation):
     database = cell_side.services.database
-    assert await database.write(leases.take, "worker", "one", 15)
-    assert not await database.write(leases.take, "worker", "two", 15)
-    assert await database.write(leases.take, "worker", "one", 15)
-    await database.write(leases.give_up, "worker", "two")
-    assert not await database.write(leases.take, "worker", "two", 15)
-    await database.write(leases.give_up, "worker", "one")
-    assert await database.write(leases.take, "worker", "two", -1)
-    assert await database.write(leases.take, "worker", "three", 15)
+    assert await database.write(leases.acquire, "worker", "one", 15)
+    assert not await database.write(leases.acquire, "worker", "two", 15)
+    assert await database.write(leases.acquire, "worker", "one", 15)
+    await database.write(leases.release, "worker", "two")
+    assert not await database.write(leases.acquire, "worker", "two", 15)
+    await database.write(leases.release, "worker", "one")
+    assert await database.write(leases.acquire, "worker", "two", -1)
+    assert await database.write(leases.acquire, "worker", "three", 15)
 
 
 async def test_only_the_successor_on_the_same_seat_takes_over_at_once(cell_side: Installation):
     database = cell_side.services.database
-    assert await database.write(leases.take, "worker", "a%.worker/one", 15, "a%.worker")
+    assert await database.write(leases.acquire, "worker", "a%.worker/one", 15, "a%.worker")
     for other, seat in (("ab.worker/two", "ab.worker"), ("/two", ""), ("a%.work/two", "a%.work")):
-        assert not await database.write(leases.take, "worker", other, 15, seat)
-    assert await database.write(leases.take, "worker", "a%.worker/two", 15, "a%.worker")
+        assert not await database.write(leases.acquire, "worker", other, 15, seat)
+    assert await database.write(leases.acquire, "worker", "a%.worker/two", 15, "a%.worker")
     assert holders(database) == ["a%.worker/two"]
 
 
@@ -110,7 +110,7 @@ async def test_a_killed_worker_is_followed_within_its_lease(tmp_path: Path):
         first.kill()
         await first.wait()
         with database.engine.begin() as conn:  # as if it had renewed just now, for long
-            assert leases.take(conn, "worker", former, 1000)
+            assert leases.acquire(conn, "worker", former, 1000)
         second = await started(installation, CHIBO_SEAT=SEAT)
 
         async def follows() -> bool:

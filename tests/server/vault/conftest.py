@@ -19,7 +19,7 @@ from server.store.database import Connection
 from server.store.tables import role
 from server.submission.client import PeerClient
 from server.vault import keys
-from server.vault.escort import Escort
+from server.vault.escort import KeyEscrowSender
 from server.verify.command import verify
 from server.verify.findings import Findings
 from tests.server.portal.test_handover import Pair
@@ -113,7 +113,7 @@ async def reported(pair: Pair, taping: Taping | None = None) -> None:
     await as_it_ran(pair[1], taping.meeting)
 
     async def done() -> bool:
-        row = await cell.services.database.read(handovers.of_session, SESSION)
+        row = await cell.services.database.read(handovers.get_handover, SESSION)
         return row["state"] == "done" and bool(await cell.events("report-received"))
 
     async with cell.worker():
@@ -121,9 +121,9 @@ async def reported(pair: Pair, taping: Taping | None = None) -> None:
 
 
 @asynccontextmanager
-async def escort_of(side: Installation) -> AsyncIterator[Escort]:
+async def escort_of(side: Installation) -> AsyncIterator[KeyEscrowSender]:
     async with PeerClient(side.services.keys, side.services.clock) as client:
-        yield Escort(side.services, client)
+        yield KeyEscrowSender(side.services, client)
 
 
 async def leader(cell: Installation, name: str = "secretary") -> httpx.AsyncClient:

@@ -11,9 +11,9 @@ import pytest
 
 from server.http.errors import Conflict
 from server.submission.app_client import AppClient
-from server.submission.reviews import ask_reviews
+from server.submission.reviews import poll_reviews
 from server.vault import derived, destroying, keys, shelf
-from server.vault.destroying import Destroyer, sealed
+from server.vault.destroying import RecordingDestroyer, sign_with_key_history
 from server.vault.retention import FOR_TERM
 from server.verify.command import verify
 from server.verify.destruction import consent_statement
@@ -39,7 +39,7 @@ async def accepted(pair: Pair) -> None:
     async with await pair[1].officer() as officer, escort_of(pair[0]) as escort:
         ok(await review(officer, True))
         app = AppClient(pair[0].config, pair[0].services.keys)
-        await ask_reviews(pair[0].services, escort.client, app)
+        await poll_reviews(pair[0].services, escort.client, app)
         await app.close()
 
 
@@ -71,7 +71,7 @@ async def seconded(side: Installation) -> None:
 async def worked(side: Installation, who: httpx.AsyncClient, base: str) -> str:
     """What they read after the worker's next step."""
     async with escort_of(side) as escort:
-        await Destroyer(side.services, escort).step()
+        await RecordingDestroyer(side.services, escort).step()
     return " ".join(ok(await who.get(f"{base}/keeping"))["sentences"])
 
 
@@ -107,7 +107,7 @@ async def test_from_the_term_to_the_certificates_on_both_sides(
         with monkeypatch.context() as fault:
             fault.setattr(destroying, "_empty", cut_off)
             assert "chưa xóa xong" in await worked(cell, secretary, LEADER)
-        assert await keys.stored(cell.services, SESSION) == b""
+        assert await keys.read_key_file(cell.services, SESSION) == b""
         assert "4 tệp" in await worked(cell, secretary, LEADER)
         verdict = await get_verdict(committee)  # which has all of it
         assert verdict["intact"], sentences(verdict)
@@ -140,9 +140,12 @@ def no_forgery_counts(cell: Installation, folder: Path) -> None:
 
     def resealed(**changed: Any) -> dict[str, Any]:
         statement = true["statement"] | changed
-        return true | {"statement": statement, "seal": sealed(cell.services.keys, statement)}
+        return true | {
+            "statement": statement,
+            "seal": sign_with_key_history(cell.services.keys, statement),
+        }
 
-    own = true["consent"] | sealed(cell.services.keys, consent_statement(true))
+    own = true["consent"] | sign_with_key_history(cell.services.keys, consent_statement(true))
     forgeries = [
         true | {"consent": other} for other in (None, own, true["consent"] | {"lost": [1]})
     ]
@@ -169,7 +172,7 @@ async def test_what_was_lost_before_is_certified_as_lost(
         return {one["file"]: one["sha256"] for one in records}
 
     if not owned_to:
-        monkeypatch.setattr(shelf, "digests", all_there)
+        monkeypatch.setattr(shelf, "hash_stored_segments", all_there)
     async with await leader(cell) as secretary:
         assert "Thiếu 4 tệp" in sentences(ok(await secretary.get(f"{LEADER}/verdict")), "broken")
         await do(secretary, LEADER, "ask")

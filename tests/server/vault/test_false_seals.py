@@ -21,8 +21,8 @@ async def test_one_file_under_another_key_or_no_key_for_long_is_not_intact(
     taping.made.seal = encryptor(str(x25519.Identity.generate().to_public()))
     await reported(pair, taping)
     assert "không mở được 1/3 tệp" in sentences(await get_verdict(pair[1]), "unchecked")
-    await keys.destroy(pair[1].services, SESSION)
-    monkeypatch.setattr(unsealing, "SETTLED", timedelta(0))
+    await keys.destroy_keys(pair[1].services, SESSION)
+    monkeypatch.setattr(unsealing, "RECORDING_FINISH_DELAY", timedelta(0))
     assert "chưa có khóa" in sentences(await get_verdict(pair[1]), "unchecked")
 
 

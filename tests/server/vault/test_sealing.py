@@ -44,7 +44,7 @@ VOICE = f"{OFFICER}/recording/TR_mic1-0.webm"
 async def heard(side: Installation) -> bool:
     reader = await open_recording(side.services, SESSION)
     try:
-        return await reader.clear("TR_mic1", 0) == SAID + b"TR_mic1-0"
+        return await reader.read_plaintext("TR_mic1", 0) == SAID + b"TR_mic1-0"
     except Conflict:
         return False
 
@@ -57,7 +57,7 @@ async def escorted(cell: Installation) -> None:
 def test_a_derived_key_is_written_as_age_writes_it():
     chance = random.Random(14)
     for secret in (bytes(32), b"\xff" * 32, *(chance.randbytes(32) for _ in range(50))):
-        written = archive.identity_of(secret)
+        written = archive.encode_identity(secret)
         assert str(x25519.Identity.from_str(written)) == written
 
 
@@ -65,13 +65,15 @@ async def test_processes_that_ask_at_once_get_one_key_and_other_sessions_another
     asked = await asyncio.gather(*(keys.recipient_for(desk.services, "s1") for _ in range(8)))
     others = await keys.recipient_for(desk.services, "s2"), archive.recipient(desk.services)
     assert len({*asked, *others}) == 3
-    assert keys.unwrapped(desk.services, "s2", await keys.stored(desk.services, "s1")) is None
+    assert (
+        keys.unwrap_key(desk.services, "s2", await keys.read_key_file(desk.services, "s1")) is None
+    )
     (desk.services.config.recording_dir / "s1/key.age").write_bytes(b"damaged")
     assert await keys.recipient_for(desk.services, "s1") == others[1]  # recorded, and sealed
 
 
 async def test_what_is_derived_is_read_in_any_range(desk: Desk, monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr(derived, "PART", 100)
+    monkeypatch.setattr(derived, "CHUNK_BYTES", 100)
     of, data = (desk.services, "s1", "film.mp4"), random.Random(1).randbytes(250)
     await derived.put(*of, bytes(900))
     await derived.put(*of, data)
@@ -127,12 +129,12 @@ async def test_upgraded_later_rotated_and_lost_each_side_gets_the_key_from_the_o
     assert await heard(committee)
 
     media = segments(cell)
-    for side, which in ((cell, keys.OWN), (committee, keys.HANDED)):
+    for side, which in ((cell, keys.OWN_KEY_FILE), (committee, keys.ESCROWED_KEY_FILE)):
         former = archive.identities(side.services)
         assert "mã hóa lại 1 tệp khóa" in await rotate(side.services)
         assert await heard(side)
         with pytest.raises(DecryptError):
-            decrypt(await keys.stored(side.services, SESSION, which), *former)
+            decrypt(await keys.read_key_file(side.services, SESSION, which), *former)
         await escorted(cell)
         (side.config.keys_dir / archive.FILE).unlink()
         assert not await heard(side)
@@ -168,5 +170,5 @@ async def test_an_audit_key_that_the_committee_did_not_sign_is_not_used(
     monkeypatch.undo()
     await escorted(pair[0])
     key = await keys.session_key(pair[0].services, SESSION)
-    file = await keys.stored(pair[0].services, SESSION)
-    assert keys.unwrapped(pair[1].services, SESSION, file) == key
+    file = await keys.read_key_file(pair[0].services, SESSION)
+    assert keys.unwrap_key(pair[1].services, SESSION, file) == key

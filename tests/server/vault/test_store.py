@@ -33,16 +33,20 @@ def seed(conn: Connection) -> None:
 
 async def test_what_is_to_be_moved_held_and_made_room_for(database: Database):
     await database.write(seed)
-    read, one = database.read, 10 * space.LEAST_MINUTES * space.PER_PERSON_MINUTE
-    needs = [await read(space.needed, False, NOW, of) for of in ("", "draft", "together")]
+    read, one = database.read, 10 * space.MIN_MINUTES * space.PER_PERSON_MINUTE
+    needs = [await read(space.bytes_needed, False, NOW, of) for of in ("", "draft", "together")]
     assert [need // one for need in needs] == [1, 2, 0]
     assert [row["session_id"] for row in await read(vault.unmoved)] == ["running", "old"]
-    assert await read(vault.unescorted, "committee", "keys", {"other"}, 5) == []  # not reported
+    assert (
+        await read(vault.without_escrowed_key, "committee", "keys", {"other"}, 5) == []
+    )  # not reported
     administrator = Actor("a", NOW, str)
-    assert (await read(keeping.listed, administrator)).recordings == []  # not accepted
+    assert (
+        await read(keeping.list_pending_and_due, administrator)
+    ).recordings == []  # not accepted
     deed = {"account": "b", "name": "Lò Thị Thử", "time": to_text(NOW), "reason": "Có đơn {x}"}
     await database.write(vault.change, "old", {"hold": deed})
-    [held] = (await read(keeping.listed, administrator)).recordings
+    [held] = (await read(keeping.list_pending_and_due, administrator)).recordings
     assert (held.state, held.acts) == ("held", [])
     assert held.sentences[-1].endswith("Lý do: Có đơn {x}.")
     assert await read(vault.to_destroy) == []

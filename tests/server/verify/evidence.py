@@ -5,7 +5,7 @@ from collections.abc import Callable
 from typing import Any
 
 from server.session.log import events as e
-from server.session.log.chain import Entry, entry
+from server.session.log.chain import Entry, make_entry
 from server.verify.chain import read_log
 from server.verify.findings import Findings
 from server.verify.session import read_session
@@ -25,7 +25,7 @@ def forged(entries: list[Entry], change: Callable[[Entry, dict[str, Any]], bool]
         if not change(old, payload["data"]):
             continue
         made.append(
-            entry(
+            make_entry(
                 "s1",
                 len(made) + 1,
                 made[-1].hash if made else "0" * 64,

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from server.reports.bundle import packed, seal, unpacked
+from server.reports.bundle import build_signed_report, pack_report, unpack_report
 from server.session.log import events as e
 from server.verify.command import verify
 from tests.server.portal.test_papers import resealed, reworded
@@ -44,7 +44,9 @@ def abandoned() -> Meeting:
 def test_what_follows_from_the_log_is_found(session: object, tmp_path: Path) -> None:
     assert callable(session)
     path = tmp_path / "report.zip"
-    path.write_bytes(packed(seal("s1", session().entries, SEAL), SEAL.public.spki))
+    path.write_bytes(
+        pack_report(build_signed_report("s1", session().entries, SEAL), SEAL.public.spki)
+    )
     told = verify(path)
     assert told.first_break is None
     assert any(one.sentence.startswith(HELD) for one in told.found)
@@ -53,11 +55,11 @@ def test_what_follows_from_the_log_is_found(session: object, tmp_path: Path) -> 
 @pytest.mark.parametrize("ending", [".json", ".html"])
 def test_another_conclusion(tmp_path: Path, ending: str) -> None:
     m = closed()
-    package = seal("s1", m.entries, SEAL)
+    package = build_signed_report("s1", m.entries, SEAL)
     made = resealed(package, reworded(ending)(package.files), SEAL)
     path = tmp_path / "report.zip"
-    path.write_bytes(packed(made, SEAL.public.spki))
-    assert unpacked(path.read_bytes()).files != package.files
+    path.write_bytes(pack_report(made, SEAL.public.spki))
+    assert unpack_report(path.read_bytes()).files != package.files
     line = next(one.seq for one in m.entries if one.type == e.ItemFinished.TYPE)
     fault = verify(path).first_break
     assert fault is not None
@@ -66,14 +68,14 @@ def test_another_conclusion(tmp_path: Path, ending: str) -> None:
 
 def test_minutes_that_are_not_the_agreed_ones(tmp_path: Path) -> None:
     m = closed()
-    package = seal("s1", m.entries, SEAL)
+    package = build_signed_report("s1", m.entries, SEAL)
     agreed = "Chương trình được thông qua lúc".encode()
     page = package.files["minutes.html"]
     assert agreed in page
     other = page.replace(agreed, "Chương trình thông qua".encode())
     files = package.files | {"minutes.html": other}
     path = tmp_path / "report.zip"
-    path.write_bytes(packed(resealed(package, files, SEAL), SEAL.public.spki))
+    path.write_bytes(pack_report(resealed(package, files, SEAL), SEAL.public.spki))
     fault = verify(path).first_break
     assert fault is not None
     line = next(one.seq for one in m.entries if one.type == e.MinutesRead.TYPE)

@@ -104,7 +104,7 @@ def test_a_file_that_unpacks_without_end_is_not_read(
     with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED) as target:
         target.writestr("log.jsonl", bytes(4 * 1024 * 1024))
     assert path.stat().st_size < 10_000
-    monkeypatch.setattr("server.verify.source.MOST_READ", 1024 * 1024)
+    monkeypatch.setattr("server.verify.source.MAX_READ_BYTES", 1024 * 1024)
     assert broken(path) == ["Tệp log.jsonl lớn bất thường."]
 
 

@@ -3,10 +3,10 @@
 from dataclasses import replace
 from datetime import date, timedelta
 
-from server.session.law.replay import findings as replayed
+from server.session.law.replay import replay_findings as replayed
 from server.verify.chain import read_log
 from server.verify.findings import Findings
-from server.verify.rules import tell_rules
+from server.verify.rules import note_rule_differences
 from server.verify.session import read_session
 from tests.server.session.meeting import START, Meeting, at_vote, convened
 from tests.server.verify.evidence import lines
@@ -20,7 +20,7 @@ DAY = date(2027, 1, 5)
 
 def told(rules: RuleSet) -> list[str]:
     findings = Findings()
-    tell_rules(rules, DAY, findings)
+    note_rule_differences(rules, DAY, findings)
     assert findings.intact
     return [finding.sentence for finding in findings.found]
 

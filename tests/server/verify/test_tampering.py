@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from server.reports.bundle import packed, seal, unpacked
+from server.reports.bundle import build_signed_report, pack_report, unpack_report
 from server.session.log import events as e
 from server.session.log.chain import Entry
 from server.session.log.times import to_text
@@ -59,7 +59,7 @@ def whole() -> tuple[list[Entry], bytes]:
     digest = hashlib.sha256(stated(heads[2])).hexdigest()
     m.append([e.Checkpointed(hash=digest, **point)], e.RECORDER)
     m.voted(p01="approve", p02="approve", p03="approve", p04="disapprove").to_close()
-    package = seal("s1", m.entries, SEAL)
+    package = build_signed_report("s1", m.entries, SEAL)
     sealed = e.ReportSealed(package.sha256, (), package.key_id, package.signature)
     m.append([sealed], e.SYSTEM)
     head = (m.state.seq, m.state.head)
@@ -73,7 +73,7 @@ def whole() -> tuple[list[Entry], bytes]:
     m.append([got], e.UPPER)
     end = {"head": heads[2], "segments": 2, "duration_ms": 2000, "bytes": 14}
     m.append([e.RecordingFinished(**end)], e.RECORDER)
-    return m.entries, packed(package, SEAL.public.spki)
+    return m.entries, pack_report(package, SEAL.public.spki)
 
 
 def line_of(kind: str) -> int:
@@ -243,7 +243,7 @@ def test_the_report(evidence: Path) -> None:
     path = evidence / "report.zip"
     path.write_bytes(repacked("minutes.pdf", b"%PDF another"))
     assert broken(evidence) == ["Tệp minutes.pdf của báo cáo bị sửa."]
-    manifest = unpacked(whole()[1]).manifest
+    manifest = unpack_report(whole()[1]).manifest
     figures = manifest | {"counts": manifest["counts"] | {"attended": 1}}
     path.write_bytes(repacked("manifest.json", canonical_bytes(figures)))
     assert "Chữ ký niêm phong của báo cáo không đúng" in broken(evidence)[0]
@@ -256,7 +256,7 @@ def test_the_report(evidence: Path) -> None:
     with zipfile.ZipFile(both, "w") as target:
         target.writestr("manifest.json", canonical_bytes(figures))
         target.writestr("signature.json", canonical_bytes(signature))
-        for name, data in unpacked(whole()[1]).files.items():
+        for name, data in unpack_report(whole()[1]).files.items():
             target.writestr(name, data)
     path.write_bytes(both.getvalue())
     line = line_of("report-received")

@@ -13,28 +13,28 @@ from websockets.asyncio.client import connect
 
 from recording.disk import SessionDisk
 from server.http.origin import csrf_token
-from server.scribe.control import Application
-from server.scribe.ears import Ears
+from server.scribe.control import TranscriberClient
+from server.scribe.ears import ModelLoader
 from server.session.log import events as e
 from server.store import events, tables
 from server.vault.keys import recipient_for
 from server.words import jobs
-from server.words.consent import ms
-from server.words.settings import WordsSettings
+from server.words.consent import epoch_ms
+from server.words.settings import TranscriptionSettings
 from server.words.wire import START, Recognised, TrackText
 from tests.server.session.meeting import Meeting, convened
 from tests.server.session.town import enter
 from tests.server.submission.conftest import committee  # noqa: F401
 from tests.server.submission.installations import SESSION, Installation, ok
 
-ON = WordsSettings(recognises=True, captions=True)
+ON = TranscriptionSettings(recognises=True, captions=True)
 
 
 @pytest.fixture(scope="session")
-def ears() -> Ears:
+def ears() -> ModelLoader:
     """The model is loaded once for all tests."""
-    kept = Ears(ON)
-    kept.rest = lambda: None
+    kept = ModelLoader(ON)
+    kept.unload = lambda: None
     return kept
 
 
@@ -45,12 +45,12 @@ class Sitting:
     site: Installation
     meeting: Meeting
     disk: SessionDisk
-    scribe: Application
+    scribe: TranscriberClient
     http: httpx.AsyncClient
 
     @property
     def now_ms(self) -> int:
-        return ms(self.meeting.now)
+        return epoch_ms(self.meeting.now)
 
     def headers(self, person: str) -> dict[str, str]:
         csrf = csrf_token(self.site.services.keys, f"signin{int(person[1:])}")
@@ -80,7 +80,7 @@ class Sitting:
             until=(1, 0),
             utterances=[Recognised(from_ms=at - 4000, to_ms=at, text=text, sure=[])],
         )
-        await asyncio.to_thread(self.scribe.keep, SESSION, told)
+        await asyncio.to_thread(self.scribe.submit_text, SESSION, told)
         return told
 
     async def close(self) -> None:
@@ -116,7 +116,9 @@ async def sitting(tmp_path: Path) -> AsyncIterator[Sitting]:
     sealed_to = await recipient_for(services, SESSION)
     disk = SessionDisk(site.config.recording_dir, SESSION, SESSION, sealed_to)
     disk.open()
-    await jobs.begin(services, SESSION, now)
+    await jobs.start_transcription(services, SESSION, now)
     async with httpx.AsyncClient(base_url=site.url, trust_env=False, timeout=60) as http:
-        yield Sitting(site, meeting, disk, Application(site.url, services.keys.of_worker), http)
+        yield Sitting(
+            site, meeting, disk, TranscriberClient(site.url, services.keys.worker_token), http
+        )
     await site.stop()

@@ -40,15 +40,15 @@ class Notebook:
         )
         return [] if self.done else [job]
 
-    def sound(self, _session_id: str, segment: Record) -> bytes:
+    def fetch_segment(self, _session_id: str, segment: Record) -> bytes:
         self.fetched.append(segment["file"])
         return (self.directory / segment["file"]).read_bytes()
 
-    def keep(self, _session_id: str, text: TrackText) -> None:
+    def submit_text(self, _session_id: str, text: TrackText) -> None:
         assert text.after == self.jobs()[0].places.get(text.track, START)
         self.texts.append(text)
 
-    def show(self, _session_id: str, lines: Sequence[HeardLine]) -> None:
+    def publish_captions(self, _session_id: str, lines: Sequence[HeardLine]) -> None:
         self.shown |= {one.id: one for one in lines}
 
     def finish(self, _session_id: str) -> None:

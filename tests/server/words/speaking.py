@@ -17,7 +17,7 @@ from recording.audio import RATE, decoded, wav
 from recording.disk import SessionDisk
 from recording.timing import MinOffset
 from recording.track import Append, Begin, Close, TrackRecorder
-from server.scribe.recogniser import Samples, level, levelled, samples_of
+from server.scribe.recogniser import Samples, normalise_gain, rms_level, samples_of
 from signaling.client.interface import RemoteTrack
 
 CLIP = Path(__file__).with_name("common_voice_vi_23397238.opus")
@@ -32,7 +32,7 @@ def clip() -> Samples:
 
 def voice(path: Path) -> Path:
     """What a synthetic member says over and over, as loud as a browser would make it."""
-    synthetic.voice(path, wav(levelled(clip(), level(clip())).astype(np.int16).tobytes()))
+    synthetic.voice(path, wav(normalise_gain(clip(), rms_level(clip())).astype(np.int16).tobytes()))
     return path
 
 

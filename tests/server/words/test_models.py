@@ -14,11 +14,11 @@ from hypothesis import strategies as st
 
 from server.config import Config, ConfigError
 from server.launch import Plan, programs
-from server.scribe.others import Remote
+from server.scribe.others import RemoteRecogniser
 from server.store import transcripts
 from server.words import guards, keeping, own_network, settings
-from server.words.settings import Server, Unusable, may_be_asked
-from server.words.transcript import lines
+from server.words.settings import ModelServer, ModelUnavailable, is_allowed_url
+from server.words.transcript import display_lines
 from tests.server.submission.installations import ok, until
 from tests.server.words.conftest import Sitting
 from tests.server.words.speaking import clip
@@ -29,7 +29,7 @@ SPOKEN = (
     "việc làm đường giao đồng chí sen phụ trách còn việc thu quỹ giao đồng chí duyên phụ trách",
 )
 TEXT = transcript(*SPOKEN)
-SAID = {one.id: one for one in lines(TEXT, TEXT.utterances)}
+SAID = {one.id: one for one in display_lines(TEXT, TEXT.utterances)}
 SHORTER = "tôi không đồng ý chi hai mươi lăm triệu đồng sửa nhà văn hoá"
 
 
@@ -50,7 +50,7 @@ class Answering(BaseHTTPRequestHandler):
 def own() -> Iterator[Any]:
     with HTTPServer(("127.0.0.1", 0), Answering) as server:
         server.asked, server.status, server.answer = [], 200, {}
-        server.named = Server(f"http://127.0.0.1:{server.server_port}/v1", "model", "token")
+        server.named = ModelServer(f"http://127.0.0.1:{server.server_port}/v1", "model", "token")
         threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
         yield server
         server.shutdown()
@@ -59,14 +59,14 @@ def own() -> Iterator[Any]:
 def test_only_private_addresses_are_taken() -> None:
     """Judged as text: nothing is looked up or connected to."""
     for host in ("127.0.0.1:8080", "10.1.2.3", "172.31.0.1", "192.168.1.9", "[fd12::1]", "ai.lan"):
-        assert may_be_asked(f"http://{host}/v1")
+        assert is_allowed_url(f"http://{host}/v1")
     public = ("203.0.113.7", "172.32.0.1", "169.254.0.9", "0.0.0.0", "[::ffff:203.0.113.7]")
     for host in (*public, "[2001:db8::1]", "a:b@10.0.0.1", "10.0.0.1:x", "[", ""):
-        assert not may_be_asked(f"http://{host}/v1")
-    assert own_network.chosen(["::1", "127.0.0.1"]) == "127.0.0.1"
+        assert not is_allowed_url(f"http://{host}/v1")
+    assert own_network.pick_private_address(["::1", "127.0.0.1"]) == "127.0.0.1"
     for leads_to in ([], ["203.0.113.7"], ["10.0.0.1", "203.0.113.7"]):
-        with pytest.raises(Unusable):
-            own_network.chosen(leads_to)
+        with pytest.raises(ModelUnavailable):
+            own_network.pick_private_address(leads_to)
 
 
 def test_wrong_settings_stop_the_start_and_a_missing_wheel_does_not(
@@ -97,14 +97,17 @@ def test_a_recogniser_is_asked_directly_and_never_followed_elsewhere(
     monkeypatch.setenv("http_proxy", f"http://127.0.0.1:{own.server_port}")
     monkeypatch.setenv("no_proxy", "")
     own.answer = {"text": " Kính\nthưa."}
-    assert Remote(own.named).hear(clip(), ["Lường Thị Sen"]) == [("Kính", None), ("thưa.", None)]
+    assert RemoteRecogniser(own.named).recognise(clip(), ["Lường Thị Sen"]) == [
+        ("Kính", None),
+        ("thưa.", None),
+    ]
     ((path, bearer, body),) = own.asked
     assert (path, bearer) == ("/v1/audio/transcriptions", "Bearer token")  # a proxy gets the URL
     assert b"WAVE" in body
     assert "Lường Thị Sen".encode() in body
     own.status = 307
-    with pytest.raises(Unusable, match="307"):
-        Remote(own.named).hear(clip(), [])
+    with pytest.raises(ModelUnavailable, match="307"):
+        RemoteRecogniser(own.named).recognise(clip(), [])
     assert len(own.asked) == 2
 
 
@@ -123,14 +126,14 @@ def test_a_recogniser_is_asked_directly_and_never_followed_elsewhere(
     ],
 )
 def test_a_false_quote_name_or_number_is_dropped(cited: Any, text: str) -> None:
-    assert guards.sentence({"id": cited, "text": text}, SAID) is None
+    assert guards.validate_excerpt({"id": cited, "text": text}, SAID) is None
 
 
 @given(st.integers(0, 24), st.integers(0, 5), st.sampled_from(["", "năm", "Sen", "<b>", "9"]))
 def test_whatever_is_kept_was_said_so(at: int, cut: int, put: str) -> None:
     parts = SPOKEN[0].split()
     parts[at : at + cut] = [put]
-    if kept := guards.sentence({"id": 0, "text": " ".join(parts)}, SAID):
+    if kept := guards.validate_excerpt({"id": 0, "text": " ".join(parts)}, SAID):
         assert all(piece.strip() in SAID[0].text for piece in kept.text.split("…"))
         assert "không đồng ý" in kept.text
         assert "hai mươi lăm triệu đồng" in kept.text
@@ -142,7 +145,7 @@ async def test_the_secretary_asks_and_gets_what_is_true_of_the_answer(
     services, earlier = sitting.site.services, datetime.now(UTC) - timedelta(days=30)
     await services.database.write(transcripts.begin, "s0", "", "cell1", earlier)
     taught = mend(transcript("bản hủi lướt"), 0, "bản Huổi Lướt")
-    await keeping.change(services, "s0", lambda *_: (taught, {"stage": "logged"}))
+    await keeping.update_transcript(services, "s0", lambda *_: (taught, {"stage": "logged"}))
     await sitting.says("p04", SPOKEN[0])
     await sitting.says("p05", "kiến nghị làm cầu hủi lướt")
     unset = await sitting.ask("p03", "heard/advice", {"about": "petitions"})

@@ -2,10 +2,10 @@
 
 import pytest
 
-from server.words.cues import likely
+from server.words.cues import classify_utterance
 from server.words.models import Transcript, Utterance
-from server.words.names import corrected
-from server.words.transcript import digest, lines
+from server.words.names import apply_correction
+from server.words.transcript import display_lines, transcript_digest
 
 ROSTER = ["Lường Thị Sen", "Vi Thị Duyên", "Lò Văn Hoà"]
 
@@ -18,7 +18,7 @@ def transcript(*said: str) -> Transcript:
 
 def mend(text: Transcript, number: int, written: str) -> Transcript:
     change = {"mended": written, "mended_by": "Thư ký"}
-    return corrected(text, text.utterances[number].model_copy(update=change))
+    return apply_correction(text, text.utterances[number].model_copy(update=change))
 
 
 @pytest.mark.parametrize(
@@ -47,8 +47,8 @@ def test_a_correction_teaches_names_and_nothing_else(
 ) -> None:
     before = transcript(heard, elsewhere)
     after = mend(before, 0, written)
-    assert [one.text for one in lines(after, after.utterances)] == [written, reads]
-    assert digest(after) == digest(before)
+    assert [one.text for one in display_lines(after, after.utterances)] == [written, reads]
+    assert transcript_digest(after) == transcript_digest(before)
 
 
 def test_a_wrong_lesson_is_undone_by_writing_back_what_was_heard() -> None:
@@ -65,4 +65,4 @@ def test_opinions_tasks_and_petitions_are_picked_by_their_words() -> None:
         "mời các đồng chí cho ý kiến": None,
         "giao thông còn khó": None,
     }
-    assert {text: likely(text) for text in said} == said
+    assert {text: classify_utterance(text) for text in said} == said

@@ -14,14 +14,14 @@ from typing import Any
 import pytest
 
 from recording.audio import RATE, decoded
-from server.operations.condition import alarms_of
-from server.operations.looking import Senses, look
-from server.scribe.control import AppAway
+from server.operations.condition import evaluate_alarms
+from server.operations.looking import ProbeState, check_health
+from server.scribe.control import AppRequestFailed
 from server.session.log.times import VIETNAM
 from server.store import accesses, need_to_know, tables, transcripts
-from server.vault.derived import FORGET
+from server.vault.derived import ROW_DELETERS
 from server.words import consent, keeping
-from server.words.transcript import digest
+from server.words.transcript import transcript_digest
 from server.words.wire import HeardLine
 from tests.server.submission.installations import SESSION, Installation, introduce, ok, until
 from tests.server.words.conftest import Sitting
@@ -52,7 +52,7 @@ async def test_the_process_hears_sealed_sound_and_speaks_to_the_application_alon
     async def made() -> Any:
         assert process.returncode is None
         await asyncio.sleep(0.3)
-        return (await keeping.read(site.services, SESSION))[0]["stage"] == "made"
+        return (await keeping.load_transcript(site.services, SESSION))[0]["stage"] == "made"
 
     try:
         await until(made, 220)
@@ -77,10 +77,12 @@ async def test_the_secretary_reads_hears_and_corrects_while_the_session_sits(
 ) -> None:
     speak(sitting.disk, "p04", clip(), sitting.now_ms)
     told = await sitting.says("p04", "tôi kiến nghị sửa đường vào bản hủi lướt")
-    await asyncio.to_thread(sitting.scribe.keep, SESSION, told)  # its answer was lost
-    with pytest.raises(AppAway, match="words_changed"):  # a second scribe, which cut elsewhere
+    await asyncio.to_thread(sitting.scribe.submit_text, SESSION, told)  # its answer was lost
+    with pytest.raises(
+        AppRequestFailed, match="words_changed"
+    ):  # a second scribe, which cut elsewhere
         await asyncio.to_thread(
-            sitting.scribe.keep, SESSION, told.model_copy(update={"until": (2, 0)})
+            sitting.scribe.submit_text, SESSION, told.model_copy(update={"until": (2, 0)})
         )
     draft = ok(await sitting.ask("p03", "heard"))
     (line,) = draft["lines"]
@@ -103,7 +105,7 @@ async def test_the_secretary_reads_hears_and_corrects_while_the_session_sits(
         assert (await sitting.ask("p04", path)).status_code == 403
     await sitting.close()
     assert (await sitting.ask("p03", "heard")).json()["code"] == "draft_of_others"
-    looks = await sitting.site.services.database.read(accesses.lines, SESSION)
+    looks = await sitting.site.services.database.read(accesses.list_entries, SESSION)
     assert {"read", "played"} <= {json.loads(one["body"])["act"] for one in looks}
 
 
@@ -123,7 +125,7 @@ async def test_it_is_logged_after_the_report_goes_up_and_lies_nowhere_in_the_cle
         await asyncio.to_thread(sitting.scribe.jobs)
 
         async def arrived(ending: str) -> bool:
-            text = await keeping.readable(committee.services, SESSION)
+            text = await keeping.try_load_transcript(committee.services, SESSION)
             return bool(text and text.utterances and text.utterances[0].said.endswith(ending))
 
         await until(lambda: arrived("sạt lở"))
@@ -142,12 +144,14 @@ async def test_it_is_logged_after_the_report_goes_up_and_lies_nowhere_in_the_cle
     for person, typed, hits in (("p01", "ĐƯỜNG", 1), ("p01", "dương", 0), ("p04", "đường", 0)):
         assert len(ok(await sitting.ask(person, asked, {"text": typed}))["sessions"]) == hits
     (logged,) = await site.events("transcript-made")
-    assert logged.event.sha256 == digest(await keeping.readable(committee.services, SESSION))
+    assert logged.event.sha256 == transcript_digest(
+        await keeping.try_load_transcript(committee.services, SESSION)
+    )
     assert holding(tmp_path, "sạt lở") == []
     for side in (site, committee):
-        row = await side.services.database.read(transcripts.of_session, SESSION)
+        row = await side.services.database.read(transcripts.get_transcript, SESSION)
         assert row["sealed"].startswith(b"age-encryption.org/")
-    for forget in FORGET:
+    for forget in ROW_DELETERS:
         await site.services.database.write(forget, SESSION)
     assert ok(await sitting.ask("p01", "words"))["stage"] == "none"
 
@@ -165,12 +169,12 @@ async def test_a_ruling_ends_it_and_who_was_not_told_is_not_recognised(sitting: 
     state, now = sitting.meeting.state, datetime.now(UTC)
     older = RuleSet.of("older", (one for one in state.rules.entries if one.key != consent.RULE))
     untold = replace(state, rules=rules_of_log(older.to_data()))
-    assert not await consent.recognised(sitting.site.services, untold, now)
+    assert not await consent.transcription_allowed(sitting.site.services, untold, now)
 
     await sitting.site.hold(sitting.meeting.give("p01", "recess").wait(60).give("p01", "resume"))
     (job,) = await asyncio.to_thread(sitting.scribe.jobs)
     (opened, paused), (resumed, _) = job.spans
-    assert opened == consent.ms(state.opened_at)
+    assert opened == consent.epoch_ms(state.opened_at)
     assert resumed - paused >= 60_000
     assert {"Đảng viên 04", "Kết quả tháng 11"} <= set(job.phrases)
     offered = ok(await sitting.ask("p04", "recognition"))
@@ -189,7 +193,7 @@ async def test_a_ruling_ends_it_and_who_was_not_told_is_not_recognised(sitting: 
         assert socket.close_code == 4409
     assert await asyncio.to_thread(sitting.scribe.jobs) == []
     assert ok(await sitting.ask("p04", "recognition")) == dict.fromkeys(offered, False)
-    with pytest.raises(AppAway, match="no_words"):
+    with pytest.raises(AppRequestFailed, match="no_words"):
         await sitting.says("p04", "câu này không được giữ")
 
 
@@ -200,7 +204,7 @@ async def test_captions_and_what_was_missed_are_for_who_is_in_the_room(sitting: 
         assert json.loads(await socket.recv()) == {"lines": []}
         assert (await asyncio.to_thread(sitting.scribe.jobs))[0].captions
         heard = HeardLine(id="a", participant="p04.0a1b2c3d", text="kính thưa")
-        await asyncio.to_thread(sitting.scribe.show, SESSION, [heard])
+        await asyncio.to_thread(sitting.scribe.publish_captions, SESSION, [heard])
         while not (shown := json.loads(await socket.recv())["lines"]):
             pass
         assert shown == [{"id": "a", "name": "Đảng viên 04", "text": "kính thưa"}]
@@ -228,11 +232,11 @@ async def test_captions_and_what_was_missed_are_for_who_is_in_the_room(sitting: 
 async def test_administrator_reader_and_secretary_learn_that_the_scribe_is_away_or_fails(
     sitting: Sitting,
 ) -> None:
-    senses = Senses()
+    senses = ProbeState()
 
     async def alarms(minutes: int = 0) -> list[tuple[str, bool]]:
         now = sitting.site.services.clock() + timedelta(minutes=minutes)
-        found = alarms_of(await look(sitting.site.services, senses, now), now)
+        found = evaluate_alarms(await check_health(sitting.site.services, senses, now), now)
         return [(one.code, one.urgent) for one in found if "scribe" in one.code]
 
     assert await alarms() == []  # it may be starting

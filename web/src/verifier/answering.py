@@ -6,11 +6,11 @@ from datetime import UTC, datetime, timedelta
 from functools import lru_cache, partial
 from pathlib import Path
 
-from server.issuing.comparing import in_dossier
-from server.session.law.replay import findings
+from server.issuing.comparing import verify_dossier_document
+from server.session.law.replay import replay_findings
 from server.signatures import apart
 from server.verify.command import verify_dossier
-from server.verify.dossier import Means, cannot_tell
+from server.verify.dossier import Means, unknown_verdict
 from server.verify.findings import MARK
 
 NO_DOSSIER = (
@@ -20,7 +20,7 @@ NO_DOSSIER = (
 # For so long the clock stands, and a document that is met again is not checked again.
 SITTING = timedelta(minutes=10)
 _now = lru_cache(lambda: datetime.now(UTC))
-forget = apart.check.cache_clear
+forget = apart.verify_pdf.cache_clear
 logging.disable()
 
 
@@ -28,9 +28,11 @@ def answer(path: str, known: str, trust: str) -> str:
     """`known`: fingerprints and hashes, one a line. `trust`: a folder that never changes."""
     if abs(datetime.now(UTC) - _now()) > SITTING:
         _now.cache_clear()
-    signatures = partial(in_dossier, now=_now(), trust_dir=Path(trust))
-    means = Means(findings, signatures, [line for line in known.splitlines() if line.strip()])
-    verdict = verify_dossier(Path(path), means) or cannot_tell(NO_DOSSIER)
+    signatures = partial(verify_dossier_document, now=_now(), trust_dir=Path(trust))
+    means = Means(
+        replay_findings, signatures, [line for line in known.splitlines() if line.strip()]
+    )
+    verdict = verify_dossier(Path(path), means) or unknown_verdict(NO_DOSSIER)
     told = {name: getattr(verdict, name) for name in ("word", "headline", "reasons", "skipped")}
     checks = [f"{MARK[one.level]}: {one.sentence}" for one in verdict.findings.found]
     return json.dumps(told | {"about": verdict.about, "caveats": verdict.caveats, "checks": checks})

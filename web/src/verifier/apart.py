@@ -12,31 +12,31 @@ from absent import HASHES, InvalidSignature, Lacking
 from pyhanko_certvalidator import sig_validate
 
 from server.signatures import checking, printed
-from server.signatures.terms import Unsound
+from server.signatures.terms import SignatureFault
 
 CURVES = ("secp256r1", "secp384r1", "secp521r1")
 _ecdsa = lru_cache(maxsize=1024)(lambda *texts: signatures.ecdsa(*texts))
 
 
 @lru_cache(maxsize=32)
-def check(pdf, expected):
-    return _guarded(_finished, checking.check(pdf, expected))
+def verify_pdf(pdf, expected):
+    return _guarded(_finished, checking.validate_signatures(pdf, expected))
 
 
 @lru_cache(maxsize=32)
-def read(pdf):
-    return _guarded(printed.read, pdf)
+def read_visible_text(pdf):
+    return _guarded(printed.extract_visible_text, pdf)
 
 
 def _guarded(work, given):
     try:
         return work(given)
-    except Unsound:
+    except SignatureFault:
         raise
     except (Lacking, ImportError, MemoryError) as error:
-        raise Unsound("beyond_page", what=str(error) or type(error).__name__) from None
+        raise SignatureFault("beyond_page", what=str(error) or type(error).__name__) from None
     except Exception:  # as server/signatures/process.py
-        raise Unsound("unreadable") from None
+        raise SignatureFault("unreadable") from None
 
 
 def _finished(coroutine):
