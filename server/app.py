@@ -22,12 +22,13 @@ from server.http.sources import AddressRateLimit
 from server.http.web import Bundle
 from server.identity.installation import register_installation
 from server.operations.copies import require_original
-from server.operations.looking import ProbeState
+from server.operations.health_state import ProbeState
 from server.operations.measures import Metrics
 from server.operations.watchman import Monitor
+from server.recordings.recipients import RecipientCache
 from server.routes import ROUTES
 from server.services import Services
-from server.session.running.service import SessionService
+from server.session.running.service import SessionService, session_service
 from server.store.schema import require_current
 
 
@@ -47,10 +48,11 @@ def build_services(
         clock=clock,
         new_id=core.new_id,
         session=session,
-        guard=RevocationMonitor(core.database, clock),
-        rates=RateLimiter(),
-        measures=Metrics(),
-        senses=ProbeState(),
+        revocations=RevocationMonitor(core.database, clock),
+        rate_limiter=RateLimiter(),
+        metrics=Metrics(),
+        probes=ProbeState(),
+        recipients=RecipientCache(),
         web_bundle=web_bundle,
     )
 
@@ -59,7 +61,7 @@ def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starl
     """The whole application. Its lifespan refuses to begin on an old schema or with wrong keys."""
     bundle = Bundle.load(config.web_dist)
     services = build_services(config, bundle.hash, clock)
-    watchman = Monitor(services, services.senses, speaks=True)
+    watchman = Monitor(services, services.probes, speaks=True)
 
     @asynccontextmanager
     async def lifespan(_app: Starlette) -> AsyncIterator[None]:
@@ -67,13 +69,13 @@ def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starl
             await services.database.read(require_current)
             await services.database.read(require_original, config)
             await services.database.write(register_installation, config, services.keys, clock())
-            await services.session.start()
-            services.guard.start()
+            await session_service(services).start()
+            services.revocations.start()
             watchman.start()
             yield
             await watchman.stop()
-            await services.guard.stop()
-            await services.session.stop()
+            await services.revocations.stop()
+            await session_service(services).stop()
         finally:
             services.database.close()
 
@@ -88,7 +90,7 @@ def create_app(config: Config, clock: Callable[[], datetime] = utc_now) -> Starl
     app = Starlette(
         routes=[*build_routes(ROUTES, services), Route("/{path:path}", page)],
         middleware=[
-            Middleware(RequestLog, measures=services.measures),
+            Middleware(RequestLog, metrics=services.metrics),
             Middleware(SecurityHeaders, config=config),
             Middleware(AddressRateLimit, services=services),
         ],

@@ -10,8 +10,7 @@ from typing import Self
 from urllib.parse import quote, unquote, urlsplit
 
 from server.operations.settings import OperationsSettings
-from server.outgoing.gateway import BadGateway, Gateway
-from server.outgoing.settings import BadMailServer, MailServer
+from server.outgoing.settings import BadGateway, BadMailServer, Gateway, MailServer
 from server.signatures.settings import SigningSettings
 from server.texts import say
 from server.words.settings import TranscriptionSettings

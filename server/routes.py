@@ -13,6 +13,7 @@ from server.convening import api as convening
 from server.convening import changes, copying
 from server.convening import models as c
 from server.convening.pdf import MAX_PDF
+from server.demo import api as demo
 from server.desk import api as desk
 from server.desk.models import History
 from server.dispatches import at_cell, exchange, sending, visits
@@ -51,15 +52,18 @@ from server.portal.copies import MAX_FILE_BYTES
 from server.recordings import api as recordings
 from server.recordings import models as r
 from server.recordings import noticed
+from server.recordings.access_models import AccessRecord, ReadingRecord, UnusualReadings
 from server.reports import api as reports
 from server.search.api import search
 from server.search.models import SearchBody, SearchHits
 from server.session.law.case import Law
+from server.session.law.checkpoint import Checkpoint
 from server.session.law.commands import LAWS
 from server.session.running import api as session
 from server.session.running import ballots
 from server.session.view import models as s
 from server.session.view import paper_models
+from server.session.view.agenda_models import Document
 from server.signatures.terms import MAX_SIGNED_BYTES as MOST_SIGNED
 from server.submission import api as submission
 from server.submission import holdings, parcels
@@ -101,7 +105,7 @@ def _document() -> bytes:
 ROUTES: list[Route] = [
     # identity
     Route("GET", "/api/installation", None, i.Installation, Who.ANYONE, identity.installation),
-    Route("GET", "/api/demo/people", None, i.DemoPeople, Who.ANYONE, identity.demo_people),
+    Route("GET", "/api/demo/people", None, i.DemoPeople, Who.ANYONE, demo.demo_people),
     Route("POST", "/api/sign-in/password", i.PasswordBody, i.FactorStep, Who.ANYONE, identity.give_password),
     Route("POST", "/api/sign-in/factor", i.CodeBody, i.Me, Who.PASSWORD_GIVEN, identity.give_factor),
     Route("POST", "/api/sign-in/totp", None, i.TotpSecret, Who.PASSWORD_GIVEN, identity.begin_totp),
@@ -152,7 +156,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/cells/{cell_id}/sessions", c.SessionBody, c.SessionDetail, Who.CELL_LEADER, convening.create_session),
     Route("GET", "/api/sessions/{session_id}", None, c.SessionDetail, Who.PARTICIPANT, convening.show_session),
     Route("PUT", "/api/sessions/{session_id}", c.SessionBody, c.SessionDetail, Who.SESSION_LEADER, convening.change_session),
-    Route("POST", "/api/sessions/{session_id}/documents", None, c.Document, Who.SESSION_LEADER, convening.upload_document, max_body=MAX_PDF + 256 * 1024, rate=HEAVY_RATE),
+    Route("POST", "/api/sessions/{session_id}/documents", None, Document, Who.SESSION_LEADER, convening.upload_document, max_body=MAX_PDF + 256 * 1024, rate=HEAVY_RATE),
     Route("DELETE", "/api/sessions/{session_id}/documents/{document_id}", None, Done, Who.SESSION_LEADER, convening.delete_document),
     Route("GET", "/api/sessions/{session_id}/documents/{document_id}/pages/{page}", None, None, Who.PARTICIPANT, convening.show_page),
     Route("GET", "/api/sessions/{session_id}/documents/{document_id}/file", None, None, Who.PARTICIPANT, convening.download_document),
@@ -200,7 +204,7 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/sessions/{session_id}/words", None, w.SessionWords, Who.READER_WATCHING, words.show_received_transcript, rate=HEAVY_RATE),
     # recordings
     Route("GET", "/api/recorder/jobs", None, r.RecorderJobs, Who.RECORDER, recordings.list_jobs),
-    Route("POST", "/api/recorder/checkpoints", r.Checkpoint, Done, Who.RECORDER, recordings.receive_checkpoint, max_body=1024 * 1024),
+    Route("POST", "/api/recorder/checkpoints", Checkpoint, Done, Who.RECORDER, recordings.receive_checkpoint, max_body=1024 * 1024),
     Route("POST", "/api/recorder/finished", r.RecordingFinished, Done, Who.RECORDER, recordings.finish_recording),
     Route("GET", "/api/sessions/{session_id}/recording", None, r.Recording, Who.SESSION_LEADER_STEPPED_UP, recordings.show_recording, rate=HEAVY_RATE),
     Route("GET", "/api/sessions/{session_id}/recording/{file}", None, None, Who.SESSION_LEADER_WATCHING, recordings.read_file, rate=PLAYBACK_RATE),
@@ -284,9 +288,9 @@ ROUTES: list[Route] = [
     Route("POST", "/api/peer/holdings", f.OwnWords, Done, Who.PEER, holdings.restore_signed_statements, max_body=256 * 1024, rate=PEER_RATE),
     Route("POST", "/api/peer/reports", None, f.ReportReceipt, Who.PEER, submission.receive_report, max_body=32 * 1024 * 1024, rate=REPORT_RATE),
     Route("GET", "/api/peer/reports/{session_id}", None, f.ReportStatus, Who.PEER, submission.show_report_status, rate=PEER_RATE),
-    Route("GET", "/api/peer/reports/{session_id}/access", None, r.AccessRecord, Who.PEER, submission.peer_access, rate=PEER_RATE),
-    Route("GET", "/api/peer/reports/{session_id}/readings", None, r.ReadingRecord, Who.PEER, submission.peer_access_log, rate=PEER_RATE),
-    Route("GET", "/api/peer/readings", None, r.UnusualReadings, Who.PEER, noticed.peer_unusual_access, rate=PEER_RATE),
+    Route("GET", "/api/peer/reports/{session_id}/access", None, AccessRecord, Who.PEER, submission.peer_access, rate=PEER_RATE),
+    Route("GET", "/api/peer/reports/{session_id}/readings", None, ReadingRecord, Who.PEER, submission.peer_access_log, rate=PEER_RATE),
+    Route("GET", "/api/peer/readings", None, UnusualReadings, Who.PEER, noticed.peer_unusual_access, rate=PEER_RATE),
     Route("GET", "/api/peer/recordings", None, f.RecordingsWanted, Who.PEER, portal.list_requested_recordings, rate=PEER_RATE),
     Route("POST", "/api/peer/recordings/{session_id}", None, f.WantedFiles, Who.PEER, portal.receive_recording_offer, rate=PEER_RATE),
     Route("POST", "/api/peer/recordings/{session_id}/{file}", None, Done, Who.PEER, portal.receive_recording_file, max_body=MAX_FILE_BYTES, rate=PEER_RATE),
@@ -318,7 +322,7 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/periods/{period}/figures.{form}", None, None, Who.OFFICER, desk.export_period, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/figures", None, History, Who.READER, desk.show_session),
     Route("POST", "/api/search", SearchBody, SearchHits, Who.SIGNED_IN, search, rate=HEAVY_RATE),
-    Route("GET", "/api/admin/searches", None, r.ReadingRecord, Who.ADMINISTRATOR, noticed.list_searches, rate=HEAVY_RATE),
+    Route("GET", "/api/admin/searches", None, ReadingRecord, Who.ADMINISTRATOR, noticed.list_searches, rate=HEAVY_RATE),
     # officers
     Route("GET", "/api/officer/board", None, f.CellBoard, Who.OFFICER, portal.show_board),
     Route("WS", "/api/officer/live", None, None, Who.OFFICER, portal.board_socket),
@@ -342,7 +346,7 @@ ROUTES: list[Route] = [
     Route("GET", "/api/admin/grants", None, n.Grants, Who.ADMINISTRATOR, follows.list_grants),
     Route("GET", "/api/admin/followers", None, n.Followers, Who.ADMINISTRATOR, follows.list_followers),
     Route("PUT", "/api/admin/followers", n.FollowersBody, n.Followers, Who.ADMINISTRATOR_STEPPED_UP, follows.assign_followers),
-    Route("GET", "/api/admin/readings", None, r.UnusualReadings, Who.ADMINISTRATOR, noticed.list_unusual_access, rate=HEAVY_RATE),
+    Route("GET", "/api/admin/readings", None, UnusualReadings, Who.ADMINISTRATOR, noticed.list_unusual_access, rate=HEAVY_RATE),
     # operations
     Route("GET", "/healthz", None, None, Who.ANYONE, operations.healthz),
     Route("GET", "/readyz", None, None, Who.ANYONE, operations.readyz),

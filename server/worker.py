@@ -28,7 +28,7 @@ from server.issuing.tending import IssuedDocumentJobs
 from server.operations.backup_times import back_up_when_due
 from server.operations.condition import HealthStatus
 from server.operations.copies import require_original
-from server.operations.looking import ProbeState
+from server.operations.health_state import ProbeState
 from server.operations.watchman import Monitor
 from server.outgoing.sending import send_due
 from server.portal.evidence import ManifestCollector

@@ -17,10 +17,10 @@ from server.aside import in_thread_pool
 from server.desk.sheets import SHEET_FORMATS, Value, as_xlsx
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict
+from server.http.files import zip_response
 from server.http.model import Model
 from server.portal.dossiers import access_dossier
 from server.recordings import accesses
-from server.reports.api import zip_response
 from server.reports.downloads import record_download, wants_recording
 from server.session.log.times import VIETNAM, date_vi
 from server.store import archive as store

@@ -28,6 +28,7 @@ from server.outgoing.queue import enqueue_notifications
 from server.session.log.events import CONVENER
 from server.session.log.stages import GATHERING, RUNNING, Stage
 from server.session.log.state import State
+from server.session.view.agenda_models import Document
 from server.store import access
 from server.store import convening as store
 from server.store.database import Connection
@@ -98,7 +99,7 @@ async def show_session(call: Call) -> m.SessionDetail:
     return await _detail(call, session_id)
 
 
-async def upload_document(call: Call) -> m.Document:
+async def upload_document(call: Call) -> Document:
     assert isinstance(call.request, Request)
     async with papers.parse_upload(call.request) as upload:
         document_id = await papers.store_attachment(call, upload)

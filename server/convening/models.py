@@ -7,15 +7,10 @@ from pydantic import Field
 
 from server.http.model import Model
 from server.session.log.events import AnswerLine, Declared, SessionMode, TaskLine
+from server.session.view.agenda_models import AgendaItem, Document, ItemKind, Stage
 from voting.kinds import SessionKind
 
-ItemKind = Literal["report", "discussion", "vote", "other"]
 # Of a session that has a log, as lists and the upper committee see it.
-LoggedStage = Literal[
-    "convened", "waiting", "open", "roll_call", "agenda", "items", "concluding", "minutes",
-    "recess", "adjourned", "closed", "abandoned",
-]  # fmt: skip
-Stage = Literal["draft"] | LoggedStage
 
 
 class AgendaItemBody(Model):
@@ -39,30 +34,6 @@ class SessionBody(Model):
     kind: SessionKind = "monthly"
     # Member ids of a committee or a group; the first of a group presides.
     participants: list[str] = Field(default_factory=list, max_length=1000)
-
-
-class AgendaItem(Model):
-    id: str
-    number: int
-    kind: ItemKind
-    title: str
-    minutes: int
-    motion: str | None
-    decision: str
-    contents: list[Declared] = Field(default_factory=list)
-
-
-class Document(Model):
-    id: str
-    item_id: str | None
-    name: str
-    pages: int
-    size: int  # bytes
-    sha256: str
-    uploaded_at: datetime
-    late_reason: str | None
-    my_last_page: int  # 0: not opened
-    readers: int
 
 
 class DocumentOptions(Model):

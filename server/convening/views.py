@@ -18,6 +18,7 @@ from server.http.call import Call
 from server.http.errors import NotFound
 from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
+from server.session.view.agenda_models import AgendaItem, Document
 from server.store import convening as store
 from server.store import messages
 from server.store.database import Connection
@@ -138,14 +139,14 @@ def _readiness(
     }
 
 
-def agenda_items(rows: Sequence[Line]) -> list[m.AgendaItem]:
-    names = m.AgendaItem.model_fields
-    return [m.AgendaItem.model_validate({name: row[name] for name in names}) for row in rows]
+def agenda_items(rows: Sequence[Line]) -> list[AgendaItem]:
+    names = AgendaItem.model_fields
+    return [AgendaItem.model_validate({name: row[name] for name in names}) for row in rows]
 
 
-def attachment_views(rows: Sequence[Line]) -> list[m.Document]:
-    names = m.Document.model_fields
-    return [m.Document.model_validate({name: row[name] for name in names}) for row in rows]
+def attachment_views(rows: Sequence[Line]) -> list[Document]:
+    names = Document.model_fields
+    return [Document.model_validate({name: row[name] for name in names}) for row in rows]
 
 
 def session_list_item(

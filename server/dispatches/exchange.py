@@ -12,9 +12,9 @@ from server.dispatches.envelopes import REPLIES
 from server.dispatches.models import DispatchesThere
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound, Unavailable
+from server.http.files import file_response
 from server.http.model import Done
 from server.recordings import accesses
-from server.reports.api import file_response
 from server.store import dispatches as store
 from server.store import peer_keys
 from server.store.database import Connection

@@ -20,6 +20,7 @@ from server.session.log import events as e
 from server.session.log.stages import RUNNING
 from server.session.log.state import State
 from server.session.running.media import guest_token
+from server.session.running.service import session_service
 from server.session.view.models import MediaToken
 from server.store import dispatches as store
 from server.store import need_to_know, submission
@@ -101,7 +102,9 @@ async def attend(call: Call) -> GuestScreen:
         )
 
     if wish != "look" or guest not in (await services.session.state(visit.session_id)).guests:
-        await services.session.log.append(visit.session_id, e.SYSTEM, None, call.now, decided)
+        await session_service(services).log.append(
+            visit.session_id, e.SYSTEM, None, call.now, decided
+        )
     return _screen(call, await services.session.state(visit.session_id), guest)
 
 

@@ -76,16 +76,16 @@ class HttpEndpoint:
             raise TooLarge(limit=size_text(route.max_body))
         principal = await self.caller(request, now)
         if principal.kind == "recorder":
-            services.senses.recorder_seen = now
+            services.probes.recorder_seen = now
         check_origin(services.config, services.keys, route, request, principal)
         if principal.sign_in_id:
-            services.rates.require(principal.sign_in_id, route.rate)
+            services.rate_limiter.require(principal.sign_in_id, route.rate)
         elif route.who is Who.ANYONE and route.method not in SAFE:
-            services.rates.require(client_address(request), ANONYMOUS_RATE)
+            services.rate_limiter.require(client_address(request), ANONYMOUS_RATE)
         who = principal.sign_in_id or principal.peer_id
         with ExitStack() as held:
             if who and route.max_body > LARGE:
-                held.enter_context(services.rates.large_body_slot(who))
+                held.enter_context(services.rate_limiter.large_body_slot(who))
             path = {name: str(value) for name, value in request.path_params.items()}
             principal = await authorise(services, route, path, principal, now)
             if route.who is Who.PEER:
@@ -97,7 +97,7 @@ class HttpEndpoint:
     async def caller(self, request: Request, now: datetime) -> Principal:
         if self.route.who is Who.PEER:
             return await authenticate_peer(
-                self.services, self.services.rates, request, self.route.rate, now
+                self.services, self.services.rate_limiter, request, self.route.rate, now
             )
         if self.route.who is Who.METRICS:
             return authenticate_scraper(self.services, request)
@@ -119,8 +119,8 @@ class SocketEndpoint:
             principal = await authenticate(services, socket, now)
             check_origin(services.config, services.keys, route, socket, principal)
             if who := principal.sign_in_id:
-                services.rates.require(who, route.rate)
-                services.guard.require_capacity(who)
+                services.rate_limiter.require(who, route.rate)
+                services.revocations.require_capacity(who)
             path = {name: str(value) for name, value in socket.path_params.items()}
             principal = await authorise(services, route, path, principal, now)
         except Exception as error:

@@ -86,9 +86,9 @@ class SecurityHeaders:
 class RequestLog:
     """Logs method, route template, status and time; never the address with its ids, nor bodies."""
 
-    def __init__(self, app: ASGIApp, measures: Metrics) -> None:
+    def __init__(self, app: ASGIApp, metrics: Metrics) -> None:
         self.app = app
-        self.measures = measures
+        self.metrics = metrics
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] not in ("http", "websocket"):
@@ -112,7 +112,7 @@ class RequestLog:
             method = scope.get("method", "WS")
             if method not in (*METHODS, "WS"):
                 method = "other"  # a stranger's own words would fill metrics and log
-            self.measures.observe_request(method, route, status, took)
+            self.metrics.observe_request(method, route, status, took)
             if route not in UNLOGGED:
                 log.info(
                     "request", method=method, route=route, status=status, ms=round(took * 1000)

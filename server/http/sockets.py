@@ -27,7 +27,7 @@ async def wait_for_revocation(
     called with the current principal after each check that passes.
     """
     services = call.services
-    with services.guard.watch(call.principal.sign_in_id or "") as changed:
+    with services.revocations.watch(call.principal.sign_in_id or "") as changed:
         while True:
             with contextlib.suppress(TimeoutError):
                 await asyncio.wait_for(changed.wait(), RECHECK_INTERVAL)

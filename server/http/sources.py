@@ -47,7 +47,7 @@ class AddressRateLimit:
         if may_scrape("", request.headers, request.client.host if request.client else ""):
             return None  # our own processes
         try:
-            self.services.rates.require(client_address(request), ADDRESS_RATE)
+            self.services.rate_limiter.require(client_address(request), ADDRESS_RATE)
         except TooMany as refusal:
             try:
                 principal = await authenticate(self.services, request, self.services.clock())

@@ -5,7 +5,6 @@ import io
 import segno
 from starlette.responses import Response
 
-from server.demo.people import demo_people_now
 from server.http.call import Call
 from server.http.errors import Forbidden, NotFound, NotSignedIn
 from server.http.model import Done
@@ -30,13 +29,6 @@ from server.texts import say
 
 async def installation(call: Call) -> models.Installation:
     return describe_installation(call.services, await call.services.database.read(witness_key))
-
-
-async def demo_people(call: Call) -> models.DemoPeople:
-    if not call.services.config.demo:
-        raise NotFound
-    only_here = "only=here" in call.request.url.query
-    return await demo_people_now(call.services, call.now, only_here)
 
 
 async def give_password(call: Call) -> Response:

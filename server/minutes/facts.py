@@ -12,11 +12,11 @@ from functools import reduce
 from server.minutes.course_facts import CourseFacts, course_facts
 from server.minutes.vote_facts import VoteFacts as VoteFacts
 from server.minutes.vote_facts import in_order_held, vote_facts
-from server.session.law.recording import reason_text
 from server.session.log import events as e
 from server.session.log.attendance import AttendanceFigures, count_attendance, seconds_present
 from server.session.log.events import LoggedEvent
 from server.session.log.fold import apply, initial_state
+from server.session.log.outage_reasons import reason_text
 from server.session.log.stages import ENDED, Stage
 from server.session.log.state import Attendance, Item, ItemStage, Member, MotionStage, State
 from server.session.log.times import VIETNAM, from_text

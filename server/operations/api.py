@@ -8,8 +8,8 @@ from server.http.call import Call
 from server.http.errors import Unavailable
 from server.identity.throttling import is_any_address_throttled
 from server.operations.condition import evaluate_alarms
+from server.operations.gauges import gauges
 from server.operations.looking import check_health
-from server.operations.measures import gauges
 from server.operations.models import Alarms
 from server.operations.words import describe_alarm
 from server.store import counts
@@ -31,7 +31,7 @@ async def readyz(call: Call) -> Response:
     """Whether a session could be held now; 503 if not. `why` says what stands in the way,
     `warnings` what will before long: codes of alarms."""
     services = call.services
-    seen = await check_health(services, services.senses, call.now)
+    seen = await check_health(services, services.probes, call.now)
     alarms = evaluate_alarms(seen, call.now)
     why = [alarm.code for alarm in alarms if alarm.urgent]
     checks = {
@@ -53,20 +53,20 @@ async def readyz(call: Call) -> Response:
 
 async def metrics(call: Call) -> Response:
     services = call.services
-    seen = await check_health(services, services.senses, call.now)
+    seen = await check_health(services, services.probes, call.now)
     if seen.database != "away":  # the gauges below say so, and whoever asks does not wait long
         with suppress(Unavailable):
             for name, count in (await services.database.read(counts.all_counts, call.now)).items():
-                services.measures.set_gauge(name, COUNTED[name], count)
+                services.metrics.set_gauge(name, COUNTED[name], count)
     for name, (text, value) in gauges(seen, call.now).items():
-        services.measures.set_gauge(name, text, value)
-    return Response(services.measures.render(), media_type="text/plain; version=0.0.4")
+        services.metrics.set_gauge(name, text, value)
+    return Response(services.metrics.render(), media_type="text/plain; version=0.0.4")
 
 
 async def list_alarms(call: Call) -> Alarms:
     """What the administrator should do something about, and what."""
     services = call.services
-    seen = await check_health(services, services.senses, call.now)
+    seen = await check_health(services, services.probes, call.now)
     return Alarms(alarms=[describe_alarm(alarm) for alarm in evaluate_alarms(seen, call.now)])
 
 

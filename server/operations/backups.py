@@ -14,8 +14,8 @@ from server.operations.archive import BackupFailed, BackupUnreadable, read_listi
 from server.operations.backup import check_backup, copied_folders, files, make_backup
 from server.operations.backup_times import backups_to_keep, record_outcome
 from server.operations.pool import BackupPool
-from server.operations.words import format_size
 from server.session.log.times import VIETNAM
+from server.setup.machine import format_size
 from server.store import accounts, stored_files
 from server.store.database import Connection, Database
 from server.store.schema import current, head

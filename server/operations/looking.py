@@ -23,6 +23,7 @@ from server.operations.certificates import (
     served_certificates,
 )
 from server.operations.condition import BackupStatus, HealthStatus
+from server.operations.health_state import RECORDER_SILENCE, ProbeState
 from server.operations.receivers import receivers
 from server.setup.machine import free_bytes
 from server.store import archive, heartbeats, leases, upkeep
@@ -34,74 +35,30 @@ from signaling.client.localhost import tls_context
 from signaling.shared import overload
 
 TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
-RECORDER_SILENCE = timedelta(seconds=5)  # it asks every second
 RECORDER_STATUS_LASTS = timedelta(
     seconds=25
 )  # by another process, which writes it down now and then
 STORAGE_EVERY = timedelta(seconds=15)
 CERTIFICATES_EVERY = timedelta(minutes=1)  # also when no file changed: what we trust may have
 STORAGE_WORDS = {"disk_full": "full", "storage_refused": "refused"}
-CLOCK_STEP = 5.0  # seconds; less is what a clock is corrected by
 log = structlog.get_logger()
 # Reading the authorities holds up the process, and anybody may ask /readyz.
 _tls = cache(tls_context)
 
 
-@dataclass(slots=True)
-class ProbeState:
-    """The state that one process keeps between health checks."""
-
-    storage: tuple[datetime, str] | None = None  # when the blob store was tried, and how
-    recorder_seen: datetime | None = None  # when a recorder last asked this process
-    disks_refuse: dict[str, tuple[datetime, str]] = field(default_factory=dict)  # by recorder
-    overloaded_at: datetime | None = None  # the latest that engine or recorder have told
-    listening_since: datetime | None = None
-    clocks: tuple[datetime, float] | None = None  # the wall's and the steady one, read together
-    jumped: tuple[datetime, float] | None = None
-    certificates: tuple[datetime, list[int], list[CertificateReport]] | None = (
-        None  # at which file times
-    )
-
-    def record_recorder_status(self, recorder: str, problem: str, now: datetime) -> None:
-        """Records the disk status that a recorder reports with each poll."""
-        said = {**self.disks_refuse, recorder: (now, problem)}
-        lately = {name: one for name, one in said.items() if now - one[0] < RECORDER_SILENCE}
-        self.disks_refuse = {name: one for name, one in lately.items() if one[1]}
-
-    def record_overload(self, ago: str, now: datetime) -> None:
-        """Records an overload. `ago` is seconds or empty, as engine and recorder send it."""
-        if ago.isascii() and ago.isdigit() and len(ago) < 9:
-            at = now - timedelta(seconds=int(ago))
-            self.overloaded_at = max(at, self.overloaded_at or at)
-
-    def recorder_problem(self) -> str:
-        """The disk problem of any live recorder, whose sessions cannot be recorded."""
-        return next((problem for _, problem in self.disks_refuse.values()), "")
-
-    def detect_clock_step(self, now: datetime, steady: float) -> None:
-        """Detects a step of the wall clock against the monotonic clock."""
-        if self.clocks is not None:
-            before, then = self.clocks
-            by = (now - before).total_seconds() - (steady - then)
-            if abs(by) > CLOCK_STEP:
-                log.warning("clock_jumped", seconds=round(by, 1))
-                self.jumped = (now, by)
-        self.clocks = (now, steady)
-
-
-async def check_health(services: CoreServices, senses: ProbeState, now: datetime) -> HealthStatus:
+async def check_health(services: CoreServices, probes: ProbeState, now: datetime) -> HealthStatus:
     """The health status as this process sees it. Never raises; takes seconds at most."""
     config = services.config
     cell = config.installation_kind == "cell"
-    senses.listening_since = senses.listening_since or now
-    senses.detect_clock_step(
+    probes.listening_since = probes.listening_since or now
+    probes.detect_clock_step(
         services.clock(), time.monotonic()
     )  # `now` may have waited on a busy machine
     database, media, storage, certificates = await asyncio.gather(
         _database(services),
-        _media(config, senses, now),
-        _storage(services, senses, now),
-        _certificates(config, senses, now),
+        _media(config, probes, now),
+        _storage(services, probes, now),
+        _certificates(config, probes, now),
     )
     kept = _Kept()
     if database != "away":
@@ -109,15 +66,15 @@ async def check_health(services: CoreServices, senses: ProbeState, now: datetime
             async with asyncio.timeout(TIMEOUT):
                 kept = await services.database.read(_kept, config, now)
     told = [receiver.name for receiver in receivers(config)]
-    seen = max((t for t in (senses.recorder_seen, kept.recorder_at) if t), default=None)
+    seen = max((t for t in (probes.recorder_seen, kept.recorder_at) if t), default=None)
     scribe = kept.scribe or pulse.TranscriberHeartbeat(now)
     return HealthStatus(
         database=database,
         media=media,
         storage=storage,
-        recorder=_recorder(senses, kept, now) if cell else "ok",
-        recorder_silent=now - (seen or senses.listening_since),
-        scribe_silent=now - max(scribe.at, senses.listening_since),
+        recorder=_recorder(probes, kept, now) if cell else "ok",
+        recorder_silent=now - (seen or probes.listening_since),
+        scribe_silent=now - max(scribe.at, probes.listening_since),
         scribe_problem=scribe.text or scribe.captions,
         worker=kept.worker,
         disks=_free(config),
@@ -133,8 +90,8 @@ async def check_health(services: CoreServices, senses: ProbeState, now: datetime
         committee_away=kept.committee_away,
         history_differs=kept.history_differs,
         unsent={name: kept.unsent[name] for name in told if name in kept.unsent},
-        clock_jumped=senses.jumped,
-        overloaded_at=max(filter(None, (senses.overloaded_at, kept.overloaded_at)), default=None),
+        clock_jumped=probes.jumped,
+        overloaded_at=max(filter(None, (probes.overloaded_at, kept.overloaded_at)), default=None),
     )
 
 
@@ -192,13 +149,13 @@ async def _database(services: CoreServices) -> str:
     return "full" if services.database.trouble == FULL else "ok"
 
 
-async def _storage(services: CoreServices, senses: ProbeState, now: datetime) -> str:
+async def _storage(services: CoreServices, probes: ProbeState, now: datetime) -> str:
     """Probes the blob store, which attachments and reports need but a session does not.
 
     The result is cached, because the probe writes a file.
     """
-    if senses.storage and now - senses.storage[0] < STORAGE_EVERY:
-        return senses.storage[1]
+    if probes.storage and now - probes.storage[0] < STORAGE_EVERY:
+        return probes.storage[1]
     word = "ok"
     try:
         async with asyncio.timeout(TIMEOUT):
@@ -207,16 +164,16 @@ async def _storage(services: CoreServices, senses: ProbeState, now: datetime) ->
         word = STORAGE_WORDS.get(refusal.code, "away")
     except TimeoutError:
         word = "away"
-    senses.storage = (now, word)
+    probes.storage = (now, word)
     return word
 
 
-def _recorder(senses: ProbeState, kept: _Kept, now: datetime) -> str:
+def _recorder(probes: ProbeState, kept: _Kept, now: datetime) -> str:
     """Heard by this process, or lately by another."""
-    if senses.recorder_seen and now - senses.recorder_seen < RECORDER_SILENCE:
-        return "refused" if senses.recorder_problem() else "ok"
+    if probes.recorder_seen and now - probes.recorder_seen < RECORDER_SILENCE:
+        return "refused" if probes.recorder_problem() else "ok"
     if (
-        senses.recorder_seen is None
+        probes.recorder_seen is None
         and kept.recorder_at
         and now - kept.recorder_at < RECORDER_STATUS_LASTS
     ):
@@ -224,7 +181,7 @@ def _recorder(senses: ProbeState, kept: _Kept, now: datetime) -> str:
     return "away"
 
 
-async def _media(config: Config, senses: ProbeState, now: datetime) -> str:
+async def _media(config: Config, probes: ProbeState, now: datetime) -> str:
     """A cell's installation needs the media server; whether it answers. That its port takes
     connections says nothing: `chibo serve` holds it open for an engine that is dead."""
     if config.installation_kind != "cell":
@@ -240,7 +197,7 @@ async def _media(config: Config, senses: ProbeState, now: datetime) -> str:
                 allow_redirects=False,
             ) as answer,
         ):
-            senses.record_overload(answer.headers.get(overload.HEADER, ""), now)
+            probes.record_overload(answer.headers.get(overload.HEADER, ""), now)
             return "ok" if answer.status < 500 else "away"  # LiveKit knows no such page
     except (aiohttp.ClientError, OSError, TimeoutError):
         return "away"
@@ -259,16 +216,16 @@ def _free(config: Config) -> dict[str, int]:
 
 
 async def _certificates(
-    config: Config, senses: ProbeState, now: datetime
+    config: Config, probes: ProbeState, now: datetime
 ) -> list[CertificateReport]:
     """Examined anew when a file has changed."""
     all_met = served_certificates(config)
     times = [_changed(file) for one in all_met for file in (one.cert, one.key) if file]
-    known = senses.certificates
+    known = probes.certificates
     if known and known[1] == times and now - known[0] < CERTIFICATES_EVERY:
         return known[2]
     found = await asyncio.to_thread(lambda: [inspect_certificate(one) for one in all_met])
-    senses.certificates = now, times, found
+    probes.certificates = now, times, found
     return found
 
 

@@ -16,7 +16,8 @@ from server.core import CoreServices
 from server.http.errors import Unavailable
 from server.operations import unsent
 from server.operations.condition import Alarm, HealthStatus, evaluate_alarms
-from server.operations.looking import ProbeState, check_health
+from server.operations.health_state import ProbeState
+from server.operations.looking import check_health
 from server.operations.receivers import AlertReceiver, receivers
 from server.operations.telling import (
     AlertNotification,
@@ -43,12 +44,12 @@ class Monitor:
     def __init__(
         self,
         services: CoreServices,
-        senses: ProbeState,
+        probes: ProbeState,
         *,
         speaks: bool,
         others: Callable[[HealthStatus], Awaitable[HealthStatus]] | None = None,
     ) -> None:
-        self.services, self.senses = services, senses
+        self.services, self.probes = services, probes
         self.receivers = receivers(services.config)
         self._speaks = speaks
         self._others = others
@@ -86,7 +87,7 @@ class Monitor:
         await self._take_turn(now)
         if not self._speaks or not self.receivers:
             return
-        seen = await check_health(self.services, self.senses, now)
+        seen = await check_health(self.services, self.probes, now)
         if self._others:
             seen = await self._others(seen)
         await self.send_alerts(evaluate_alarms(seen, now), now)
@@ -103,9 +104,9 @@ class Monitor:
 
     def _beat(self, conn: Connection, now: datetime) -> bool:
         heartbeats.beat(conn, "watch", self.services.config.instance, now)
-        if seen := self.senses.recorder_seen:
-            upkeep.put(conn, "recorder", {"problem": self.senses.recorder_problem()}, seen)
-        if overloaded := self.senses.overloaded_at:
+        if seen := self.probes.recorder_seen:
+            upkeep.put(conn, "recorder", {"problem": self.probes.recorder_problem()}, seen)
+        if overloaded := self.probes.overloaded_at:
             kept = upkeep.get(conn, "overloaded")
             if kept is None or kept[1] < overloaded:
                 upkeep.put(conn, "overloaded", {}, overloaded)

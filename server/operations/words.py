@@ -6,6 +6,7 @@ from typing import Any
 from server.operations.condition import Alarm
 from server.operations.models import AlarmShown
 from server.session.log.times import date_vi, hour_vi
+from server.setup.machine import format_size
 from server.texts import say
 
 
@@ -22,11 +23,6 @@ def describe_alarm(alarm: Alarm) -> AlarmShown:
 def describe_code(code: str) -> str:
     """Describes an alarm from its code alone, with what to do."""
     return f"{say(f'alarm.{code}.name')}. {say(f'alarm.{code}.todo', problem='')}".strip()
-
-
-def format_size(count: int) -> str:
-    """Formats a number of bytes."""
-    return f"{count / 1024**3:.1f} GB".replace(".", ",")
 
 
 def _text(name: str, value: Any) -> str:

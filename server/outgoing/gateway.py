@@ -6,62 +6,16 @@ where the template puts them.
 
 import asyncio
 import json
-import re
 import ssl
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
-from typing import Any, Self
+from typing import Any
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
 from server.outgoing.failures import NotSent
-from server.texts import say
+from server.outgoing.settings import PLACEHOLDER, Gateway, is_json
 
 SECONDS = 30.0  # for one message
 MOST_BYTES = 64 * 1024  # of the gateway's answer
-_PLACE = re.compile(r"\{(number84|number|text)\}")
-
-
-class BadGateway(ValueError):
-    """The settings cannot be used; says why, and what to write."""
-
-
-@dataclass(frozen=True, slots=True)
-class Gateway:
-    """`url`, `headers` and `body` may hold the gateway's passwords, and {number} (0912…, +49…),
-    {number84} (84912…, 49…) and {text}."""
-
-    url: str = field(repr=False)
-    headers: Mapping[str, str] = field(repr=False)
-    body: str = field(repr=False)  # JSON or a form; without one the request is a GET
-    accepted: str  # stands in the answer, spaces aside, when the gateway took the message
-
-    @classmethod
-    def parse(cls, url: str, headers: str, body: str, accepted: str) -> Self:
-        """`headers` is a JSON object. Raises BadGateway."""
-        url, body = url.strip(), body.strip()
-        try:
-            parts = urlsplit(url)
-            named = parts.scheme in ("http", "https") and parts.hostname and parts.port != 0
-        except ValueError:
-            named = False
-        if not named or "{" in urlsplit(url).netloc:
-            raise BadGateway(say("config.sms_address"))
-        try:
-            known = json.loads(headers or "{}")
-            if not all(f"{name}{value}".isprintable() for name, value in known.items()):
-                raise ValueError
-        except (ValueError, AttributeError):
-            raise BadGateway(say("config.sms_headers")) from None
-        if _is_json(body):
-            try:
-                json.loads(body)
-            except json.JSONDecodeError as error:
-                raise BadGateway(say("config.sms_body", line=error.lineno)) from None
-        used = set(_PLACE.findall(url + body))
-        if "text" not in used or len(used) < 2:
-            raise BadGateway(say("config.sms_places"))
-        headers_sent = {str(name): str(value) for name, value in known.items()}
-        return cls(url, headers_sent, body, "".join(accepted.split()))
 
 
 def request(gateway: Gateway, number: str, text: str) -> tuple[str, dict[str, str], bytes | None]:
@@ -72,7 +26,7 @@ def request(gateway: Gateway, number: str, text: str) -> tuple[str, dict[str, st
     url = _filled(gateway.url, values, lambda value: quote(value, safe=""))
     if not gateway.body:
         return url, dict(gateway.headers), None
-    if _is_json(gateway.body):
+    if is_json(gateway.body):
         kind, body = "application/json", json.dumps(_in_json(json.loads(gateway.body), values))
     else:
         pairs = parse_qsl(gateway.body, keep_blank_values=True)
@@ -81,13 +35,9 @@ def request(gateway: Gateway, number: str, text: str) -> tuple[str, dict[str, st
     return url, {"content-type": kind, **gateway.headers}, body.encode()
 
 
-def _is_json(body: str) -> bool:
-    return body.startswith(("{", "["))
-
-
 def _filled(template: str, values: Mapping[str, str], written: Callable[[str], str] = str) -> str:
     """In one go, so that a text which itself holds “{number}” stays as it is."""
-    return _PLACE.sub(lambda found: written(values[found[1]]), template)
+    return PLACEHOLDER.sub(lambda found: written(values[found[1]]), template)
 
 
 def _in_json(template: Any, values: Mapping[str, str]) -> Any:

@@ -1,6 +1,8 @@
 """SMTP server settings from the environment, and e-mail address validation."""
 
+import json
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from email.utils import parseaddr
 from typing import Self
@@ -76,3 +78,53 @@ def mail_address(text: str) -> str | None:
         return None
     fits = _LOCAL.fullmatch(local) and _DOMAIN.fullmatch(domain)
     return f"{local}@{domain}" if fits and len(local) <= 64 and len(domain) <= 190 else None
+
+
+PLACEHOLDER = re.compile(r"\{(number84|number|text)\}")  # in the template of an SMS request
+
+
+class BadGateway(ValueError):
+    """The settings cannot be used; says why, and what to write."""
+
+
+@dataclass(frozen=True, slots=True)
+class Gateway:
+    """`url`, `headers` and `body` may hold the gateway's passwords, and {number} (0912…, +49…),
+    {number84} (84912…, 49…) and {text}."""
+
+    url: str = field(repr=False)
+    headers: Mapping[str, str] = field(repr=False)
+    body: str = field(repr=False)  # JSON or a form; without one the request is a GET
+    accepted: str  # stands in the answer, spaces aside, when the gateway took the message
+
+    @classmethod
+    def parse(cls, url: str, headers: str, body: str, accepted: str) -> Self:
+        """`headers` is a JSON object. Raises BadGateway."""
+        url, body = url.strip(), body.strip()
+        try:
+            parts = urlsplit(url)
+            named = parts.scheme in ("http", "https") and parts.hostname and parts.port != 0
+        except ValueError:
+            named = False
+        if not named or "{" in urlsplit(url).netloc:
+            raise BadGateway(say("config.sms_address"))
+        try:
+            known = json.loads(headers or "{}")
+            if not all(f"{name}{value}".isprintable() for name, value in known.items()):
+                raise ValueError
+        except (ValueError, AttributeError):
+            raise BadGateway(say("config.sms_headers")) from None
+        if is_json(body):
+            try:
+                json.loads(body)
+            except json.JSONDecodeError as error:
+                raise BadGateway(say("config.sms_body", line=error.lineno)) from None
+        used = set(PLACEHOLDER.findall(url + body))
+        if "text" not in used or len(used) < 2:
+            raise BadGateway(say("config.sms_places"))
+        headers_sent = {str(name): str(value) for name, value in known.items()}
+        return cls(url, headers_sent, body, "".join(accepted.split()))
+
+
+def is_json(body: str) -> bool:
+    return body.startswith(("{", "["))

@@ -14,7 +14,6 @@ from server.people.names import name_order, title_order
 from server.people.roster import eligibility_view, in_roster_order
 from server.people.rules_view import rules_in_force
 from server.session.log.times import VIETNAM
-from server.session.running.gathering import roster_changes_since_convening
 from server.store import convening
 from server.store import people as store
 from server.store.database import Connection
@@ -75,7 +74,7 @@ async def _touched(call: Call) -> list[m.SummonedOtherwise]:
     found = []
     read, sessions = call.services.database.read, call.services.session
     for row in await read(convening.upcoming_sessions, call.path["cell_id"]):
-        names = await read(roster_changes_since_convening, await sessions.state(row["id"]))
+        names = await sessions.roster_changes(row["id"])
         if names:
             told = {name: row[name] for name in ("id", "title", "starts_at")}
             found.append(m.SummonedOtherwise(**told, names=list(names)))

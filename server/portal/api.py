@@ -6,6 +6,7 @@ from starlette.websockets import WebSocket
 
 from server.http.call import Call
 from server.http.errors import BadInput, Conflict, NotFound
+from server.http.files import file_response, zip_response
 from server.http.model import Done
 from server.portal import dossiers, follows, live_board, playback, taking
 from server.portal.export import export
@@ -14,7 +15,6 @@ from server.portal.verdict import CONTINUE_BUDGET, INITIAL_BUDGET, verify_receiv
 from server.recordings import accesses
 from server.recordings.models import HandedRecording, Verdict
 from server.recordings.timeline import THUMBNAIL
-from server.reports.api import file_response, zip_response
 from server.reports.downloads import record_download
 from server.store import submission as store
 from server.submission.inbox import load_received_package

@@ -16,7 +16,7 @@ from weakref import WeakValueDictionary
 
 from server.http.call import Call
 from server.http.errors import Unavailable
-from server.recordings.models import Reading, ReadingRecord
+from server.recordings.access_models import Reading, ReadingRecord
 from server.session.log.times import from_text, to_text
 from server.store import accesses as store
 from server.store.database import Connection

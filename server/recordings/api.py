@@ -17,6 +17,7 @@ from server.recordings.timeline import THUMBNAIL
 from server.recordings.verdict import verify_stored_session
 from server.session.log import events as e
 from server.session.running.media import recorder_token
+from server.session.running.service import session_service
 from server.store import recordings as store
 from server.store import sessions, transcripts, vault
 from server.words import jobs as words
@@ -37,8 +38,8 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     if recorder and not sharing.NAME.fullmatch(recorder):
         raise BadInput("recorder_name")
     # Before the database is asked, which a full disk stops too.
-    services.senses.record_recorder_status(recorder, asked.get("problem", "")[:200], call.now)
-    services.senses.record_overload(asked.get("overloaded", ""), call.now)
+    services.probes.record_recorder_status(recorder, asked.get("problem", "")[:200], call.now)
+    services.probes.record_overload(asked.get("overloaded", ""), call.now)
     running = frozenset(await services.database.read(sessions.to_record))
     mine = (
         await sharing.assign_sessions(services.database, running, recorder) if recorder else running
@@ -46,7 +47,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     may_caption = mine and services.config.words.captions
     captioned = await services.database.read(transcripts.captioned, call.now) if may_caption else ()
     services.recipients.evict_except(running)
-    for state in await services.session.log.states(sorted(mine)):
+    for state in await session_service(services).log.states(sorted(mine)):
         session_id = state.session
         jobs.append(
             m.RecorderJob(
@@ -76,7 +77,7 @@ async def receive_checkpoint(call: Call) -> Done:
     if last is not None and last["body"].encode() == posted.body:
         return Done()
     require_fresh(said.time_ms, None if last is None else last["body"], now)
-    await services.session.record_checkpoint(
+    await session_service(services).record_checkpoint(
         said.session_id, said, posted.key_id, now, posted.body, posted.signature
     )
     await services.database.write(store.begin, said.session_id, now)
@@ -89,7 +90,7 @@ async def finish_recording(call: Call) -> Done:
     posted = await _signed(call)
     told: m.RecordingFinished = call.body
     values = told.model_dump(exclude={"session_id"})
-    await call.services.session.append_system_event(
+    await session_service(call.services).append_system_event(
         told.session_id, e.RecordingFinished.TYPE, values, call.now
     )
     signed = {"body": posted.body.decode(), "key_id": posted.key_id, "signature": posted.signature}

@@ -1,9 +1,11 @@
 """API models for the recorder, playback, access logs and verification results."""
 
 from datetime import datetime
-from typing import Any, Literal
+from typing import Any
 
 from server.http.model import Model
+from server.recordings.access_models import ReadingRecord
+from server.session.law.checkpoint import RecordingGap
 
 
 class RecorderJob(Model):
@@ -21,52 +23,6 @@ class RecorderJob(Model):
 class RecorderJobs(Model):
     jobs: list[RecorderJob]
     elsewhere: list[str]  # sessions that go on and that other recorders record
-
-
-class TrackStatus(Model):
-    track_sid: str
-    participant: str
-    source: str
-    kind: str
-    last_written_ms: int
-    bytes: int
-    fresh: bool
-    muted: bool
-
-
-class RecordingGap(Model):
-    from_ms: int
-    to_ms: int
-    reason: str
-
-
-class ToldGap(RecordingGap):
-    """A gap as the recorder reports it.
-
-    It is resent until acknowledged, so it may arrive twice; `id` numbers a recording's gaps
-    from 1. Without a track, all tracks were missing.
-    """
-
-    id: int
-    track_sid: str
-    participant: str
-
-
-class Checkpoint(Model):
-    """A statement of the recorder; `seq` and `head` are those of its manifest's last line."""
-
-    session_id: str
-    seq: int
-    head: str
-    tracks: list[TrackStatus]
-    gaps: list[ToldGap]
-    segments: int
-    bytes: int
-    disk_free: int
-    state: str  # recording, waiting, stopped
-    problem: str  # why it is not recording, for the log; empty while it is
-    checkpoint_nonce: str
-    time_ms: int
 
 
 class RecordingFinished(Model):
@@ -119,56 +75,6 @@ class HandedRecording(Recording):
     had now."""
 
     elsewhere: tuple[str, ...] = ()
-
-
-class AccessLine(Model):
-    at: datetime
-    name: str
-    act: str  # opened, played, accepted, returned
-
-
-class AccessRecord(Model):
-    """Who opened, played or judged, the first of all first; `intact`: each line still follows the
-    one before it. As the released version reads it, which refuses any other field."""
-
-    lines: list[AccessLine]
-    intact: bool
-
-
-class Reading(AccessLine):
-    """`act` may also be looked (at the dossier), read (a document), exported."""
-
-    about: str = ""  # which document
-    purpose: str | None = None  # of an opening: empty if none was stated, None if not asked
-
-
-class ReadingRecord(Model):
-    """The access log of a dossier and its recording, with every kind of access."""
-
-    lines: list[Reading]
-    intact: bool
-
-
-class UnusualReading(Model):
-    """`dossiers`: of a night all, else the most within the minutes of the limit."""
-
-    kind: Literal["many", "night"]
-    name: str
-    first: datetime
-    last: datetime
-    dossiers: int
-
-
-class UnusualReadings(Model):
-    """With the limits by which it was found; hours are Vietnam's."""
-
-    found: list[UnusualReading]
-    many: int
-    minutes: int
-    night_from: int
-    night_to: int
-    has_committee: bool = False
-    committee: "UnusualReadings | None" = None  # of the upper committee; None: no answer
 
 
 class Handover(Model):

@@ -8,8 +8,8 @@ from contextlib import suppress
 from datetime import timedelta
 
 from server.http.call import Call
+from server.recordings.access_models import ReadingRecord, UnusualReading, UnusualReadings
 from server.recordings.accesses import READER_CHAIN_PREFIX, build_access_log
-from server.recordings.models import ReadingRecord, UnusualReading, UnusualReadings
 from server.recordings.unusual import (
     AccessEntry,
     AccessThresholds,

@@ -4,14 +4,9 @@ from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 
 from recording.playback import PlaybackTrack, Timeline
-from server.recordings.models import (
-    Recording,
-    RecordingGap,
-    SegmentListed,
-    TimelineMark,
-    TrackListed,
-)
-from server.session.law.recording import reason_text
+from server.recordings.models import Recording, SegmentListed, TimelineMark, TrackListed
+from server.session.law.checkpoint import RecordingGap
+from server.session.log.outage_reasons import reason_text
 from server.session.log.state import Interval, Item, Member, Motion, MotionStage, State
 from server.session.running.gathering import person_of
 from server.texts import say

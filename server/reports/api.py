@@ -1,26 +1,16 @@
 """HTTP handlers for reading minutes and reports and for exporting a session."""
 
-from pathlib import Path
-
-from starlette.background import BackgroundTask
-from starlette.responses import FileResponse, Response
+from starlette.responses import Response
 
 from server.blobs import BlobMissing
 from server.http.call import Call
 from server.http.errors import NotFound
+from server.http.files import file_response, zip_response
 from server.recordings import accesses
 from server.reports.bundle import FORMS, KINDS
 from server.reports.downloads import record_download
 from server.reports.export import write_export
 from server.store import reports as store
-
-TYPES = {
-    "json": "application/json",
-    "html": "text/html; charset=utf-8",
-    "pdf": "application/pdf",
-    "jsonl": "application/x-ndjson",
-    "txt": "text/plain; charset=utf-8",
-}
 
 
 async def read_report(call: Call) -> Response:
@@ -50,21 +40,3 @@ async def export_session(call: Call) -> Response:
     return zip_response(
         await write_export(call.services, session_id, call.now, with_recording), session_id
     )
-
-
-def zip_response(path: Path, session_id: str) -> Response:
-    """An export, whose file is removed once it has gone out."""
-    return FileResponse(
-        path,
-        media_type="application/zip",
-        filename=f"{session_id}.zip",
-        headers={"Cache-Control": "no-store"},
-        background=BackgroundTask(path.unlink, missing_ok=True),
-    )
-
-
-def file_response(name: str, data: bytes) -> Response:
-    """One of our documents, shown in the browser; nothing in it may run or load anything."""
-    form = name.rpartition(".")[2]
-    headers = {"Content-Disposition": f'inline; filename="{name}"', "Cache-Control": "no-store"}
-    return Response(data, headers=headers, media_type=TYPES[form])

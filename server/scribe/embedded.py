@@ -27,7 +27,7 @@ _QUIET = np.random.default_rng(0).normal(0, 3, EDGE).astype(np.float32)
 
 
 class EmbeddedRecogniser:
-    """Raises ModelUnavailable where the wheel is missing, or holds another model than the measured one."""
+    """Raises ModelUnavailable if the wheel is missing or holds a model that was not measured."""
 
     name = "viet-asr"
 

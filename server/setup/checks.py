@@ -22,13 +22,14 @@ from server.operations.certificates import (
 )
 from server.operations.condition import CERTIFICATE_SOON, DISK_LOW, Alarm
 from server.operations.receivers import receivers
-from server.operations.words import describe_alarm, describe_code, format_size
+from server.operations.words import describe_alarm, describe_code
 from server.session.law.recording import MIN_DISK_FREE
 from server.session.log.times import stamp_vi
 from server.setup import certificate, machine
 from server.setup.file import decode_text, parse_entries
 from server.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault, good, note
 from server.setup.hearing import describe_test, probe_installation, ready_message
+from server.setup.machine import format_size
 from server.setup.names import SECRETS
 from server.setup.reach import Unreachable
 from server.setup.remembered import read_stored_status

@@ -108,3 +108,8 @@ def free_bytes(folder: Path) -> int:
     """Where the folder is, or will be."""
     there = next(each for each in (folder, *folder.parents) if each.exists())
     return shutil.disk_usage(there).free
+
+
+def format_size(count: int) -> str:
+    """Formats a number of bytes."""
+    return f"{count / 1024**3:.1f} GB".replace(".", ",")

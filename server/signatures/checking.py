@@ -74,7 +74,7 @@ async def validate_signatures(pdf: bytes, expected: SignatureExpectations) -> Va
 async def check_integrity(
     pdf: bytes, expected: SignatureExpectations, trust: TrustStore
 ) -> PdfFileReader:
-    """All that needs no clock; `trust` learns the certificates that came along. Raises SignatureFault."""
+    """Checks that need no clock; adds embedded certificates to `trust`. Raises SignatureFault."""
     reader, unsigned = PdfFileReader(BytesIO(pdf)), pdf[: expected.unsigned_size]
     top = max(signature_box(unsigned, signer)[3] for signer in expected.signers) + LEEWAY
     require_only_signatures(reader, unsigned, top)

@@ -53,7 +53,7 @@ class Run:
 
 
 def extract_visible_text(pdf: bytes, bare: bool = False) -> VisibleText:
-    """Without what the boxes of signatures show; `bare` if it may have none. Raises SignatureFault."""
+    """The text outside signature boxes; `bare` if it may have none. Raises SignatureFault."""
     with pypdfium2.PdfDocument(pdf) as document, pypdfium2.PdfDocument.new() as copy:
         if len(document) > MAX_PAGES or (bare and raw.FPDF_GetFormType(document)):
             raise SignatureFault("unreadable")

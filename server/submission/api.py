@@ -11,16 +11,11 @@ from server.http.call import Call
 from server.http.errors import BadInput, NotFound
 from server.http.model import Done
 from server.people.names import normalise_phone
+from server.recordings.access_models import AccessLine, AccessRecord, ReadingRecord
 from server.recordings.accesses import build_access_log as access_record
 from server.recordings.files import build_recording, open_evidence, open_recording_file
-from server.recordings.models import (
-    AccessLine,
-    AccessRecord,
-    Handover,
-    ReadingRecord,
-    Recording,
-    SessionAccess,
-)
+from server.recordings.models import Handover, Recording, SessionAccess
+from server.session.running.service import session_service
 from server.store import accesses, handovers, peer_keys
 from server.store import submission as store
 from server.store.database import Connection, RowMapping
@@ -204,7 +199,7 @@ async def receive_worker_event(call: Call) -> Done:
     """Append an event for the worker; only the application writes to a session's log."""
     note = call.body
     try:
-        await call.services.session.append_system_event(
+        await session_service(call.services).append_system_event(
             note.session_id, note.type, note.data, call.now
         )
     except (ValueError, KeyError):

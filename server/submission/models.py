@@ -5,10 +5,10 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
-from server.convening.models import LoggedStage
 from server.http.model import Model
 from server.identity.models import KeyRotation
-from server.recordings.models import ReadingRecord
+from server.recordings.access_models import ReadingRecord
+from server.session.view.agenda_models import LoggedStage
 
 Identifier = Annotated[str, Field(max_length=40)]  # as long as ours may be
 

@@ -93,7 +93,8 @@ class LogHeadSender:
     async def send(self, session_id: str) -> None:
         """Tells the committee what is new, in as many messages as it takes.
 
-        Raises PeerUnavailable, PeerRefused, BadCountersignature or AppUnavailable; the next call resumes.
+        Raises PeerUnavailable, PeerRefused, BadCountersignature or AppUnavailable; the next call
+        resumes.
         """
         committee = await self.services.database.read(store.committee)
         if committee is None:

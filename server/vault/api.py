@@ -7,10 +7,9 @@ import asyncio
 
 from server.http.call import Call
 from server.http.errors import NotFound
-from server.operations.words import format_size
 from server.portal import dossiers
 from server.portal.taking import require_reported
-from server.setup.machine import free_bytes
+from server.setup.machine import format_size, free_bytes
 from server.store.database import RowMapping
 from server.texts import say
 from server.vault import custody, keeping, keys, space

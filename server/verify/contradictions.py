@@ -87,7 +87,8 @@ def _there_though_away(
                 matters = any(begin <= at <= end for at in decided)
                 found.append((not matters, person, begin, end, why))
     for minor, person, begin, end, why in sorted(found)[:MAX_NAMED]:
-        told = f"Nhật ký ghi {held.name(person)} {why} từ {format_clock(begin)} đến {format_clock(end)}"
+        span = f"từ {format_clock(begin)} đến {format_clock(end)}"
+        told = f"Nhật ký ghi {held.name(person)} {why} {span}"
         yield Finding(
             "note" if minor else "unchecked",
             f"{told}, nhưng bản ghi có hình hoặc tiếng của đồng chí ấy lúc đó: hỏi lại đồng chí "

@@ -67,7 +67,8 @@ def late_manifest_findings(held: SessionTimeline, came: datetime | None) -> Iter
         last = max((at for at in held.heads if at <= held.ended), default=held.opened)
         yield Finding(
             "unchecked",
-            f"Đoạn ghi từ {format_clock(last)} đến khi họp xong mãi lúc {format_moment(came.timestamp())} mới "
+            f"Đoạn ghi từ {format_clock(last)} đến khi họp xong mãi lúc "
+            f"{format_moment(came.timestamp())} mới "
             "được xác nhận: chưa kiểm được có bị làm lại.",
         )
 
@@ -130,7 +131,8 @@ def _ended_early(held: SessionTimeline, records: Sequence[Record]) -> Iterator[F
     if early:
         yield Finding(
             "broken",
-            f"Việc ghi đã kết thúc lúc {format_clock(min(early))}, trong khi nhật ký ghi buổi họp còn đến "
+            f"Việc ghi đã kết thúc lúc {format_clock(min(early))}, "
+            "trong khi nhật ký ghi buổi họp còn đến "
             f"{format_clock(held.ended)}.",
         )
 
@@ -204,7 +206,8 @@ def _votes_unrecorded(held: SessionTimeline, whole: Sequence[Span]) -> Iterator[
         if place == len(held.heads) or held.heads[place] > at + SLACK:
             yield Finding(
                 "broken",
-                f"Kết quả biểu quyết được công bố lúc {format_clock(at)}, khi bản ghi không ghi được gì "
+                f"Kết quả biểu quyết được công bố lúc {format_clock(at)}, "
+                "khi bản ghi không ghi được gì "
                 f"({_from_to(*gap)}).",
             )
 
@@ -236,7 +239,8 @@ def _empty(
         last = f"Hình, tiếng cuối cùng của bản ghi là lúc {format_clock(empty[-1][0])}"
         yield Finding(
             "unchecked",
-            f"{last}, còn nhật ký ghi họp đến {format_clock(held.ended)}: chưa kiểm được đoạn cuối.",
+            f"{last}, còn nhật ký ghi họp đến {format_clock(held.ended)}: "
+            "chưa kiểm được đoạn cuối.",
         )
 
 

@@ -16,6 +16,7 @@ from server.http.model import Done
 from server.http.sockets import close, wait_for_revocation
 from server.session.log.stages import ENDED
 from server.session.log.state import Attendance, Member, State
+from server.session.running.service import session_service
 from server.store import transcripts as store
 from server.vault.keys import session_key
 from server.words import consent, keeping
@@ -82,10 +83,10 @@ async def _send(call: Call, socket: WebSocket) -> int:
             raise Conflict("no_words")
         own = CaptionFeed(services, await session_key(services, state.session))
         feed = _feeds.setdefault((services.config.instance, state.session), own)
-        with services.session.subscribe(state.session):  # which keeps the fold up to date
+        with session_service(services).subscribe(state.session):  # which keeps the fold up to date
             while True:
                 newest = await feed.lines()
-                _require_in_room(call, services.session.log.cached(state.session) or state)
+                _require_in_room(call, session_service(services).log.cached(state.session) or state)
                 news = [one for one in newest if one not in sent]
                 if news or time.monotonic() - sent_at > HEARTBEAT_INTERVAL:
                     told = CaptionLines(lines=news, stopped=feed.stopped)

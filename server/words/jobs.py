@@ -12,6 +12,7 @@ from server.services import Services
 from server.session.log import events as e
 from server.session.log.stages import ENDED
 from server.session.log.state import State
+from server.session.running.service import session_service
 from server.store import transcripts as store
 from server.store.people import Line
 from server.texts import say
@@ -143,6 +144,8 @@ async def _log_transcript(services: Services, row: Line, state: State, now: date
         made = e.TranscriptMade(
             transcript_digest(text), len(text.utterances), ", ".join(text.recognisers)
         )
-        await services.session.append_system_event(state.session, made.TYPE, e.to_data(made), now)
+        await session_service(services).append_system_event(
+            state.session, made.TYPE, e.to_data(made), now
+        )
         values["hand_at"] = now
     await services.database.write(store.replace, row, values)

@@ -105,7 +105,7 @@ def embedded_library() -> Path | None:
 
 
 def find_transducer_files(folder: Path) -> dict[str, str]:
-    """The files of a model for sherpa-onnx, int8 before others. Raises ModelUnavailable with what lacks."""
+    """The files of a sherpa-onnx model, int8 first. Raises ModelUnavailable if one is missing."""
     patterns = {part: f"{part}*.onnx" for part in ("encoder", "decoder", "joiner")}
     found = {}
     for part, pattern in (patterns | {"tokens": "tokens.txt"}).items():

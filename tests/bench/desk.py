@@ -157,7 +157,7 @@ async def _on(kind: str, folder: Path, url: str, browser: Browser) -> list[dict[
     upgrade(database)
     await database.write(generate, PASSAGES[kind])
     await site.start()
-    site.services.rates.enforced = False
+    site.services.rate_limiter.enforced = False
     async with await site.officer() as officer, await site.officer() as other:
         accounts = [ok(await one.get("/api/me"))["account_id"] for one in (officer, other)]
         for cells in SIZES[kind]:

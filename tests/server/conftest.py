@@ -16,7 +16,7 @@ from server.http.call import Call
 from server.http.guard import RevocationMonitor
 from server.http.rates import RateLimiter
 from server.keys import Keyring, new_id
-from server.operations.looking import ProbeState
+from server.operations.health_state import ProbeState
 from server.operations.measures import Metrics
 from server.routes import ROUTES
 from server.services import Services

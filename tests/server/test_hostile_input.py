@@ -54,7 +54,7 @@ class Target:
 
     async def _settle(self) -> None:
         village = self.village
-        village.services.rates.enforced = False  # what is asked here is another matter
+        village.services.rate_limiter.enforced = False  # what is asked here is another matter
         await village.settle()
         await village.services.database.write(self._enrol)
         await village.person(OFFICER, "Điêu Chính Quyết", "officer")

@@ -78,7 +78,9 @@ class World(Site):
     peer_keys: dict[str, Keyring]
 
     async def settle(self, folder: Path) -> None:
-        self.services.rates.enforced = False  # all of them ask from one address, without a pause
+        self.services.rate_limiter.enforced = (
+            False  # all of them ask from one address, without a pause
+        )
         await self.services.database.write(self._seed)
         self.browsers = {"nobody": self._outside(), "half": self._outside()}
         for phone, (name, _, roles) in enumerate(PEOPLE, 900000100):

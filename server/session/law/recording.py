@@ -7,14 +7,13 @@ statements into log events.
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 
-from server.recordings.models import Checkpoint
 from server.session.law.case import CommandContext, Events, ExternalFacts, RecorderFacts
+from server.session.law.checkpoint import Checkpoint
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import RUNNING
 from server.session.log.state import RecorderStage, State
 from server.session.log.times import to_text
-from server.texts import say
 
 # A statement is posted every `recording.confirm_seconds`; it stands until the next is overdue by
 # this much, which covers posting and writing it down.
@@ -149,24 +148,3 @@ def unlogged_outage_reason(state: State, said: RecorderFacts | None, now: dateti
         return "silent"
     stopped = state.stage in RUNNING and said is not None and said.state != "recording"
     return (said.problem or "stopped") if said and stopped else ""
-
-
-_REASONS = {
-    "silent": "silent",
-    "recorder-restart": "restarted",
-    "disconnected": "cut_off",
-    "not joined yet": "not_joined",
-    "cut off": "cut_off",
-    "unplayable": "unplayable",
-    "disk": "disk",
-    "the disk": "disk",
-    "ended": "ended",
-}
-
-
-def reason_text(problem: str) -> str:
-    """The recorder's own words, which the log keeps, as a reader's sentence."""
-    if not problem:
-        return ""
-    code = next((code for start, code in _REASONS.items() if problem.startswith(start)), "other")
-    return say(f"session.recorder.{code}")

@@ -12,6 +12,7 @@ from server.session.log.stages import ENDED, Stage
 from server.session.running import hall
 from server.session.running import live as live_socket
 from server.session.running.media import device_id_of, member_token
+from server.session.running.service import session_service
 from server.session.view import models as m
 from server.session.view.motions import still_to_vote
 from server.session.view.signed import header_of
@@ -19,18 +20,18 @@ from server.store import presence
 
 
 async def show_view(call: Call) -> m.SessionView:
-    session = call.services.session
+    session = session_service(call.services)
     viewer = await session.viewer(call.path["session_id"], call.principal)
     return await session.view(call.path["session_id"], viewer, call.now)
 
 
 async def live(call: Call, socket: WebSocket) -> None:
-    await live_socket.serve_websocket(call, socket, call.services.session)
+    await live_socket.serve_websocket(call, socket, session_service(call.services))
 
 
 async def show_chain(call: Call) -> m.ChainView:
     """All headers; the entry at `seen_seq` of any ballot must be among them."""
-    session, session_id = call.services.session, call.path["session_id"]
+    session, session_id = session_service(call.services), call.path["session_id"]
     lines = await session.log.entries(session_id)
     state = await session.state(session_id)
     return m.ChainView(
@@ -43,7 +44,7 @@ async def show_chain(call: Call) -> m.ChainView:
 
 async def certify_device(call: Call) -> m.DeviceCertificate:
     session_id = call.path["session_id"]
-    return await call.services.session.certify_device_key(
+    return await session_service(call.services).certify_device_key(
         session_id, call.body, call.principal, call.now
     )
 
@@ -52,7 +53,7 @@ def command_handler(command: str) -> Handler:
     """The handler of that command's route."""
 
     async def give_command(call: Call) -> m.Ack:
-        session, session_id = call.services.session, call.path["session_id"]
+        session, session_id = session_service(call.services), call.path["session_id"]
         return await session.execute_command(
             session_id, command, call.body, call.principal, call.now
         )
@@ -61,7 +62,7 @@ def command_handler(command: str) -> Handler:
 
 
 async def media_token(call: Call) -> m.MediaToken:
-    session, session_id = call.services.session, call.path["session_id"]
+    session, session_id = session_service(call.services), call.path["session_id"]
     person = await session.person(session_id, call.principal)
     state = await session.state(session_id)
     if state.convened.one_room:
@@ -91,7 +92,7 @@ async def remind(call: Call) -> Done:
     if not member_of(state, body.person).connected:
         raise Unlawful("person_dropped", name=state.name(body.person))
     await services.database.write(presence.remind, session_id, body.person, call.now)
-    await services.session.hub.gather_now(session_id)
+    await session_service(services).hub.gather_now(session_id)
     return Done()
 
 

@@ -7,6 +7,7 @@ from starlette.responses import Response
 from server.http.call import Call
 from server.http.errors import NotFound
 from server.session.log.events import SheetPhotographed
+from server.session.running.service import session_service
 from server.session.view.paper import matter_offers, may_see_count
 from server.session.view.paper_models import KindProposed, MatterOffers, MotionWords
 from voting.wording import read
@@ -25,7 +26,7 @@ async def propose_kind(call: Call) -> KindProposed:
 
 async def show_sheet(call: Call) -> Response:
     """The photograph of that hash, to whoever sees its figures."""
-    session, session_id = call.services.session, call.path["session_id"]
+    session, session_id = session_service(call.services), call.path["session_id"]
     me = await session.person(session_id, call.principal)
     for motion in (await session.state(session_id)).motions.values():
         if motion.counting.photo == call.path["file"] and may_see_count(motion, me):

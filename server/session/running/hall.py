@@ -24,6 +24,7 @@ from server.session.log.stages import COUNTED, ENDED
 from server.session.log.state import State
 from server.session.running.gathering import ROOM_CODE_STEP, room_code
 from server.session.running.media import is_pairing_valid, member_token
+from server.session.running.service import session_service
 from server.session.view import models as m
 from server.store import sessions as store
 from server.store.database import Connection, RowMapping
@@ -66,7 +67,7 @@ async def create_pairing_code(call: Call) -> m.RoomPairing:
 
 async def _keeper(call: Call) -> tuple[State, str]:
     """The session, for its chair or secretary. Raises Unlawful for anybody else."""
-    session = call.services.session
+    session = session_service(call.services)
     person = await session.person(call.path["session_id"], call.principal)
     state = await session.state(call.path["session_id"])
     check_role(RequiredRole.CHAIR_OR_SECRETARY, CommandContext(state, None, person, call.now))

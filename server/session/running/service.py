@@ -15,11 +15,12 @@ from server.convening.telling import notify_session_ending
 from server.http.errors import Forbidden, NotFound
 from server.identity import throttling as slow
 from server.keys import Keyring
-from server.recordings.models import Checkpoint
+from server.services import Services
 from server.session.law import bodies as cm
 from server.session.law import system
 from server.session.law.bodies import Command
 from server.session.law.case import CommandContext, Events, ExternalFacts, Lookup, RecorderFacts
+from server.session.law.checkpoint import Checkpoint
 from server.session.law.commands import LAWS, decide_once
 from server.session.law.convened import require_convenable
 from server.session.law.devices import require_below_key_limit, require_not_revoked, revocations
@@ -98,6 +99,11 @@ class SessionService:
     async def state(self, session_id: str) -> State:
         """The newest fold. Raises NotFound for a session without a log."""
         return await self.log.state(session_id)
+
+    async def roster_changes(self, session_id: str) -> tuple[str, ...]:
+        """Names of those whose standing in the cell's roster has changed since the convening."""
+        state = await self.state(session_id)
+        return await self._database.read(roster_changes_since_convening, state)
 
     async def view(self, session_id: str, viewer: Viewer, now: datetime) -> m.SessionView:
         state = await self.log.state(session_id)
@@ -388,6 +394,12 @@ class SessionService:
         if isinstance(event, e.HeadWitnessed):
             await self._database.write(event_store.set_witnessed, session_id, event.seq)
         return bool(done.lines)
+
+
+def session_service(services: Services) -> SessionService:
+    """The application's session service, with more than the `Sessions` protocol offers."""
+    assert isinstance(services.session, SessionService)
+    return services.session
 
 
 def _asked(conn: Connection, asks: frozenset[Lookup], state: State) -> ExternalFacts:

@@ -5,9 +5,9 @@ from typing import Any, Literal
 
 from pydantic import Field
 
-from server.convening.models import AgendaItem, Document, Stage
 from server.http.model import Model
 from server.session.log.events import Choice, NoteKind, SessionMode
+from server.session.view.agenda_models import AgendaItem, Document, Stage
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
 from server.session.view.paper_models import PaperVote
 from server.session.view.work import WorkShown

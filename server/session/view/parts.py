@@ -5,7 +5,6 @@ from enum import StrEnum
 from functools import cached_property
 from typing import Any
 
-from server.convening.models import AgendaItem
 from server.minutes.minutes import minutes_to_read_out
 from server.session.law import recording
 from server.session.law.chair import answer_due, chair_away_since
@@ -17,6 +16,7 @@ from server.session.log.stages import ENDED, GATHERING
 from server.session.log.state import Attendance, ItemStage, Member, Motion, State
 from server.session.log.times import from_text
 from server.session.view import models as m
+from server.session.view.agenda_models import AgendaItem
 from server.session.view.evidence_models import CorrectionShown, Review, Witnessed
 from server.session.view.motions import MotionVisibility, motion_view
 from server.session.view.surroundings import PersonConnection, ViewContext

@@ -12,7 +12,8 @@ from server.archive.rounds import run_due_fixity_checks
 from server.convening.files import file_blob
 from server.dispatches import envelopes
 from server.operations.condition import evaluate_alarms
-from server.operations.looking import ProbeState, check_health
+from server.operations.health_state import ProbeState
+from server.operations.looking import check_health
 from server.store import tables as t
 from server.store import transcripts
 from server.store.desk_tables import dispatch

@@ -11,9 +11,8 @@ from sqlalchemy import select
 
 from server.demo import people as demo_people
 from server.demo.people import FictionalPerson
-from server.outgoing.gateway import Gateway
 from server.outgoing.sending import CLAIM_TIMEOUT, claim, send_due
-from server.outgoing.settings import MailServer
+from server.outgoing.settings import Gateway, MailServer
 from server.store import messages as store
 from server.store.tables import message
 from tests.server.conftest import NOW

@@ -15,7 +15,7 @@ async def test_they_are_reported_and_nothing_in_them_is_found_broken(pair: Pair)
     last = simulate_sessions(pair[0].services.keys, datetime.now(UTC), MONTHS)[-1]
     await pair[0].services.database.write(store_sessions, [last])
     dossier = f"/api/officer/sessions/{last.id}"
-    pair[1].services.rates.enforced = False
+    pair[1].services.rate_limiter.enforced = False
     async with pair[0].worker(), await pair[1].officer() as officer:
 
         async def received() -> bool:

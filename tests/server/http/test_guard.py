@@ -53,7 +53,9 @@ async def looked(services: Services) -> None:
     """Until the guard has had its first look at every open socket."""
 
     async def seen() -> bool:
-        return all(one.seen != ("never",) for each in services.guard.open_sockets() for one in each)
+        return all(
+            one.seen != ("never",) for each in services.revocations.open_sockets() for one in each
+        )
 
     await until(seen, SOON)
 

@@ -91,7 +91,7 @@ async def test_what_is_done_for_strangers_is_done_slowly(
     village: Village, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Each code tried is written down, and there is one writer for everybody's ballots."""
-    monkeypatch.setattr(village.services.rates, "_clock", lambda: 1e9)
+    monkeypatch.setattr(village.services.rate_limiter, "_clock", lambda: 1e9)
     flooder = village.browser("203.0.113.7")
     hello = {"code": "AAAA", "id": "a", "name": "a", "kind": "cell", "url": "", "spki": ""}
     codes = [

@@ -63,7 +63,7 @@ class Hands(Village):
 
     async def settle(self) -> None:
         await super().settle()
-        self.services.rates.enforced = False
+        self.services.rate_limiter.enforced = False
         self.numbers = count(1)
         await self.person(MEMBER, "Quàng Văn Thịnh")
         await self.person(COLLEAGUE, "Mùa A Phong", "administrator")

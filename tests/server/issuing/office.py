@@ -78,7 +78,7 @@ async def people_of(site: Installation, meeting: Meeting) -> list[Person]:
                 conn.execute(t.role.insert(), of | cell | {"role": role, "granted_at": now})
 
     await site.services.database.write(write)
-    site.services.rates.enforced = False
+    site.services.rate_limiter.enforced = False
     return [Person(site, line.id) for line in lines]
 
 

@@ -22,7 +22,8 @@ from cryptography.x509.oid import NameOID
 
 from server.http.errors import Unavailable
 from server.operations.condition import Alarm, BackupStatus, HealthStatus, evaluate_alarms
-from server.operations.looking import ProbeState, check_health
+from server.operations.health_state import ProbeState
+from server.operations.looking import check_health
 from server.operations.receivers import WebhookReceiver, format_alert
 from server.operations.telling import (
     AlertNotification,
@@ -248,7 +249,7 @@ async def test_a_webhook_may_have_the_certificate_of_the_bodys_own_authority(
 async def test_a_full_disk(small_disk: Path, hook: tuple[str, list[Any]]) -> None:
     async with installation(small_disk / "data", CHIBO_ALARM_WEBHOOK=hook[0]) as site:
         assert (await readiness(site))[0] == 200
-        watchman = Monitor(site.services, site.services.senses, speaks=True)
+        watchman = Monitor(site.services, site.services.probes, speaks=True)
         with (small_disk / "filler").open("wb") as file:
             os.posix_fallocate(file.fileno(), 0, 100 * 1024**2)
         status, said = await readiness(site)
@@ -381,8 +382,8 @@ async def test_only_one_process_speaks_and_the_other_takes_over(
     tmp_path: Path, hook: tuple[str, list[Any]]
 ) -> None:
     async with installation(tmp_path, CHIBO_ALARM_WEBHOOK=hook[0]) as site:
-        app = Monitor(site.services, site.services.senses, speaks=True)
-        worker = Monitor(site.services, site.services.senses, speaks=False)
+        app = Monitor(site.services, site.services.probes, speaks=True)
+        worker = Monitor(site.services, site.services.probes, speaks=False)
         worker._holder = "another"
         for minutes in (0, 2):
             for one in (app, worker):
@@ -401,7 +402,7 @@ async def test_by_mail_only_who_missed_it_is_told_again(tmp_path: Path) -> None:
     }
     with office.open():
         async with installation(tmp_path, **env) as site:
-            watchman = Monitor(site.services, site.services.senses, speaks=True)
+            watchman = Monitor(site.services, site.services.probes, speaks=True)
             alarms = [Alarm("worker_away")]
             for minutes in (0, 2):
                 await watchman.send_alerts(alarms, after(minutes=minutes))
@@ -437,7 +438,7 @@ async def test_a_recorder_that_was_too_slow_is_known_to_every_process_for_a_nigh
         status, said = await readiness(site)
         assert (status, "overloaded" in said["warnings"]) == (200, True)
         now = site.clock()
-        await Monitor(site.services, site.services.senses, speaks=True).run_once(now)
+        await Monitor(site.services, site.services.probes, speaks=True).run_once(now)
         seen = await check_health(site.services, ProbeState(), now)
         assert abs(now - seen.overloaded_at - dt.timedelta(minutes=10)).total_seconds() < 5
         for hours, stands in ((12, True), (20, False)):

@@ -110,7 +110,7 @@ async def test_a_strangers_own_words_stay_out_of_log_and_metrics(
     site: Site, lines: io.StringIO
 ) -> None:
     assert (await site.browser()("SESAME", "/api/me")).status_code == 405
-    assert "SESAME" not in lines.getvalue() + site.services.measures.render().decode()
+    assert "SESAME" not in lines.getvalue() + site.services.metrics.render().decode()
 
 
 async def test_live_sockets_leave_neither_address_nor_session_in_the_log(

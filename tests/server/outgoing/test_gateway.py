@@ -9,7 +9,8 @@ import pytest
 
 from server.outgoing import gateway as sender
 from server.outgoing.failures import NotSent
-from server.outgoing.gateway import BadGateway, Gateway, request, send
+from server.outgoing.gateway import request, send
+from server.outgoing.settings import BadGateway, Gateway
 from tests.server.outgoing.sms_gateway import SmsGateway
 
 TRICK = '"}, {number} & to=0900 \\ ü'

@@ -105,7 +105,7 @@ async def test_every_address_answers_who_may_see_and_writes_each_look_down(
     pair: Pair, recorded: Recorded
 ) -> None:
     committee = pair[1]
-    committee.services.rates.enforced = False
+    committee.services.rate_limiter.enforced = False
     asked = await urls(committee)
     assert {Who.READER, Who.READER_STEPPED_UP, Who.READER_WATCHING} == {one.who for one in READS}
 
@@ -230,7 +230,7 @@ async def test_a_purpose_says_something(pair: Pair, recorded: Recorded, body: An
 async def test_a_cell_as_a_whole_is_for_who_follows_it_or_was_granted_all_of_it(
     pair: Pair, recorded: Recorded
 ) -> None:
-    pair[1].services.rates.enforced = False
+    pair[1].services.rate_limiter.enforced = False
     names = {"peer_id": "installation1", "cell_id": "cell1", "form": "csv", "dispatch_id": "none"}
     async with await pair[1].officer() as officer:
         for assigned, grant in CASES:

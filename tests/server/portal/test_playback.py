@@ -9,7 +9,8 @@ from sqlalchemy import func
 
 from recording.disk import SessionDisk
 from server.portal.playback import rebase_urls
-from server.recordings.models import AccessRecord, Recording, SegmentListed, TrackListed
+from server.recordings.access_models import AccessRecord
+from server.recordings.models import Recording, SegmentListed, TrackListed
 from server.store.database import Connection
 from server.store.peer_tables import access_line
 from server.store.tables import sign_in

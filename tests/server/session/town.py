@@ -19,8 +19,8 @@ from server.app_process import uvicorn_config
 from server.config import Config
 from server.http.origin import csrf_token
 from server.keys import token_hash
-from server.recordings.models import Checkpoint
 from server.services import Services
+from server.session.law.checkpoint import Checkpoint
 from server.session.log.times import to_text
 from server.store.tables import account, cell, member, role, session, sign_in, summons
 from tests.databases import with_schema

@@ -281,7 +281,9 @@ async def test_one_installation_has_few_reports_on_the_way_at_once(pair: Pair):
 
     async def all_are_there() -> bool:
         assert committee.services
-        return committee.services.rates.large_bodies_in_flight(installation) == MAX_LARGE_BODIES
+        return (
+            committee.services.rate_limiter.large_bodies_in_flight(installation) == MAX_LARGE_BODIES
+        )
 
     await until(all_are_there)
     one_more = await signed_post(cell_side, committee, path, b"PK")

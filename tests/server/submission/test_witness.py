@@ -6,7 +6,8 @@ import pytest
 
 from server.keys import Keyring
 from server.operations.condition import evaluate_alarms
-from server.operations.looking import ProbeState, check_health
+from server.operations.health_state import ProbeState
+from server.operations.looking import check_health
 from server.session.log import events as e
 from server.session.log.fold import fold
 from server.store import submission as store

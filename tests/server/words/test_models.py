@@ -151,7 +151,7 @@ async def test_the_secretary_asks_and_gets_what_is_true_of_the_answer(
     unset = await sitting.ask("p03", "heard/advice", {"about": "petitions"})
     assert unset.json()["code"] == "no_language_model"
     sitting.set(language_model=own.named)
-    services.rates.enforced = False
+    services.rate_limiter.enforced = False
 
     async def advised(about: str, *answers: Any) -> tuple[str, list[Any], int]:
         reply = f"Vâng:\n```json\n{json.dumps(answers)}\n```"

@@ -15,7 +15,8 @@ import pytest
 
 from recording.audio import RATE, decoded
 from server.operations.condition import evaluate_alarms
-from server.operations.looking import ProbeState, check_health
+from server.operations.health_state import ProbeState
+from server.operations.looking import check_health
 from server.scribe.control import AppRequestFailed
 from server.session.log.times import VIETNAM
 from server.store import accesses, need_to_know, tables, transcripts

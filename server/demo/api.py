@@ -1,0 +1,13 @@
+"""The handler that lists the demo's people on the sign-in page."""
+
+from server.demo.people import demo_people_now
+from server.http.call import Call
+from server.http.errors import NotFound
+from server.identity import models
+
+
+async def demo_people(call: Call) -> models.DemoPeople:
+    if not call.services.config.demo:
+        raise NotFound
+    only_here = "only=here" in call.request.url.query
+    return await demo_people_now(call.services, call.now, only_here)

@@ -1,0 +1,54 @@
+"""What one process remembers between two health checks."""
+
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import Any
+
+import structlog
+
+log = structlog.get_logger()
+
+RECORDER_SILENCE = timedelta(seconds=5)  # it asks every second
+
+
+CLOCK_STEP = 5.0  # seconds; less is what a clock is corrected by
+
+
+@dataclass(slots=True)
+class ProbeState:
+    """The state that one process keeps between health checks."""
+
+    storage: tuple[datetime, str] | None = None  # when the blob store was tried, and how
+    recorder_seen: datetime | None = None  # when a recorder last asked this process
+    disks_refuse: dict[str, tuple[datetime, str]] = field(default_factory=dict)  # by recorder
+    overloaded_at: datetime | None = None  # the latest that engine or recorder have told
+    listening_since: datetime | None = None
+    clocks: tuple[datetime, float] | None = None  # the wall's and the steady one, read together
+    jumped: tuple[datetime, float] | None = None
+    certificates: tuple[datetime, list[int], list[Any]] | None = None  # at which file times
+
+    def record_recorder_status(self, recorder: str, problem: str, now: datetime) -> None:
+        """Records the disk status that a recorder reports with each poll."""
+        said = {**self.disks_refuse, recorder: (now, problem)}
+        lately = {name: one for name, one in said.items() if now - one[0] < RECORDER_SILENCE}
+        self.disks_refuse = {name: one for name, one in lately.items() if one[1]}
+
+    def record_overload(self, ago: str, now: datetime) -> None:
+        """Records an overload. `ago` is seconds or empty, as engine and recorder send it."""
+        if ago.isascii() and ago.isdigit() and len(ago) < 9:
+            at = now - timedelta(seconds=int(ago))
+            self.overloaded_at = max(at, self.overloaded_at or at)
+
+    def recorder_problem(self) -> str:
+        """The disk problem of any live recorder, whose sessions cannot be recorded."""
+        return next((problem for _, problem in self.disks_refuse.values()), "")
+
+    def detect_clock_step(self, now: datetime, steady: float) -> None:
+        """Detects a step of the wall clock against the monotonic clock."""
+        if self.clocks is not None:
+            before, then = self.clocks
+            by = (now - before).total_seconds() - (steady - then)
+            if abs(by) > CLOCK_STEP:
+                log.warning("clock_jumped", seconds=round(by, 1))
+                self.jumped = (now, by)
+        self.clocks = (now, steady)

@@ -1,0 +1,49 @@
+"""The checkpoint that the recorder signs and posts; the session law decides on it."""
+
+from server.http.model import Model
+
+
+class TrackStatus(Model):
+    track_sid: str
+    participant: str
+    source: str
+    kind: str
+    last_written_ms: int
+    bytes: int
+    fresh: bool
+    muted: bool
+
+
+class RecordingGap(Model):
+    from_ms: int
+    to_ms: int
+    reason: str
+
+
+class ToldGap(RecordingGap):
+    """A gap as the recorder reports it.
+
+    It is resent until acknowledged, so it may arrive twice; `id` numbers a recording's gaps
+    from 1. Without a track, all tracks were missing.
+    """
+
+    id: int
+    track_sid: str
+    participant: str
+
+
+class Checkpoint(Model):
+    """A statement of the recorder; `seq` and `head` are those of its manifest's last line."""
+
+    session_id: str
+    seq: int
+    head: str
+    tracks: list[TrackStatus]
+    gaps: list[ToldGap]
+    segments: int
+    bytes: int
+    disk_free: int
+    state: str  # recording, waiting, stopped
+    problem: str  # why it is not recording, for the log; empty while it is
+    checkpoint_nonce: str
+    time_ms: int

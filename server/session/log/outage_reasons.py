@@ -1,0 +1,23 @@
+"""Why the recorder was not recording, as a sentence for screens and minutes."""
+
+from server.texts import say
+
+_REASONS = {
+    "silent": "silent",
+    "recorder-restart": "restarted",
+    "disconnected": "cut_off",
+    "not joined yet": "not_joined",
+    "cut off": "cut_off",
+    "unplayable": "unplayable",
+    "disk": "disk",
+    "the disk": "disk",
+    "ended": "ended",
+}
+
+
+def reason_text(problem: str) -> str:
+    """The recorder's own words, which the log keeps, as a reader's sentence."""
+    if not problem:
+        return ""
+    code = next((code for start, code in _REASONS.items() if problem.startswith(start)), "other")
+    return say(f"session.recorder.{code}")

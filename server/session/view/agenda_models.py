@@ -1,0 +1,44 @@
+"""API models of a session's stage, agenda items and attachments, before and after it opens."""
+
+from datetime import datetime
+from typing import Literal
+
+from pydantic import Field
+
+from server.http.model import Model
+from server.session.log.events import Declared
+
+ItemKind = Literal["report", "discussion", "vote", "other"]
+
+
+LoggedStage = Literal[
+    "convened", "waiting", "open", "roll_call", "agenda", "items", "concluding", "minutes",
+    "recess", "adjourned", "closed", "abandoned",
+]  # fmt: skip
+
+
+Stage = Literal["draft"] | LoggedStage
+
+
+class AgendaItem(Model):
+    id: str
+    number: int
+    kind: ItemKind
+    title: str
+    minutes: int
+    motion: str | None
+    decision: str
+    contents: list[Declared] = Field(default_factory=list)
+
+
+class Document(Model):
+    id: str
+    item_id: str | None
+    name: str
+    pages: int
+    size: int  # bytes
+    sha256: str
+    uploaded_at: datetime
+    late_reason: str | None
+    my_last_page: int  # 0: not opened
+    readers: int
