@@ -70,6 +70,7 @@ native: .venv/installed
 lint: .venv/installed-dev
 	$(BIN)/ruff check $(SOURCES)
 	$(BIN)/ruff format --check $(SOURCES)
+	$(BIN)/lint-imports --no-cache
 
 types: .venv/installed-dev
 	$(BIN)/mypy
@@ -139,7 +140,7 @@ build/libraries: requirements.txt | .venv/bin/python
 .PHONY: words
 words: .venv/installed-dev web/dist/index.html build/models
 	PYTHONPATH=$(CURDIR)/build/models unshare --net --map-root-user sh -c 'ip link set lo up && "$$@"' - \
-		tests/run $(or $(ARGS),tests/models tests/server/words tests/e2e/test_spoken.py)
+		tests/run $(or $(ARGS),tests/models tests/server/recordings/transcription tests/e2e/test_spoken.py)
 
 build/models: tests/models/requirements.txt | .venv/bin/python
 	rm -rf $@

@@ -11,24 +11,24 @@ from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 from starlette.routing import Route
 
-from server.composition import build_core, utc_now
+from server.accounts.identity.installation import register_installation
+from server.base.probe_state import ProbeState
 from server.config import Config
 from server.demo.people import other_installation_url
+from server.http.client_addresses import AddressRateLimit
 from server.http.dispatch import build_routes, http_problem, unexpected_error_response
-from server.http.guard import RevocationMonitor
 from server.http.headers import RequestLog, SecurityHeaders
-from server.http.rates import RateLimiter
-from server.http.sources import AddressRateLimit
-from server.http.web import Bundle
-from server.identity.installation import register_installation
-from server.operations.copies import require_original
-from server.operations.health_state import ProbeState
-from server.operations.measures import Metrics
-from server.operations.watchman import Monitor
-from server.recordings.recipients import RecipientCache
+from server.http.metrics import Metrics
+from server.http.rate_limits import RateLimiter
+from server.http.services import Services
+from server.http.socket_guard import RevocationMonitor
+from server.http.web_bundle import Bundle
+from server.meeting.live.service import SessionService, session_service
+from server.ops.backup.restored_copy import require_original
+from server.ops.monitoring.monitor import Monitor
+from server.recordings.keys.recipients import RecipientCache
 from server.routes import ROUTES
-from server.services import Services
-from server.session.running.service import SessionService, session_service
+from server.store.composition import build_core, utc_now
 from server.store.schema import require_current
 
 

@@ -41,7 +41,7 @@ def uvicorn_config(app: ASGIApp, config: Config) -> uvicorn.Config:
         ws_ping_timeout=PING_SECONDS,
         timeout_keep_alive=KEEP_ALIVE_SECONDS,
         lifespan="on",
-        log_config=None,  # server.logs has set it up
+        log_config=None,  # server.base.logs has set it up
         access_log=False,
         server_header=False,
         proxy_headers=bool(config.trusted_proxies),

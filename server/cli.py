@@ -18,7 +18,7 @@ PROGRAM = "Sinh hoạt chi bộ trực tuyến"
 
 def main(argv: Sequence[str] | None = None) -> int:
     """Runs one subcommand; the exit status is 0, or 1 with a sentence on stderr."""
-    from server.setup.file import apply
+    from server.ops.settings_file import apply
 
     options = parser(sys.argv[1:] if argv is None else argv).parse_args(argv)
     os.umask(0o077)  # what we write holds people's opinions and keys
@@ -34,7 +34,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     except KeyboardInterrupt:
         return 130
     except Exception as error:
-        from server.trouble import explain_error
+        from server.base.command_errors import explain_error
 
         ours = type(error).__module__.startswith(("server.", "signaling.", "recording."))
         if not (said := explain_error(error) or (str(error) if ours else "")):
@@ -65,7 +65,7 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     demo_command.add_argument("--lan", action="store_true", help="cho điện thoại cùng mạng vào họp")
     setup_command = add("setup", setup, "chuẩn bị chạy thật: hỏi vài điều, ghi tệp thiết đặt")
     if "setup" in argv:  # its questions load what no other command needs
-        from server.setup.command import add_flags
+        from server.ops.setup.command import add_flags
 
         add_flags(setup_command)
     check_command = add("check", check, "xem máy chủ có chạy tốt không, và cần sửa gì")
@@ -135,8 +135,8 @@ def settings(*, at_work: bool = True) -> Config:
 
 def app(_options: argparse.Namespace) -> int:
     from server.app_process import run_app
-    from server.logs import configure
-    from server.operations.alive import sending_heartbeats
+    from server.base.logs import configure
+    from server.ops.monitoring.liveness import sending_heartbeats
 
     config = settings()
     configure("app")
@@ -146,8 +146,8 @@ def app(_options: argparse.Namespace) -> int:
 
 
 def media(_options: argparse.Namespace) -> int:
-    from server.logs import configure
-    from server.priority import raise_priority
+    from server.base.logs import configure
+    from server.base.priority import raise_priority
     from signaling.config import MediaConfig
     from signaling.endpoint import run
 
@@ -161,8 +161,8 @@ def media(_options: argparse.Namespace) -> int:
 def recorder(_options: argparse.Namespace) -> int:
     from recording.config import RecorderConfig
     from recording.service import run
-    from server.logs import configure
-    from server.priority import raise_priority
+    from server.base.logs import configure
+    from server.base.priority import raise_priority
 
     config = RecorderConfig.from_env(os.environ)
     configure("recorder")
@@ -172,11 +172,11 @@ def recorder(_options: argparse.Namespace) -> int:
 
 
 def scribe(_options: argparse.Namespace) -> int:
-    from server.priority import use_idle_scheduling
+    from server.base.priority import use_idle_scheduling
 
     use_idle_scheduling()  # before anything else is loaded: the others are starting too
-    from server.logs import configure
-    from server.scribe.service import run
+    from server.base.logs import configure
+    from server.recordings.recogniser.service import run
 
     config = settings(at_work=False)
     configure("scribe")
@@ -184,8 +184,8 @@ def scribe(_options: argparse.Namespace) -> int:
 
 
 def worker(_options: argparse.Namespace) -> int:
-    from server.logs import configure
-    from server.operations.alive import sending_heartbeats
+    from server.base.logs import configure
+    from server.ops.monitoring.liveness import sending_heartbeats
     from server.worker import run
 
     config = settings()
@@ -196,10 +196,10 @@ def worker(_options: argparse.Namespace) -> int:
 
 
 def serve(_options: argparse.Namespace) -> int:
-    from server.launch import announce as tell
-    from server.launch import run_until_stopped
-    from server.launch import serve as plan_to_serve
-    from server.logs import configure
+    from server.base.logs import configure
+    from server.ops.launch import announce as tell
+    from server.ops.launch import run_until_stopped
+    from server.ops.launch import serve as plan_to_serve
 
     configure("supervisor")
     plans, link = plan_to_serve()
@@ -208,21 +208,21 @@ def serve(_options: argparse.Namespace) -> int:
 
 def announce(_options: argparse.Namespace) -> int:
     """Runs the echo test for `serve` until it succeeds."""
-    from server.setup.hearing import retry_until_success
+    from server.ops.setup.media_check import retry_until_success
 
     asyncio.run(retry_until_success(settings()))
     return 0
 
 
 def setup(options: argparse.Namespace) -> int:
-    from server.setup.command import set_up
+    from server.ops.setup.command import set_up
 
     return set_up(options)
 
 
 def check(options: argparse.Namespace) -> int:
-    from server.setup.command import check as look
-    from server.setup.command import send
+    from server.ops.setup.command import check as look
+    from server.ops.setup.command import send
 
     if options.send:
         return send(os.environ, options.send)
@@ -238,7 +238,7 @@ def demo(options: argparse.Namespace) -> int:
 
 
 def migrate(options: argparse.Namespace) -> int:
-    from server.operations.upgrading import require_idle, roll_back_upgrade, upgrade_database
+    from server.ops.upgrade import require_idle, roll_back_upgrade, upgrade_database
     from server.store.database import Database
     from server.store.schema import current, head
 
@@ -263,7 +263,7 @@ def migrate(options: argparse.Namespace) -> int:
 def rotate_key(_options: argparse.Namespace) -> int:
     from datetime import UTC, datetime
 
-    from server.operations.rotation import rotate_key as change
+    from server.ops.key_rotation import rotate_key as change
 
     print(change(settings(at_work=False), datetime.now(UTC)))
     return 0
@@ -272,11 +272,11 @@ def rotate_key(_options: argparse.Namespace) -> int:
 def rotate_recording_key(_options: argparse.Namespace) -> int:
     from contextlib import closing
 
-    from server.composition import build_core
-    from server.own_keys import require_keys
+    from server.recordings.keys.rotation import rotate
+    from server.store.composition import build_core
     from server.store.database import Database
+    from server.store.installation_keys import require_keys
     from server.store.schema import require_current
-    from server.vault.rotation import rotate
 
     config = settings(at_work=False)
     with closing(Database(config.database_url)) as database:
@@ -291,7 +291,7 @@ def rotate_recording_key(_options: argparse.Namespace) -> int:
 def replace_lost_keys(_options: argparse.Namespace) -> int:
     from datetime import UTC, datetime
 
-    from server.operations.lost_keys import replace_lost_keys as replace
+    from server.ops.lost_keys import replace_lost_keys as replace
 
     print(replace(settings(at_work=False), datetime.now(UTC)))
     return 0
@@ -301,7 +301,7 @@ def recording_key(options: argparse.Namespace) -> int:
     """Writes the private key where nobody has one yet; prints what the recorder is to know."""
     from pyrage import x25519
 
-    from server.keys import write_secret
+    from server.base.keys import write_secret
 
     identity = x25519.Identity.generate()
     recipient = str(identity.to_public())
@@ -324,7 +324,7 @@ def verify(options: argparse.Namespace) -> int:
     from datetime import UTC, datetime
     from functools import partial
 
-    from server.issuing.comparing import verify_dossier_document
+    from server.documents.issuing.log_check import verify_dossier_document
     from server.session.law.replay import replay_findings
     from server.verify.command import main as verify_main
 
@@ -344,8 +344,8 @@ def recount(options: argparse.Namespace) -> int:
 def backup(options: argparse.Namespace) -> int:
     from datetime import UTC, datetime
 
-    from server.operations.backup import make_backup
-    from server.operations.backups import back_up, record_manual_backup
+    from server.ops.backup.backup import make_backup
+    from server.ops.backup.scheduled import back_up, record_manual_backup
 
     config, now = settings(at_work=False), datetime.now(UTC)
     if options.scheduled:
@@ -357,7 +357,7 @@ def backup(options: argparse.Namespace) -> int:
 
 
 def restore(options: argparse.Namespace) -> int:
-    from server.operations.backup import restore_backup
+    from server.ops.backup.backup import restore_backup
 
     print(restore_backup(settings(at_work=False), options.file, options.with_keys))
     return 0
@@ -366,7 +366,7 @@ def restore(options: argparse.Namespace) -> int:
 def take_over(_options: argparse.Namespace) -> int:
     from datetime import UTC, datetime
 
-    from server.operations.copies import take_over as take
+    from server.ops.backup.restored_copy import take_over as take
 
     print(take(settings(at_work=False), datetime.now(UTC)))
     return 0

@@ -9,11 +9,11 @@ from pathlib import Path
 from typing import Self
 from urllib.parse import quote, unquote, urlsplit
 
-from server.operations.settings import OperationsSettings
-from server.outgoing.settings import BadGateway, BadMailServer, Gateway, MailServer
-from server.signatures.settings import SigningSettings
-from server.texts import say
-from server.words.settings import TranscriptionSettings
+from server.base.settings.messages import BadGateway, BadMailServer, Gateway, MailServer
+from server.base.settings.operations import OperationsSettings
+from server.base.settings.signatures import SigningSettings
+from server.base.settings.transcription import TranscriptionSettings
+from server.base.texts import say
 from signaling.client.localhost import reachable
 
 MIN_SECRET = 32  # characters; an HS256 key shorter than its hash is weaker than the hash

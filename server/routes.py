@@ -6,25 +6,31 @@ from itertools import starmap
 
 from starlette.responses import Response
 
+from server.accounts.access import assignments
+from server.accounts.access import models as n
+from server.accounts.access.audit_models import AccessRecord, ReadingRecord, UnusualReadings
+from server.accounts.identity import api as identity
+from server.accounts.identity import models as i
+from server.accounts.identity import own_factors, passkeys, recovery
+from server.accounts.people import api as people
+from server.accounts.people import models as p
 from server.archive import api as archive
 from server.archive.disposal import Disposal, DisposalBody
-from server.aside import in_thread_pool
-from server.convening import api as convening
-from server.convening import changes, copying
-from server.convening import models as c
-from server.convening.pdf import MAX_PDF
+from server.base.model import Done
+from server.base.threads import in_thread_pool
 from server.demo import api as demo
-from server.desk import api as desk
-from server.desk.models import History
-from server.dispatches import at_cell, exchange, sending, visits
-from server.dispatches import models as down
-from server.films import api as films
-from server.followup import api as followup
-from server.followup.models import Calendars, CellCalendar, MyTasks
+from server.documents.issuing import api as issuing
+from server.documents.issuing import models as v
+from server.documents.search.api import search
+from server.documents.search.models import SearchBody, SearchHits
+from server.documents.signatures.messages import MAX_SIGNED_BYTES as MOST_SIGNED
+from server.federation.cell import dispatch_api
+from server.federation.committee import chunks, dispatches, holdings
+from server.federation.protocol import models as f
+from server.federation.protocol.chunked_upload import CHUNK_BYTES
 from server.http.call import Call
-from server.http.model import Done
 from server.http.openapi import document
-from server.http.rates import (
+from server.http.rate_limits import (
     BALLOT_RATE,
     COMMAND_RATE,
     HEAVY_RATE,
@@ -35,48 +41,44 @@ from server.http.rates import (
     REPORT_RATE,
 )
 from server.http.routing import Route, Who
-from server.identity import api as identity
-from server.identity import models as i
-from server.identity import own_factors, passkeys, recovery
-from server.issuing import api as issuing
-from server.issuing import models as v
-from server.issuing import receiving
-from server.operations import api as operations
-from server.operations import models as o
-from server.people import api as people
-from server.people import models as p
-from server.portal import api as portal
-from server.portal import follows, papers, tally_sheets
-from server.portal import models as n
-from server.portal.copies import MAX_FILE_BYTES
+from server.meeting.convening import api as convening
+from server.meeting.convening import changes, copying
+from server.meeting.convening import models as c
+from server.meeting.convening.page_images import MAX_PDF
+from server.meeting.followup import api as followup
+from server.meeting.followup.models import Calendars, CellCalendar, MyTasks
+from server.meeting.live import api as session
+from server.meeting.live import ballots
+from server.ops import api as operations
+from server.ops import models as o
+from server.oversight import access_alerts
+from server.oversight import peer_api as submission
+from server.oversight.desk import api as desk
+from server.oversight.desk.models import History
+from server.oversight.dispatches import sending, visits
+from server.oversight.exports import api as reports
+from server.oversight.portal import api as portal
+from server.oversight.portal import attachments, documents, tally_sheets
 from server.recordings import api as recordings
 from server.recordings import models as r
-from server.recordings import noticed
-from server.recordings.access_models import AccessRecord, ReadingRecord, UnusualReadings
-from server.reports import api as reports
-from server.search.api import search
-from server.search.models import SearchBody, SearchHits
+from server.recordings import retention_models as kept
+from server.recordings.films import api as films
+from server.recordings.retention import api as vault
+from server.recordings.storage.committee_copies import MAX_FILE_BYTES
+from server.recordings.transcription import api as words
+from server.recordings.transcription import captions
+from server.recordings.transcription import jobs as scribe
+from server.recordings.transcription import models as w
+from server.recordings.transcription import protocol as transcription_protocol
+from server.recordings.transcription.receive import MAX_TRANSCRIPT_BYTES, receive_transcript
+from server.recordings.transcription.search import search_speech
 from server.session.law.case import Law
 from server.session.law.checkpoint import Checkpoint
 from server.session.law.commands import LAWS
-from server.session.running import api as session
-from server.session.running import ballots
 from server.session.view import models as s
 from server.session.view import paper_models
 from server.session.view.agenda_models import Document
-from server.signatures.terms import MAX_SIGNED_BYTES as MOST_SIGNED
-from server.submission import api as submission
-from server.submission import holdings, parcels
-from server.submission import models as f
-from server.submission.pieces import CHUNK_BYTES
-from server.vault import api as vault
-from server.vault import models as kept
-from server.words import api as words
-from server.words import captions, wire
-from server.words import jobs as scribe
-from server.words import models as w
-from server.words.search import search_speech
-from server.words.taking import MAX_TRANSCRIPT_BYTES, receive_transcript
+from server.store.federation import dispatch_models as down
 
 
 def command_route(name: str, law: Law) -> Route:
@@ -184,10 +186,10 @@ ROUTES: list[Route] = [
     Route("POST", "/api/room-device/screen", s.RoomKeyBody, s.RoomDevice, Who.ANYONE, session.show_room),
     *starmap(command_route, LAWS.items()),
     # the session in words
-    Route("POST", "/api/scribe/jobs", wire.ScribeTroubles, wire.ScribeJobs, Who.WORKER, scribe.list_jobs),
-    Route("POST", "/api/scribe/{session_id}/sound", wire.SegmentAsked, None, Who.WORKER, scribe.read_audio_segment),
-    Route("POST", "/api/scribe/{session_id}/text", wire.TrackText, Done, Who.WORKER, scribe.receive_track_text, max_body=1024 * 1024),
-    Route("POST", "/api/scribe/{session_id}/captions", wire.HeardLines, Done, Who.WORKER, captions.receive_captions),
+    Route("POST", "/api/scribe/jobs", transcription_protocol.ScribeTroubles, transcription_protocol.ScribeJobs, Who.WORKER, scribe.list_jobs),
+    Route("POST", "/api/scribe/{session_id}/sound", transcription_protocol.SegmentAsked, None, Who.WORKER, scribe.read_audio_segment),
+    Route("POST", "/api/scribe/{session_id}/text", transcription_protocol.TrackText, Done, Who.WORKER, scribe.receive_track_text, max_body=1024 * 1024),
+    Route("POST", "/api/scribe/{session_id}/captions", transcription_protocol.HeardLines, Done, Who.WORKER, captions.receive_captions),
     Route("POST", "/api/scribe/{session_id}/finished", None, Done, Who.WORKER, scribe.finish_transcription),
     Route("GET", "/api/sessions/{session_id}/recognition", None, w.WordsOffered, Who.PARTICIPANT, words.show_transcription_status),
     Route("WS", "/api/sessions/{session_id}/captions", None, None, Who.PARTICIPANT, captions.live_captions),
@@ -220,10 +222,10 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/sessions/{session_id}/dossier", None, None, Who.READER, archive.download_dossier, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/archive", None, archive.Archived, Who.READER, archive.show_archive_status),
     Route("POST", "/api/officer/sessions/{session_id}/filings", archive.FilingBody, archive.Archived, Who.READER, archive.record_filing),
-    Route("GET", "/api/peer/papers", None, f.PapersHeld, Who.PEER, papers.list_stored_attachments, rate=PEER_RATE),
-    Route("POST", "/api/peer/papers/{session_id}", None, Done, Who.PEER, papers.receive_attachment, max_body=MAX_PDF, rate=PEER_RATE),
-    Route("GET", "/api/officer/sessions/{session_id}/papers", None, papers.ReportedPapers, Who.READER, papers.list_reported_attachments, rate=HEAVY_RATE),
-    Route("GET", "/api/officer/sessions/{session_id}/papers/{name}", None, None, Who.READER, papers.read_reported_attachment, rate=HEAVY_RATE),
+    Route("GET", "/api/peer/papers", None, f.PapersHeld, Who.PEER, attachments.list_stored_attachments, rate=PEER_RATE),
+    Route("POST", "/api/peer/papers/{session_id}", None, Done, Who.PEER, attachments.receive_attachment, max_body=MAX_PDF, rate=PEER_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/papers", None, attachments.ReportedPapers, Who.READER, attachments.list_reported_attachments, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/papers/{name}", None, None, Who.READER, attachments.read_reported_attachment, rate=HEAVY_RATE),
     Route("GET", "/api/officer/transfer-list", None, None, Who.OFFICER, archive.download_transfer_list, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/disposal", DisposalBody, Disposal, Who.SESSION_LEADER_STEPPED_UP, archive.dispose),
     Route("POST", "/api/officer/sessions/{session_id}/disposal", DisposalBody, Disposal, Who.READER_STEPPED_UP, archive.dispose),
@@ -264,10 +266,10 @@ ROUTES: list[Route] = [
     Route("GET", "/api/sessions/{session_id}/issued/{name}/{version}.{form}", None, None, Who.PARTICIPANT, issuing.read_issued, rate=HEAVY_RATE),
     Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signature", v.SignBody, v.IssuedDocuments, Who.PARTICIPANT_STEPPED_UP, issuing.sign_here, rate=PREVIEW_RATE),
     Route("POST", "/api/sessions/{session_id}/issued/{name}/{version}/signed", None, v.IssuedDocuments, Who.PARTICIPANT_STEPPED_UP, issuing.take_signed, max_body=MOST_SIGNED, rate=PREVIEW_RATE),
-    Route("POST", "/api/peer/issued", None, Done, Who.PEER, receiving.take_issued, max_body=2 * MOST_SIGNED, rate=HEAVY_RATE),
-    Route("GET", "/api/officer/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.READER, receiving.list_received, rate=HEAVY_RATE),
-    Route("GET", "/api/officer/sessions/{session_id}/issued/{name}/{version}.pdf", None, None, Who.READER, receiving.read_received, rate=HEAVY_RATE),
-    Route("POST", "/api/officer/sessions/{session_id}/issued/{name}/{version}/check", None, v.IssuedDocuments, Who.READER, receiving.check_again, rate=PREVIEW_RATE),
+    Route("POST", "/api/peer/issued", None, Done, Who.PEER, documents.take_issued, max_body=2 * MOST_SIGNED, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/issued", None, v.IssuedDocuments, Who.READER, documents.list_received, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/sessions/{session_id}/issued/{name}/{version}.pdf", None, None, Who.READER, documents.read_received, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/sessions/{session_id}/issued/{name}/{version}/check", None, v.IssuedDocuments, Who.READER, documents.check_again, rate=PREVIEW_RATE),
     # between installations
     Route("GET", "/api/admin/peers", None, f.Peers, Who.ADMINISTRATOR, submission.list_peers),
     Route("POST", "/api/admin/peers/code", None, f.EnrolmentCode, Who.ADMINISTRATOR, submission.create_enrolment_code),
@@ -282,15 +284,15 @@ ROUTES: list[Route] = [
     Route("POST", "/api/peer/enrol", f.PeerHello, f.PeerCard, Who.ANYONE, submission.accept_enrolment),
     Route("POST", "/api/peer/schedule", f.ScheduleBody, Done, Who.PEER, submission.receive_schedule, rate=PEER_RATE),
     Route("POST", "/api/peer/running", f.RunningBody, f.Countersignature, Who.PEER, submission.receive_live_status, max_body=1024 * 1024, rate=PEER_RATE),
-    Route("GET", "/api/peer/parcels/{sha256}", None, f.PiecesHeld, Who.PEER, parcels.list_chunks, rate=PEER_RATE),
-    Route("POST", "/api/peer/parcels/{sha256}/{place}", None, Done, Who.PEER, parcels.receive_chunk, max_body=CHUNK_BYTES, rate=PEER_RATE),
+    Route("GET", "/api/peer/parcels/{sha256}", None, f.PiecesHeld, Who.PEER, chunks.list_chunks, rate=PEER_RATE),
+    Route("POST", "/api/peer/parcels/{sha256}/{place}", None, Done, Who.PEER, chunks.receive_chunk, max_body=CHUNK_BYTES, rate=PEER_RATE),
     Route("GET", "/api/peer/holdings", None, f.Holdings, Who.PEER, holdings.show_holdings, rate=HEAVY_RATE),
     Route("POST", "/api/peer/holdings", f.OwnWords, Done, Who.PEER, holdings.restore_signed_statements, max_body=256 * 1024, rate=PEER_RATE),
     Route("POST", "/api/peer/reports", None, f.ReportReceipt, Who.PEER, submission.receive_report, max_body=32 * 1024 * 1024, rate=REPORT_RATE),
     Route("GET", "/api/peer/reports/{session_id}", None, f.ReportStatus, Who.PEER, submission.show_report_status, rate=PEER_RATE),
     Route("GET", "/api/peer/reports/{session_id}/access", None, AccessRecord, Who.PEER, submission.peer_access, rate=PEER_RATE),
     Route("GET", "/api/peer/reports/{session_id}/readings", None, ReadingRecord, Who.PEER, submission.peer_access_log, rate=PEER_RATE),
-    Route("GET", "/api/peer/readings", None, UnusualReadings, Who.PEER, noticed.peer_unusual_access, rate=PEER_RATE),
+    Route("GET", "/api/peer/readings", None, UnusualReadings, Who.PEER, access_alerts.peer_unusual_access, rate=PEER_RATE),
     Route("GET", "/api/peer/recordings", None, f.RecordingsWanted, Who.PEER, portal.list_requested_recordings, rate=PEER_RATE),
     Route("POST", "/api/peer/recordings/{session_id}", None, f.WantedFiles, Who.PEER, portal.receive_recording_offer, rate=PEER_RATE),
     Route("POST", "/api/peer/recordings/{session_id}/{file}", None, Done, Who.PEER, portal.receive_recording_file, max_body=MAX_FILE_BYTES, rate=PEER_RATE),
@@ -303,15 +305,15 @@ ROUTES: list[Route] = [
     Route("POST", "/api/officer/dispatches", down.SendBody, Done, Who.OFFICER, sending.send, max_body=1024 * 1024, rate=HEAVY_RATE),
     Route("POST", "/api/officer/enclosures", None, down.Enclosure, Who.OFFICER, sending.upload_enclosure, max_body=sending.MAX_ENCLOSURE_BYTES, rate=HEAVY_RATE),
     Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/dispatches", None, down.Threads, Who.FOLLOWER, sending.list_of_cell),
-    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.FOLLOWER, exchange.download, rate=HEAVY_RATE),
+    Route("GET", "/api/officer/cells/{peer_id}/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.FOLLOWER, dispatches.download, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/dispatches", None, down.Threads, Who.READER, sending.list_of_session),
     Route("POST", "/api/officer/sessions/{session_id}/dispatches", down.RemarkBody, down.Threads, Who.READER, sending.send_remark, rate=HEAVY_RATE),
-    Route("POST", "/api/peer/dispatches", down.DispatchesHere, down.DispatchesThere, Who.PEER, exchange.compare_dispatches, max_body=1024 * 1024, rate=PEER_RATE),
-    Route("GET", "/api/peer/dispatches/{dispatch_id}.{form}", None, None, Who.PEER, exchange.download, rate=PEER_RATE),
-    Route("POST", "/api/peer/replies", down.Envelope, Done, Who.PEER, exchange.receive_reply, rate=PEER_RATE),
-    Route("GET", "/api/cells/{cell_id}/dispatches", None, down.Threads, Who.CELL_LEADER, at_cell.list_dispatches),
-    Route("GET", "/api/cells/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.CELL_LEADER, exchange.download, rate=HEAVY_RATE),
-    Route("POST", "/api/cells/{cell_id}/dispatches/{dispatch_id}/answer", down.DispatchAnswerBody, down.Threads, Who.CELL_LEADER, at_cell.answer_finding, rate=HEAVY_RATE),
+    Route("POST", "/api/peer/dispatches", down.DispatchesHere, down.DispatchesThere, Who.PEER, dispatches.compare_dispatches, max_body=1024 * 1024, rate=PEER_RATE),
+    Route("GET", "/api/peer/dispatches/{dispatch_id}.{form}", None, None, Who.PEER, dispatches.download, rate=PEER_RATE),
+    Route("POST", "/api/peer/replies", down.Envelope, Done, Who.PEER, dispatches.receive_reply, rate=PEER_RATE),
+    Route("GET", "/api/cells/{cell_id}/dispatches", None, down.Threads, Who.CELL_LEADER, dispatch_api.list_dispatches),
+    Route("GET", "/api/cells/{cell_id}/dispatches/{dispatch_id}.{form}", None, None, Who.CELL_LEADER, dispatches.download, rate=HEAVY_RATE),
+    Route("POST", "/api/cells/{cell_id}/dispatches/{dispatch_id}/answer", down.DispatchAnswerBody, down.Threads, Who.CELL_LEADER, dispatch_api.answer_finding, rate=HEAVY_RATE),
     Route("POST", "/api/officer/visits", visits.VisitBody, visits.VisitLink, Who.OFFICER, visits.announce_visit, rate=HEAVY_RATE),
     Route("POST", "/api/guest", visits.GuestBody, visits.GuestScreen, Who.ANYONE, visits.attend),
     # the desk and search
@@ -322,7 +324,7 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/periods/{period}/figures.{form}", None, None, Who.OFFICER, desk.export_period, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/figures", None, History, Who.READER, desk.show_session),
     Route("POST", "/api/search", SearchBody, SearchHits, Who.SIGNED_IN, search, rate=HEAVY_RATE),
-    Route("GET", "/api/admin/searches", None, ReadingRecord, Who.ADMINISTRATOR, noticed.list_searches, rate=HEAVY_RATE),
+    Route("GET", "/api/admin/searches", None, ReadingRecord, Who.ADMINISTRATOR, access_alerts.list_searches, rate=HEAVY_RATE),
     # officers
     Route("GET", "/api/officer/board", None, f.CellBoard, Who.OFFICER, portal.show_board),
     Route("WS", "/api/officer/live", None, None, Who.OFFICER, portal.board_socket),
@@ -338,15 +340,15 @@ ROUTES: list[Route] = [
     Route("GET", "/api/officer/sessions/{session_id}/export", None, None, Who.READER, portal.export_dossier, rate=HEAVY_RATE),
     Route("GET", "/api/officer/sessions/{session_id}/copy", None, f.RecordingCopy, Who.READER, portal.show_replica_status, rate=HEAVY_RATE),
     Route("POST", "/api/officer/sessions/{session_id}/copy", None, f.RecordingCopy, Who.READER, portal.request_full_recording, rate=HEAVY_RATE),
-    Route("POST", "/api/officer/sessions/{session_id}/purpose", n.PurposeBody, Done, Who.READER, follows.state_purpose),
-    Route("GET", "/api/officer/grants", None, n.Grants, Who.OFFICER, follows.list_grants),
-    Route("POST", "/api/officer/grants", n.AskBody, n.Grants, Who.OFFICER, follows.request_grant),
-    Route("POST", "/api/grants/{grant_id}/decision", n.DecisionBody, n.Grants, Who.GRANTER_STEPPED_UP, follows.decide_grant),
-    Route("POST", "/api/grants/{grant_id}/end", None, n.Grants, Who.GRANTER_STEPPED_UP, follows.revoke_grant),
-    Route("GET", "/api/admin/grants", None, n.Grants, Who.ADMINISTRATOR, follows.list_grants),
-    Route("GET", "/api/admin/followers", None, n.Followers, Who.ADMINISTRATOR, follows.list_followers),
-    Route("PUT", "/api/admin/followers", n.FollowersBody, n.Followers, Who.ADMINISTRATOR_STEPPED_UP, follows.assign_followers),
-    Route("GET", "/api/admin/readings", None, UnusualReadings, Who.ADMINISTRATOR, noticed.list_unusual_access, rate=HEAVY_RATE),
+    Route("POST", "/api/officer/sessions/{session_id}/purpose", n.PurposeBody, Done, Who.READER, assignments.state_purpose),
+    Route("GET", "/api/officer/grants", None, n.Grants, Who.OFFICER, assignments.list_grants),
+    Route("POST", "/api/officer/grants", n.AskBody, n.Grants, Who.OFFICER, assignments.request_grant),
+    Route("POST", "/api/grants/{grant_id}/decision", n.DecisionBody, n.Grants, Who.GRANTER_STEPPED_UP, assignments.decide_grant),
+    Route("POST", "/api/grants/{grant_id}/end", None, n.Grants, Who.GRANTER_STEPPED_UP, assignments.revoke_grant),
+    Route("GET", "/api/admin/grants", None, n.Grants, Who.ADMINISTRATOR, assignments.list_grants),
+    Route("GET", "/api/admin/followers", None, n.Followers, Who.ADMINISTRATOR, assignments.list_followers),
+    Route("PUT", "/api/admin/followers", n.FollowersBody, n.Followers, Who.ADMINISTRATOR_STEPPED_UP, assignments.assign_followers),
+    Route("GET", "/api/admin/readings", None, UnusualReadings, Who.ADMINISTRATOR, access_alerts.list_unusual_access, rate=HEAVY_RATE),
     # operations
     Route("GET", "/healthz", None, None, Who.ANYONE, operations.healthz),
     Route("GET", "/readyz", None, None, Who.ANYONE, operations.readyz),

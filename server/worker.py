@@ -15,39 +15,42 @@ from datetime import timedelta
 
 import structlog
 
-from server.archive.disposing import dispose_due
-from server.archive.rounds import run_due_fixity_checks
-from server.blobs import BlobMissing
-from server.composition import build_core
+from server.accounts.messages.sender import send_due
+from server.archive.disposal_job import dispose_due
+from server.archive.fixity_job import run_due_fixity_checks
+from server.base.probe_state import ProbeState
 from server.config import Config
-from server.core import CoreServices
-from server.desk.indexing import Indexer
-from server.dispatches.fetching import DispatchSync
-from server.films.queue import render_next_film
-from server.issuing.tending import IssuedDocumentJobs
-from server.operations.backup_times import back_up_when_due
-from server.operations.condition import HealthStatus
-from server.operations.copies import require_original
-from server.operations.health_state import ProbeState
-from server.operations.watchman import Monitor
-from server.outgoing.sending import send_due
-from server.portal.evidence import ManifestCollector
-from server.store import leases, submission, upkeep
-from server.store import reports as report_store
+from server.documents.issuing.reminders import send_due_reminders
+from server.federation.cell.app_client import AppClient, AppUnavailable
+from server.federation.cell.attachments import AttachmentSender
+from server.federation.cell.dispatches import DispatchSync
+from server.federation.cell.documents import IssuedDocumentJobs
+from server.federation.cell.reports import ReportSender
+from server.federation.cell.resync import ReportReconciler
+from server.federation.cell.reviews import poll_reviews
+from server.federation.cell.witness import BadCountersignature, LogHeadSender
+from server.federation.peers.key_rotation import announce_rotations
+from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
+from server.ops.backup.restored_copy import require_original
+from server.ops.backup.schedule import back_up_when_due
+from server.ops.condition import HealthStatus
+from server.ops.monitoring.monitor import Monitor
+from server.oversight.desk.indexing import Indexer
+from server.oversight.document_rechecks import recheck_next_document
+from server.recordings.cell.handover import RecordingSender
+from server.recordings.cell.key_escrow import KeyEscrowSender
+from server.recordings.committee.evidence import ManifestCollector
+from server.recordings.films.queue import render_next_film
+from server.recordings.retention.destruction import RecordingDestroyer
+from server.recordings.storage.upload import SegmentUploader
+from server.recordings.transcription import send as transcription_send
+from server.store import key_values, leases
+from server.store.blobs import BlobMissing
+from server.store.composition import build_core
+from server.store.core import CoreServices
+from server.store.documents import reports as report_store
+from server.store.federation import peers
 from server.store.schema import require_current
-from server.submission.app_client import AppClient, AppUnavailable
-from server.submission.client import PeerClient, PeerRefused, PeerUnavailable
-from server.submission.comparing import ReportReconciler
-from server.submission.delivery import ReportSender
-from server.submission.handover import RecordingSender
-from server.submission.papers import AttachmentSender
-from server.submission.reviews import poll_reviews
-from server.submission.rotation import announce_rotations
-from server.submission.witness import BadCountersignature, LogHeadSender
-from server.vault.destroying import RecordingDestroyer
-from server.vault.escort import KeyEscrowSender
-from server.vault.moving import SegmentUploader
-from server.words import handing
 
 LEASE, RENEW = 6, 2.0  # seconds; another worker takes over this soon after a kill
 POLL_INTERVAL = (
@@ -119,8 +122,8 @@ class Worker:
             (self.comparing.run_if_due, REVIEWS),
             (self.forwarding.run_if_due, PEOPLE),
             (self.tending.send_due, PEOPLE),
-            (self.tending.check_next_due, PEOPLE),
-            (self.tending.remind, REVIEWS),
+            (self._recheck_document, PEOPLE),
+            (self._remind, REVIEWS),
             (self._announce, REVIEWS),
             (self.keeper.poll, REVIEWS),
             (self._check_archive, REVIEWS),
@@ -219,11 +222,17 @@ class Worker:
     async def _dispose(self) -> None:
         await dispose_due(self.services, self.client)
 
+    async def _recheck_document(self) -> None:
+        await recheck_next_document(self.services)
+
+    async def _remind(self) -> None:
+        await send_due_reminders(self.services)
+
     async def _film(self) -> None:
         await render_next_film(self.services)
 
     async def _words(self) -> None:
-        await handing.send_next_transcript(self.services, self.client)
+        await transcription_send.send_next_transcript(self.services, self.client)
 
     async def _email(self) -> None:
         await send_due(self.services, "email")
@@ -262,7 +271,7 @@ class Worker:
         for session_id in ended:
             await self.witness.expedite_recording_end(session_id)
         due = [s for s in (*running, *ended) if self._is_due(s)]
-        unlinked = bool(due) and await database.read(submission.committee) is None
+        unlinked = bool(due) and await database.read(peers.committee) is None
         if unlinked or not (running or ended):
             await self._note("committee_away", False)  # nobody is missed
         else:
@@ -272,7 +281,9 @@ class Worker:
     async def _note(self, name: str, stands: bool) -> None:
         """Stores a flag for the monitors: the one that alerts may be in another process."""
         if stands != self._noted.get(name):
-            await self.services.database.write(upkeep.set_flag, name, stands, self.services.clock())
+            await self.services.database.write(
+                key_values.set_flag, name, stands, self.services.clock()
+            )
             self._noted[name] = stands
 
     def _is_due(self, session_id: str) -> bool:

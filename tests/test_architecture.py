@@ -1,4 +1,4 @@
-"""The layout's promises: who may import whom, and where third parties are confined."""
+"""Rules of the layout that the import-linter contracts in pyproject.toml do not cover."""
 
 import ast
 import subprocess
@@ -21,13 +21,12 @@ MAY_IMPORT = {
     "server": ("voting", "recording", "signaling"),
     "server.verify": ("voting", "server.verify"),
 }
-ROOMS = ("log", "law", "view", "running")  # of a session: each imports only from those before it
 CONFINED = {
     "aiortc": ("signaling",),
     "aioice": ("signaling",),
     "pylibsrtp": ("signaling",),
     "av": ("recording",),
-    "sqlalchemy": ("server.store", "server.migrations"),
+    "sqlalchemy": ("server.store",),
 }
 
 
@@ -54,15 +53,6 @@ def imports(path: Path) -> set[str]:
     return found
 
 
-def asked(path: Path) -> set[str]:
-    """Also modules that are imported by their package: `from server.store import people`."""
-    found = imports(path)
-    for node in nodes(path):
-        if isinstance(node, ast.ImportFrom) and node.module and node.level == 0:
-            found = found | {f"{node.module}.{alias.name}" for alias in node.names}
-    return found
-
-
 def inside(name: str, *packages: str) -> bool:
     return any(name == package or name.startswith(package + ".") for package in packages)
 
@@ -83,29 +73,6 @@ def test_packages_import_only_downwards(package: str) -> None:
         and not (layer(name) != "server.verify" and imported.split(".")[0] == package)
     ]
     assert not wrong, "\n".join(wrong)
-
-
-@pytest.mark.parametrize("room", ROOMS)
-def test_the_rooms_of_a_session_import_only_from_those_before(room: str) -> None:
-    later = [f"server.session.{other}" for other in ROOMS[ROOMS.index(room) + 1 :]]
-    wrong = [
-        f"{name} imports {imported}"
-        for name, path in modules()
-        if inside(name, f"server.session.{room}")
-        for imported in imports(path)
-        if inside(imported, *later)
-    ]
-    assert not wrong, "\n".join(wrong)
-
-
-def test_no_modules_import_each_other_in_a_circle() -> None:
-    """Also where it happens late, in a function or only for the types."""
-    known = dict(modules())
-    arrows = {name: asked(path) & known.keys() - {name} for name, path in known.items()}
-    while free := {name for name, others in arrows.items() if not others & arrows.keys()}:
-        arrows = {name: others for name, others in arrows.items() if name not in free}
-    among = {name: sorted(others & arrows.keys()) for name, others in arrows.items()}
-    assert not among, "\n".join(f"{name} imports {', '.join(o)}" for name, o in among.items())
 
 
 @pytest.mark.parametrize("library", CONFINED)
@@ -146,7 +113,5 @@ def test_the_worker_starts_without_the_application() -> None:
     loaded = subprocess.run(
         [sys.executable, "-c", listing], cwd=ROOT, check=True, capture_output=True, text=True
     ).stdout.split()
-    assert "server.submission.delivery" in loaded
-    assert not {"server.routes", "server.session.running.service", "livekit", "psycopg"} & set(
-        loaded
-    )
+    assert "server.federation.cell.reports" in loaded
+    assert not {"server.routes", "server.meeting.live.service", "livekit", "psycopg"} & set(loaded)

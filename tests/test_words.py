@@ -16,10 +16,10 @@ ROOT = Path(__file__).parents[1]
 VIETNAMESE = re.compile(r"[À-ỹ]")
 # Not said by us: lists as cells keep them, fictional people's words, sources as they are cited.
 OTHERS = (
-    "server/people/lists/",
-    "server/minutes/first_words.py",
+    "server/accounts/people/lists/",
+    "server/session/minutes/wording_law0.py",
     "server/demo/",
-    "server/migrations/",
+    "server/store/migrations/",
     "voting/rules_",
 )
 QUOTED = r"'(?:[^'\\\n]|\\.)*'|\"(?:[^\"\\\n]|\\.)*\"|`[^`]*`"
@@ -28,9 +28,9 @@ KEYED = re.compile(rf"(?:'([\w. -]+)'|\b(\w+)):\s*({QUOTED})")
 NUMBER = re.compile(r"\b\d+ ?(?:phút|giờ|giây|ngày|lần|đồng chí|đảng viên)\b")
 # Numbers that no body sets: of our own programs, or on a button that does just so much.
 FIXED = {
-    "server/texts/http.toml: refused.peer_time",
-    "server/texts/outgoing.toml: outgoing.error.night",
-    "server/texts/submission.toml: refused.peer_code",
+    "server/base/texts/http.toml: refused.peer_time",
+    "server/base/texts/outgoing.toml: outgoing.error.night",
+    "server/base/texts/submission.toml: refused.peer_code",
     "web/src/texts/vi/chair-acts.ts: button",
     "web/src/texts/vi/chair-acts.ts: head",
     "web/src/texts/vi/desk.ts: player.ahead",
@@ -86,7 +86,7 @@ def texts() -> tuple[tuple[str, str], ...]:
     """`file: key`, and the sentence."""
     found = [(f"voting/rules: {rule.key}", rule.note_vi) for rule in ENTRIES]
     for pattern, read in (
-        ("server/texts/*.toml", of_catalogue),
+        ("server/base/texts/*.toml", of_catalogue),
         ("web/src/**/*.ts", of_web),
         ("web/src/**/*.svelte", of_web),
         ("web/index.html", of_web),
@@ -124,7 +124,7 @@ def taken_out() -> dict[str, re.Pattern[str]]:
 def test_the_texts_are_found() -> None:
     files = {where.partition(":")[0] for where, _ in texts()}
     assert len(texts()) > 2000
-    assert {"web/src/texts/vi/vote.ts", "server/texts/session.toml", "server/cli.py"} <= files
+    assert {"web/src/texts/vi/vote.ts", "server/base/texts/session.toml", "server/cli.py"} <= files
     assert len(taken_out()) > 50
     assert taken_out()["sổ"].fullmatch("sổ tay")["out"] is None  # type: ignore[index]
 
@@ -142,6 +142,6 @@ def test_a_word_that_is_out_is_said_nowhere(word: str) -> None:
 
 def test_numbers_that_a_body_may_set_are_filled_in() -> None:
     """A fixed text with the minutes of a floor in it is wrong after the first ruling about them."""
-    ours = ("web/src/texts/", "server/texts/", "voting/")
+    ours = ("web/src/texts/", "server/base/texts/", "voting/")
     counted = {where for where, text in texts() if where.startswith(ours) and NUMBER.search(text)}
     assert counted == FIXED

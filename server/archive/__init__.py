@@ -1,1 +1,1 @@
-"""What is kept of a session for years: its dossier, what is carried elsewhere, and their care."""
+"""Long-term preservation: dossiers, fixity checks, transfer and disposal."""

@@ -7,30 +7,31 @@ from typing import Literal
 from pydantic import Field
 from starlette.responses import HTMLResponse, Response
 
+from server.accounts.access import audit_log
 from server.archive import disposal
-from server.archive.describing import KINDS, Retention, retention_schedule
 from server.archive.dossier import load_dossier_source, write_dossier
-from server.archive.package import build_filing_package
-from server.archive.page import verifier_page
-from server.archive.rounds import CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY
-from server.aside import in_thread_pool
-from server.desk.sheets import SHEET_FORMATS, Value, as_xlsx
+from server.archive.fixity_job import CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY
+from server.archive.metadata import KINDS, Retention, retention_schedule
+from server.archive.transfer_package import build_filing_package
+from server.archive.verifier_page import verifier_page
+from server.base.errors import BadInput, Conflict
+from server.base.model import Model
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.base.times import VIETNAM, date_vi
+from server.base.user_text import one_line
+from server.federation.committee.dossiers import access_dossier
 from server.http.call import Call
-from server.http.errors import BadInput, Conflict
 from server.http.files import zip_response
-from server.http.model import Model
-from server.portal.dossiers import access_dossier
-from server.recordings import accesses
-from server.reports.downloads import record_download, wants_recording
-from server.session.log.times import VIETNAM, date_vi
-from server.store import archive as store
-from server.store import need_to_know, upkeep
-from server.store.accesses import name_of
+from server.oversight.desk.sheets import SHEET_FORMATS, Value, as_xlsx
+from server.oversight.exports.downloads import record_download, wants_recording
+from server.recordings.keys.session_keys import is_cell
+from server.store import key_values
+from server.store.accounts import assignments
+from server.store.accounts.audit_log import name_of
+from server.store.accounts.rulings import rules_on
+from server.store.archive import sessions as store
 from server.store.database import Connection, RowMapping
-from server.store.rulings import rules_on
-from server.texts import say
-from server.vault.keys import is_cell
-from server.written import one_line
 from voting.ruleset import RuleSet
 
 MAX_FILINGS = 50  # of one session
@@ -94,7 +95,7 @@ async def download_dossier(call: Call) -> Response:
 async def download_filing_package(call: Call) -> Response:
     session_id = call.path["session_id"]
     data = await build_filing_package(call.services, session_id, call.now)
-    await accesses.log_access(call, "exported")
+    await audit_log.log_access(call, "exported")
     return _download(data, f"van-ban-{session_id}.zip", "application/zip")
 
 
@@ -151,7 +152,7 @@ async def download_transfer_list(call: Call) -> Response:
         kept = store.sessions(conn, call.path.get("cell_id"))
         if "cell_id" not in call.path:
             today = call.now.astimezone(VIETNAM).date()
-            sees = need_to_know.access_scope(
+            sees = assignments.access_scope(
                 conn, call.principal.account_id or "", today
             ).covers_session
             kept = [
@@ -185,7 +186,7 @@ def _listed(kept: RowMapping, rules: RuleSet, gone: RowMapping | None) -> list[V
 
 async def show_fixity_status(call: Call) -> StoreChecked:
     def read(conn: Connection) -> StoreChecked:
-        asked = upkeep.get(conn, CHECK_REQUESTED_KEY)
+        asked = key_values.get(conn, CHECK_REQUESTED_KEY)
         damaged = [Damaged(**{n: s[n] for n in Damaged.model_fields}) for s in store.damaged(conn)]
         sums = store.archive_totals(conn, asked[1] if asked else None)
         whole, named = (
@@ -205,7 +206,7 @@ async def show_fixity_status(call: Call) -> StoreChecked:
 
 
 async def request_fixity_check(call: Call) -> StoreChecked:
-    await call.services.database.write(upkeep.put, CHECK_REQUESTED_KEY, {}, call.now)
+    await call.services.database.write(key_values.put, CHECK_REQUESTED_KEY, {}, call.now)
     return await show_fixity_status(call)
 
 

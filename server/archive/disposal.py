@@ -8,18 +8,19 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any, Literal, get_args
 
-from server.archive.describing import Retention, retention_schedule
-from server.caller import Actor
-from server.http.errors import Conflict
-from server.session.log.times import date_vi, from_text
-from server.store import archive, vault
-from server.store import disposals as store
+from server.archive.metadata import Retention, retention_schedule
+from server.base.errors import Conflict
+from server.base.texts import say
+from server.base.times import date_vi, from_text
+from server.recordings.retention import status as retention_status
+from server.recordings.retention.rules import RetentionState, changes_for_action
+from server.recordings.retention_models import Keeping, KeepingBody
+from server.store.accounts.rulings import rules_on
+from server.store.archive import disposals as store
+from server.store.archive import sessions as sessions_store
+from server.store.caller import Actor
 from server.store.database import Connection, RowMapping
-from server.store.rulings import rules_on
-from server.texts import say
-from server.vault import keeping
-from server.vault.models import Keeping, KeepingBody
-from server.vault.retention import RetentionState, changes_for_action
+from server.store.recordings import retention
 
 Kind = Literal["documents", "papers"]
 
@@ -59,10 +60,10 @@ def load_disposal_state(
     conn: Connection, session_id: str, kind: str, today: date
 ) -> tuple[DisposalState, RowMapping]:
     """With the session's row of `vault.subject`. Raises Conflict."""
-    ended = archive.get_session(conn, session_id)
+    ended = sessions_store.get_session(conn, session_id)
     if ended is None:
         raise Conflict("archive_not_ended")
-    recording, subject = keeping.load_retention_state(conn, session_id, today)
+    recording, subject = retention_status.load_retention_state(conn, session_id, today)
     terms, row = (
         retention_schedule(rules_on(conn, today), ended["starts_at"]),
         store.get_disposal(conn, session_id, kind),
@@ -86,16 +87,18 @@ def apply_disposal_action(
 ) -> Disposal:
     """Raises Refused."""
     load_disposal_state(conn, session_id, body.kind, actor.today)  # no row for what is no session
-    vault.lock_row(conn, session_id)
+    retention.lock_row(conn, session_id)
     now, row = load_disposal_state(conn, session_id, body.kind, actor.today)
     if now.destroyed:
         raise Conflict("disposal_done")
-    deed = keeping.build_action_record(conn, actor, body)
-    role = keeping.retention_role(conn, row, deed["account"], admin)
+    deed = retention_status.build_action_record(conn, actor, body)
+    role = retention_status.retention_role(conn, row, deed["account"], admin)
     store.change(
         conn, session_id, body.kind, changes_for_action(now, body.act, role, deed, actor.today)
     )
-    keeping.audit_and_notify(conn, actor, row, f"disposal.{body.act}", subject_of(now, row), deed)
+    retention_status.audit_and_notify(
+        conn, actor, row, f"disposal.{body.act}", subject_of(now, row), deed
+    )
     return describe_disposal(conn, session_id, body.kind, actor, admin)
 
 
@@ -110,7 +113,7 @@ def describe_disposal(
 ) -> Disposal:
     now, row = load_disposal_state(conn, session_id, kind, actor.today)
     said = _sentences(now, store.get_disposal(conn, session_id, kind), actor.today)
-    told = keeping.build_retention_view(conn, now, row, actor, admin, said)
+    told = retention_status.build_retention_view(conn, now, row, actor, admin, said)
     return Disposal(**dict(told) | {"ended_at": now.since}, kind=kind, label=now.kept.label)
 
 
@@ -134,7 +137,7 @@ def _sentences(now: DisposalState, row: Mapping[str, Any], today: date) -> Itera
         if not row["wiped_at"]:
             yield say("archive.disposal.wiping")
         return
-    yield from keeping.describe_actions(now)
+    yield from retention_status.describe_actions(now)
     if now.approved and row["waits"]:
         yield row["waits"]
     elif (

@@ -9,25 +9,26 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from server.archive.bagging import Bag
-from server.archive.describing import metadata_of, session_times
-from server.aside import in_thread_pool
-from server.blobs import BlobMissing, translate_os_errors
-from server.convening.files import file_blob
-from server.http.errors import Unavailable
-from server.issuing.files import issued_files
-from server.portal import export as of_committee
-from server.reports import export as of_cell
-from server.services import Services
-from server.session.log.times import VIETNAM, to_text
-from server.store import disposals, papers, peer_keys, submission
+from server.archive.bagit import Bag
+from server.archive.metadata import metadata_of, session_times
+from server.base.errors import Unavailable
+from server.base.threads import in_thread_pool
+from server.base.times import VIETNAM, to_text
+from server.documents.issuing.files import issued_files
+from server.federation.cell.reports import package_blob
+from server.federation.committee.inbox import report_status
+from server.federation.protocol import statements
+from server.federation.protocol.models import ReportReceipt
+from server.http.services import Services
+from server.oversight.exports import cell as of_cell
+from server.oversight.exports import committee as of_committee
+from server.recordings.playback.export import recording_files
+from server.store.accounts.rulings import rules_on
+from server.store.archive import disposals
+from server.store.attachment_blobs import file_blob
+from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.database import Connection, RowMapping
-from server.store.rulings import rules_on
-from server.submission import statements
-from server.submission.delivery import package_blob
-from server.submission.inbox import report_status
-from server.submission.models import ReportReceipt
-from server.vault.exported import recording_files
+from server.store.federation import attachments, peer_keys, peers
 from server.verify import enclosed as parts
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.dossier import FORMAT
@@ -91,7 +92,7 @@ class DossierSource:
             had = keys["installation"]["rotations"]
             heard = map(json.loads, peer_keys.rotations(conn, self.row["peer_id"]))
             had += [one for one in heard if one not in had]
-        elif upper := submission.committee(conn):
+        elif upper := peers.committee(conn):
             keys["committee_rotations"] = [*map(json.loads, peer_keys.rotations(conn, upper["id"]))]
         return canonical_bytes(keys)
 
@@ -105,7 +106,7 @@ class DossierSource:
         received = {}
         if self.row:
             of = self.row["peer_id"], self.session
-            rows = await self.services.database.read(submission.returned_reports, *of)
+            rows = await self.services.database.read(peers.returned_reports, *of)
             received = {one["sha256"]: one["blob"] for one in rows}
         for correction in parts.payloads_of(self.log, "report-corrected"):
             version = correction["version"] - 1
@@ -117,7 +118,7 @@ class DossierSource:
         blob = file_blob(paper["id"])
         if self.row:
             here = await self.services.database.read(
-                papers.received, self.row["peer_id"], self.session
+                attachments.received, self.row["peer_id"], self.session
             )
             if paper["sha256"] not in here:
                 return {"reason": "at-the-cell"}

@@ -1,9 +1,9 @@
 """The handler that lists the demo's people on the sign-in page."""
 
+from server.accounts.identity import models
+from server.base.errors import NotFound
 from server.demo.people import demo_people_now
 from server.http.call import Call
-from server.http.errors import NotFound
-from server.identity import models
 
 
 async def demo_people(call: Call) -> models.DemoPeople:

@@ -17,8 +17,8 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, WebSocketException
 from websockets.typing import Origin
 
+from server.demo.log_checks import HistoryChanged, LogVerifier
 from server.session.view.patch import apply_patch
-from server.witnessing import HistoryChanged, LogVerifier
 from voting.ballot import Ballot
 from voting.signing import PrivateKey, statement_hash, to_base64url
 

@@ -10,18 +10,19 @@ import random
 from datetime import datetime, timedelta
 from typing import Any
 
+from server.base.keys import Keyring, new_id
+from server.base.times import VIETNAM, to_text
 from server.config import Config
 from server.demo.seed import CELL
-from server.keys import Keyring, new_id
 from server.session.law.case import CommandContext, ExternalFacts
 from server.session.law.commands import LAWS, decide
 from server.session.law.scoring import score_sheet
 from server.session.log import events as e
 from server.session.log.chain import GENESIS, make_entry
 from server.session.log.fold import apply, initial_state
-from server.session.log.times import VIETNAM, to_text
-from server.store import convening, events, people
+from server.store.accounts import people
 from server.store.database import Connection, Database
+from server.store.meeting import convening, events
 from voting.rules import rules_at
 from voting.signing import to_base64url
 

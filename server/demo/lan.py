@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from server.keys import write_secret
+from server.base.keys import write_secret
 from signaling.client.localhost import local_address
 
 AUTHORITY_LASTS = timedelta(days=365)

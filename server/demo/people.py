@@ -7,12 +7,12 @@ from urllib.parse import urlsplit
 import httpx
 import pyotp
 
-from server.identity import codes, models
-from server.identity.signing_in import secret_of
-from server.outgoing import words
-from server.outgoing.sending import link_to
-from server.services import Services
-from server.store import factors, messages, people
+from server.accounts.identity import codes, models
+from server.accounts.identity.sign_in import secret_of
+from server.accounts.messages import wording
+from server.accounts.messages.sender import link_to
+from server.http.services import Services
+from server.store.accounts import factors, messages, people
 from server.store.database import Connection
 
 
@@ -138,7 +138,7 @@ def _messages(conn: Connection, person: FictionalPerson, public_url: str) -> lis
     """With links that lead to their own address."""
     shown, base = [], address(person.slug, public_url)
     for message in messages.sent_lately(conn, person.phone):
-        written = words.sms_text if message["way"] == "sms" else words.email_body
+        written = wording.sms_text if message["way"] == "sms" else wording.email_body
         shown.append(written(message["kind"], message["starts_at"], link_to(base, message)))
     return shown
 

@@ -8,10 +8,12 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import BinaryIO
 
+from server.base.logs import configure
+from server.base.texts import say
 from server.demo import seed
 from server.demo.lan import LanAddress, prepare_lan
 from server.demo.people import PEOPLE, address
-from server.launch import (
+from server.ops.launch import (
     CannotStart,
     Plan,
     check_ports,
@@ -19,8 +21,6 @@ from server.launch import (
     run_until_stopped,
     with_secrets,
 )
-from server.logs import configure
-from server.texts import say
 from signaling.config import default_workers
 
 MARK = "demo"  # a file that says: everything beside me is invented and may be wiped

@@ -10,15 +10,15 @@ import pyotp
 import structlog
 import typst
 
+from server.accounts.identity import codes
+from server.accounts.identity.passwords import hash_blocking
+from server.accounts.identity.sign_in import add_factor, secret_of
+from server.base.keys import Keyring, new_id
+from server.base.times import VIETNAM
 from server.config import Config
 from server.demo.headless import Account, ServerRefused
 from server.demo.people import PEOPLE, FictionalPerson
-from server.identity import codes
-from server.identity.passwords import hash_blocking
-from server.identity.signing_in import add_factor, secret_of
-from server.keys import Keyring, new_id
-from server.session.log.times import VIETNAM
-from server.store import accounts, factors, people
+from server.store.accounts import accounts, factors, people
 from server.store.database import Connection, Database
 
 CELL = {"name": "Chi bộ bản Nà Lúa", "committee": "Đảng ủy xã Mường Tha", "code": "MT-07"}

@@ -1,1 +1,1 @@
-"""The edge: from a row of the route table to a checked call, and from a refusal to its answer."""
+"""The HTTP edge: dispatch, authentication, authorisation, rate limits and error responses."""

@@ -11,15 +11,15 @@ from datetime import datetime, timedelta
 
 from starlette.requests import HTTPConnection
 
-from server.caller import Principal
+from server.base.errors import Forbidden, NotFound, NotSignedIn
+from server.base.keys import Keyring, token_hash
+from server.base.times import VIETNAM
 from server.config import Config
-from server.core import CoreServices
-from server.http.errors import Forbidden, NotFound, NotSignedIn
 from server.http.routing import Route, Who
-from server.identity.lasting import playback_lifetime, step_up_lifetime
-from server.keys import Keyring, token_hash
-from server.session.log.times import VIETNAM
-from server.store import access, need_to_know, sign_ins
+from server.http.step_up import playback_lifetime, step_up_lifetime
+from server.store.accounts import assignments, permissions, sign_ins
+from server.store.caller import Principal
+from server.store.core import CoreServices
 from server.store.database import Connection
 
 SEEN_EVERY = timedelta(minutes=5)  # how often "last seen" is written
@@ -69,17 +69,17 @@ async def authenticate(services: CoreServices, request: HTTPConnection, now: dat
 
 
 def _account(conn: Connection, hashed: str, now: datetime) -> tuple[Principal, datetime]:
-    row = access.sign_in_by_token(conn, hashed, now)
+    row = permissions.sign_in_by_token(conn, hashed, now)
     if row is None:
         return ANONYMOUS, now
-    homes = access.memberships(conn, row["account_id"])
+    homes = permissions.memberships(conn, row["account_id"])
     member_id, cell_id = homes[0] if homes else (None, None)
     principal = Principal(
         kind="account",
         account_id=row["account_id"],
         member_id=member_id,
         cell_id=cell_id,
-        roles=access.roles_held(conn, row["account_id"]),
+        roles=permissions.roles_held(conn, row["account_id"]),
         sign_in_id=row["id"],
         complete=row["factor_at"] is not None,
         factor_at=row["factor_at"],
@@ -138,7 +138,7 @@ async def cell_keeper(
 ) -> Principal:
     principal = await signed_in(s, path, principal, now)
     if is_administrator(principal):
-        if not await s.database.read(access.cell_exists, path["cell_id"]):
+        if not await s.database.read(permissions.cell_exists, path["cell_id"]):
             raise NotFound
         return principal
     return await cell_leader(s, path, principal, now)
@@ -173,7 +173,7 @@ async def leader_of_member(
     s: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
     principal = await signed_in(s, path, principal, now)
-    cell_id = await s.database.read(access.cell_of_member, path["member_id"])
+    cell_id = await s.database.read(permissions.cell_of_member, path["member_id"])
     if cell_id is None:
         raise NotFound
     principal = await _in_cell(s, cell_id, principal)
@@ -186,7 +186,7 @@ async def secretary_of_member(
     s: CoreServices, path: Path, principal: Principal, now: datetime
 ) -> Principal:
     principal = await leader_of_member(s, path, principal, now)
-    if not await s.database.read(access.cell_manages_account, path["member_id"]):
+    if not await s.database.read(permissions.cell_manages_account, path["member_id"]):
         raise Forbidden("account_elsewhere")
     return principal
 
@@ -209,7 +209,7 @@ async def _or_administrator(
     principal = await signed_in(s, path, principal, now)
     if not is_administrator(principal):
         return await otherwise(s, path, principal, now)
-    if await s.database.read(access.cell_of_member, path["member_id"]) is None:
+    if await s.database.read(permissions.cell_of_member, path["member_id"]) is None:
         raise NotFound
     return principal
 
@@ -224,7 +224,7 @@ async def officer(s: CoreServices, path: Path, principal: Principal, now: dateti
 async def follower(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
     principal = await officer(s, path, principal, now)
     today = now.astimezone(VIETNAM).date()
-    sight = await s.database.read(need_to_know.access_scope, principal.account_id or "", today)
+    sight = await s.database.read(assignments.access_scope, principal.account_id or "", today)
     _let(sight.covers_cell((path["peer_id"], path["cell_id"])), "dossier_of_others")
     return principal
 
@@ -232,7 +232,7 @@ async def follower(s: CoreServices, path: Path, principal: Principal, now: datet
 async def reader(s: CoreServices, path: Path, principal: Principal, now: datetime) -> Principal:
     principal = await officer(s, path, principal, now)
     asked = principal.account_id or "", path["session_id"], now.astimezone(VIETNAM).date()
-    _let(await s.database.read(need_to_know.may_see, *asked), "dossier_of_others")
+    _let(await s.database.read(assignments.may_see, *asked), "dossier_of_others")
     return principal
 
 
@@ -241,7 +241,7 @@ async def granter(s: CoreServices, path: Path, principal: Principal, now: dateti
     if not is_administrator(principal):
         principal = await officer(s, path, principal, now)
     asked = principal.account_id or "", path["grant_id"], is_administrator(principal)
-    _let(await s.database.read(need_to_know.may_grant, *asked), "grant_of_others")
+    _let(await s.database.read(assignments.may_grant, *asked), "grant_of_others")
     return principal
 
 
@@ -310,7 +310,7 @@ async def metrics(_s: CoreServices, _path: Path, principal: Principal, _now: dat
 
 
 def leads(principal: Principal, cell_id: str) -> bool:
-    return any((role, cell_id) in principal.roles for role in access.LEADERS)
+    return any((role, cell_id) in principal.roles for role in permissions.LEADERS)
 
 
 def is_administrator(principal: Principal) -> bool:
@@ -319,7 +319,7 @@ def is_administrator(principal: Principal) -> bool:
 
 async def _in_cell(s: CoreServices, cell_id: str, principal: Principal) -> Principal:
     assert principal.account_id is not None
-    member_id = await s.database.read(access.member_in, principal.account_id, cell_id)
+    member_id = await s.database.read(permissions.member_in, principal.account_id, cell_id)
     if member_id is None:
         raise NotFound
     return replace(principal, member_id=member_id, cell_id=cell_id)
@@ -327,10 +327,12 @@ async def _in_cell(s: CoreServices, cell_id: str, principal: Principal) -> Princ
 
 async def _standing(
     s: CoreServices, path: Path, principal: Principal, now: datetime
-) -> tuple[Principal, access.SessionRelation]:
+) -> tuple[Principal, permissions.SessionRelation]:
     principal = await signed_in(s, path, principal, now)
     assert principal.account_id is not None
-    found = await s.database.read(access.session_relation, path["session_id"], principal.account_id)
+    found = await s.database.read(
+        permissions.session_relation, path["session_id"], principal.account_id
+    )
     if found is None:
         raise NotFound
     return principal, found

@@ -6,9 +6,9 @@ from typing import Any
 
 from starlette.requests import HTTPConnection
 
-from server.caller import Actor, Principal
 from server.http.routing import Route
-from server.services import Services
+from server.http.services import Services
+from server.store.caller import Actor, Principal
 
 
 @dataclass(frozen=True, slots=True)

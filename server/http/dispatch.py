@@ -18,20 +18,20 @@ from starlette.routing import Route as HttpRoute
 from starlette.types import Message, Receive, Scope, Send
 from starlette.websockets import WebSocket
 
-from server.aside import in_thread_pool
-from server.caller import Principal
+from server.base.errors import BadInput, Refused, TooLarge, TooSlow
+from server.base.model import Model
+from server.base.texts import UnknownText, say
+from server.base.threads import in_thread_pool
 from server.http.authorise import authenticate, authorise
 from server.http.call import Call
-from server.http.errors import BadInput, Refused, TooLarge, TooSlow
-from server.http.model import Model
+from server.http.client_addresses import client_address
 from server.http.origin import SAFE, check_origin
-from server.http.peers import authenticate_peer, require_signed_body
+from server.http.peer_signatures import authenticate_peer, require_signed_body
 from server.http.problems import problem_response
-from server.http.rates import ANONYMOUS_RATE
+from server.http.rate_limits import ANONYMOUS_RATE
 from server.http.routing import Route, Who
-from server.http.sources import client_address
-from server.services import Services
-from server.texts import UnknownText, say
+from server.http.services import Services
+from server.store.caller import Principal
 from signaling.shared.metrics_auth import may_scrape
 
 LARGE = 1024 * 1024  # bytes; of bodies that may be larger a sender has few on the way

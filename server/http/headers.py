@@ -8,7 +8,7 @@ from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from server.config import Config
-from server.operations.measures import Metrics
+from server.http.metrics import Metrics
 
 log = structlog.get_logger()
 

@@ -6,7 +6,7 @@ from typing import Any, Literal
 
 from pydantic.json_schema import models_json_schema
 
-from server.http.model import Model, Problem
+from server.base.model import Model, Problem
 from server.http.routing import Route, Who
 
 PARAMETER = re.compile(r"{(\w+)}")

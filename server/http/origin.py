@@ -5,11 +5,11 @@ from urllib.parse import urlsplit
 
 from starlette.requests import HTTPConnection
 
-from server.caller import Principal
+from server.base.errors import Forbidden
+from server.base.keys import Keyring
 from server.config import Config
-from server.http.errors import Forbidden
 from server.http.routing import Route, Who
-from server.keys import Keyring
+from server.store.caller import Principal
 
 SAFE = ("GET", "HEAD", "OPTIONS")
 WITHOUT_COOKIE = (Who.RECORDER, Who.WORKER, Who.PEER, Who.METRICS)

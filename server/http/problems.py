@@ -3,9 +3,9 @@
 import structlog
 from starlette.responses import JSONResponse
 
-from server.http.errors import Refused, TooMany
-from server.http.model import Problem
-from server.texts import UnknownText, say
+from server.base.errors import Refused, TooMany
+from server.base.model import Problem
+from server.base.texts import UnknownText, say
 
 log = structlog.get_logger()
 

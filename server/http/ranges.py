@@ -7,7 +7,7 @@ from functools import partial
 from starlette.requests import Request
 from starlette.responses import Response, StreamingResponse
 
-from server.core import Blobs, BlobStream
+from server.store.core import Blobs, BlobStream
 
 _ONE = re.compile(r"bytes=(\d*)-(\d*)")  # several ranges at once are answered with the whole file
 

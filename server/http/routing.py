@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import Any
 
-from server.http.model import Model
-from server.http.rates import DEFAULT_RATE, RateLimit
+from server.base.model import Model
+from server.http.rate_limits import DEFAULT_RATE, RateLimit
 
 
 class Who(Enum):

@@ -6,10 +6,10 @@ from collections.abc import Callable
 
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
-from server.caller import Principal
+from server.base.errors import Refused, Unavailable
 from server.http.authorise import authenticate, authorise
 from server.http.call import Call
-from server.http.errors import Refused, Unavailable
+from server.store.caller import Principal
 
 RECHECK_INTERVAL = (
     30.0  # seconds: also where nothing changed; being here keeps a sign-in from idling

@@ -1,1 +1,2 @@
-"""A recording as its readers get it, and the record of who looked."""
+"""Everything about recordings in the application: keys, storage, playback, retention,
+transcripts."""

@@ -6,21 +6,23 @@ import json
 from starlette.requests import Request
 from starlette.responses import Response
 
+from server.accounts.access import audit_log
+from server.base.errors import BadInput, Conflict
+from server.base.model import Done
 from server.http.call import Call
-from server.http.errors import BadInput, Conflict
-from server.http.model import Done
-from server.recordings import accesses, sharing
+from server.meeting.live.media import recorder_token
+from server.meeting.live.service import session_service
+from server.recordings import assignment
 from server.recordings import models as m
-from server.recordings.files import build_recording, open_recording_file
+from server.recordings.cell.integrity import verify_stored_session
+from server.recordings.playback.cell import build_recording, open_recording_file
 from server.recordings.statements import SignedBody, enrolled_key, require_fresh, require_signature
 from server.recordings.timeline import THUMBNAIL
-from server.recordings.verdict import verify_stored_session
+from server.recordings.transcription import jobs as words
 from server.session.log import events as e
-from server.session.running.media import recorder_token
-from server.session.running.service import session_service
-from server.store import recordings as store
-from server.store import sessions, transcripts, vault
-from server.words import jobs as words
+from server.store.meeting import sessions
+from server.store.recordings import retention, transcripts
+from server.store.recordings import status as store
 
 
 async def list_jobs(call: Call) -> m.RecorderJobs:
@@ -35,14 +37,16 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     services, jobs = call.services, []
     asked = call.request.query_params
     recorder = asked.get("recorder", "")
-    if recorder and not sharing.NAME.fullmatch(recorder):
+    if recorder and not assignment.NAME.fullmatch(recorder):
         raise BadInput("recorder_name")
     # Before the database is asked, which a full disk stops too.
     services.probes.record_recorder_status(recorder, asked.get("problem", "")[:200], call.now)
     services.probes.record_overload(asked.get("overloaded", ""), call.now)
     running = frozenset(await services.database.read(sessions.to_record))
     mine = (
-        await sharing.assign_sessions(services.database, running, recorder) if recorder else running
+        await assignment.assign_sessions(services.database, running, recorder)
+        if recorder
+        else running
     )
     may_caption = mine and services.config.words.captions
     captioned = await services.database.read(transcripts.captioned, call.now) if may_caption else ()
@@ -95,21 +99,21 @@ async def finish_recording(call: Call) -> Done:
     )
     signed = {"body": posted.body.decode(), "key_id": posted.key_id, "signature": posted.signature}
     ended = {"end_statement": json.dumps(signed), "escorted": "", "moved_at": None}
-    await call.services.database.write(vault.change, told.session_id, ended)
+    await call.services.database.write(retention.change, told.session_id, ended)
     await call.services.database.write(store.finish, told.session_id, values, call.now)
     return Done()
 
 
 async def show_recording(call: Call) -> m.Recording:
     found = await build_recording(call.services, call.path["session_id"])
-    await accesses.log_access(call, "opened")
+    await audit_log.log_access(call, "opened")
     return found
 
 
 async def read_file(call: Call) -> Response:
     found = await open_recording_file(call.services, call.path["session_id"], call.path["file"])
     if call.path["file"] != THUMBNAIL:
-        await accesses.log_access_once(call, "played")
+        await audit_log.log_access_once(call, "played")
     return found
 
 

@@ -3,8 +3,8 @@
 from datetime import datetime
 from typing import Any
 
-from server.http.model import Model
-from server.recordings.access_models import ReadingRecord
+from server.accounts.access.audit_models import ReadingRecord
+from server.base.model import Model
 from server.session.law.checkpoint import RecordingGap
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
-from server.http.errors import Conflict, Forbidden
+from server.base.errors import Conflict, Forbidden
 from voting.errors import VotingError
 from voting.signing import PublicKey
 

@@ -4,12 +4,12 @@ from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 
 from recording.playback import PlaybackTrack, Timeline
+from server.base.texts import say
+from server.meeting.live.context import person_of
 from server.recordings.models import Recording, SegmentListed, TimelineMark, TrackListed
 from server.session.law.checkpoint import RecordingGap
 from server.session.log.outage_reasons import reason_text
 from server.session.log.state import Interval, Item, Member, Motion, MotionStage, State
-from server.session.running.gathering import person_of
-from server.texts import say
 
 THUMBNAIL = "thumbnail.jpg"
 MAX_SPEECH_GAP_MS = 3000

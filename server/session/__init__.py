@@ -1,2 +1,1 @@
-"""A session: what happened (`log`), what may happen (`law`), what screens see (`view`), and the
-process that holds it (`running`). Each imports only from those before it."""
+"""A session as pure functions: its log, its minutes, its law, and what screens see of it."""

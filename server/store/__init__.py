@@ -1,1 +1,1 @@
-"""Tables and queries, a file for each area: the only place that knows SQLAlchemy."""
+"""The database and the blob store. No other package imports SQLAlchemy."""

@@ -19,7 +19,7 @@ from sqlalchemy.engine import ExceptionContext, make_url
 from sqlalchemy.exc import DataError, InterfaceError, InternalError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
-from server.http.errors import BadInput, Unavailable
+from server.base.errors import BadInput, Unavailable
 
 AWAY, FULL = "database_away", "disk_full"  # codes of refusals
 READ_ONLY = "25006"  # PostgreSQL's state for a write where none is taken

@@ -5,8 +5,8 @@ from datetime import timedelta
 from sqlalchemy import ColumnElement, Connection, delete, false, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
-from server.store.presence import database_now
-from server.store.tables import job_lease
+from server.store.meeting.presence import database_now
+from server.store.tables.main import job_lease
 
 
 def acquire(conn: Connection, name: str, holder: str, seconds: int, seat: str = "") -> bool:

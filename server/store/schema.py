@@ -8,7 +8,7 @@ from sqlalchemy import Connection, column, func, inspect, select, table
 
 from server.store.database import Database
 
-MIGRATIONS = Path(__file__).parent.parent / "migrations"
+MIGRATIONS = Path(__file__).parent / "migrations"
 VERSION = table("alembic_version", column("version_num"))
 
 

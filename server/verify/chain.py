@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from server.verify.findings import Findings
-from server.verify.shape import LINE, PAYLOAD, shape_mismatch
+from server.verify.schema import LINE, PAYLOAD, shape_mismatch
 from voting.errors import MalformedStatement
 from voting.signing import canonical_bytes, statement_hash
 

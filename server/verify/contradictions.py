@@ -12,7 +12,8 @@ from typing import Any
 
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding
-from server.verify.held import (
+from server.verify.recordings import decrypted_name, person_of
+from server.verify.session_times import (
     SessionTimeline,
     Span,
     clip_spans,
@@ -21,7 +22,6 @@ from server.verify.held import (
     span_of,
     total_seconds,
 )
-from server.verify.recordings import decrypted_name, person_of
 
 Record = Mapping[str, Any]
 SLACK = 30  # seconds that a line may still carry sound after the log has lost somebody

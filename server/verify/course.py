@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from server.verify import work
+from server.verify import tasks
 from server.verify.authors import AUTHORS, CONVENER, ITSELF
 from server.verify.chain import VerifiedEntry
 from server.verify.people import AttendanceChecker
@@ -67,7 +67,7 @@ class ProcedureChecker:
         self.chair, self.deputy = str(first["chair"]), first["deputy"]
         self.convened_chair = self.chair
         self.vacancy = ChairVacancyChecker(first, roll)
-        self.work = work.WorkChecker(first, roll, self.vacancy)
+        self.work = tasks.WorkChecker(first, roll, self.vacancy)
         self.one_room = first["mode"] == ONE_ROOM
         self.leaders = {*roll.people, *([CONVENER] if first.get("kind") == "group" else [])}
         self.breaking_off = False  # somebody without the chair has begun to end the session
@@ -89,7 +89,7 @@ class ProcedureChecker:
 
     def note_erased(self, kind: str) -> None:
         self.blind = (
-            self.blind or kind in _FOLLOWED or kind in _MOVES or kind in work.WORK_ENTRY_TYPES
+            self.blind or kind in _FOLLOWED or kind in _MOVES or kind in tasks.WORK_ENTRY_TYPES
         )
         self.vouching_known = self.vouching_known and kind != "vouched"
 
@@ -151,7 +151,7 @@ class ProcedureChecker:
         named = data.get("person") is not None  # a note may be of nobody
         if named and person not in self.roll.people and not room:
             return "nêu người không có trong danh sách"
-        if line.type in work.WORK_ENTRY_TYPES:
+        if line.type in tasks.WORK_ENTRY_TYPES:
             return self.work.contradiction(line, data, self.current)
         match line.type:
             case "convened" | "rescheduled" if data.get("eligibility") and not self.one_room:

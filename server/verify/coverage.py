@@ -15,7 +15,8 @@ from itertools import pairwise
 from typing import Any
 
 from server.verify.findings import Finding, Level
-from server.verify.held import (
+from server.verify.recordings import person_of
+from server.verify.session_times import (
     SessionTimeline,
     Span,
     clip_spans,
@@ -27,7 +28,6 @@ from server.verify.held import (
     subtract_spans,
     total_seconds,
 )
-from server.verify.recordings import person_of
 
 # Seconds. The recorder tells its head every minute, and at once when it or the application is back.
 HEADS_APART = 90

@@ -11,8 +11,8 @@ from typing import Any
 
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Findings, fingerprint
+from server.verify.schema import Shape, shape_mismatch
 from server.verify.session import ENDS
-from server.verify.shape import Shape, shape_mismatch
 from voting.errors import VotingError
 from voting.signing import PublicKey
 from voting.succession import Rotation, successors

@@ -21,7 +21,7 @@ from server.verify.enclosed import (
 )
 from server.verify.export import EXPORT, KEYS, OTHER_KEY, Evidence, Judge, check_export
 from server.verify.findings import Finding, Findings, fingerprint
-from server.verify.known import (
+from server.verify.fingerprints import (
     KEY_OWNERS,
     compare_fingerprints,
     fingerprint_digits,

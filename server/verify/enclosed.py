@@ -13,10 +13,10 @@ from server.verify.export import COVERED, EXPORT, Evidence
 from server.verify.findings import Finding, Findings
 from server.verify.recordings import FOLDER
 from server.verify.reports import MANIFEST, PACKAGE, check_report
+from server.verify.retention import retention_violation
+from server.verify.schema import ISSUED
 from server.verify.session import ENDS
-from server.verify.shape import ISSUED
 from server.verify.source import LOG, Source, ZipSource, read_json, read_lines
-from server.verify.terms import retention_violation
 from voting.signing import PublicKey, statement_hash
 
 EVIDENCE, DOCUMENTS, ATTACHMENTS, REPORT = "evidence/", "documents/", "papers/", "report/"

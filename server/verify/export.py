@@ -9,8 +9,8 @@ from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Finding, Findings, fingerprint
 from server.verify.recordings import FOLDER, STATEMENTS, check_recording, check_unlisted
 from server.verify.reports import PACKAGE, SIGNATURE, check_report, sealed_seq
+from server.verify.schema import FORMAT
 from server.verify.session import RecomputedSession, check_witness, read_session
-from server.verify.shape import FORMAT
 from server.verify.source import LOG, Source, Unreadable, read_json, read_lines
 from voting.errors import BrokenSuccession, VotingError
 from voting.signing import PublicKey

@@ -10,8 +10,8 @@ from typing import Any
 from server.verify.chain import FIRST_PREV, VerifiedEntry
 from server.verify.destruction import abbreviate_list, check_certificate
 from server.verify.findings import Findings
+from server.verify.schema import SAID, STATEMENT, shape_mismatch
 from server.verify.session import ENDS
-from server.verify.shape import SAID, STATEMENT, shape_mismatch
 from server.verify.source import Source, read_json, read_lines
 from voting.signing import PublicKey
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from server.verify import naive
+from server.verify import independent_count
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
 from server.verify.source import LOG, Unreadable, open_source, read_lines
@@ -88,7 +88,7 @@ def recount(log: Sequence[VerifiedEntry]) -> Iterator[RecountResult]:
 
 def _by_name(pile: MotionEntries, threshold: str) -> tuple[dict[str, Any], list[str]]:
     base, if_voting = pile.said["base"], pile.said.get("if_voting", ())
-    found = naive.count_by_name(base, if_voting, pile.ballots, pile.hands, threshold)
+    found = independent_count.count_by_name(base, if_voting, pile.ballots, pile.hands, threshold)
     told = (
         "{approve} tán thành, {disapprove} không tán thành, {abstain} không có ý kiến, "
         "{not_voted} không biểu quyết; cần {needed}/{base}: "
@@ -102,9 +102,9 @@ def _on_paper(
     slip, sheet, base = said["slip"], said["sheet"], len(said["base"])
     papers = "phát ra {issued}, thu về {returned}, hợp lệ {valid}, không hợp lệ {invalid}"
     papers = papers.format(**sheet)
-    if not naive.adds_up(slip, sheet, base):
+    if not independent_count.adds_up(slip, sheet, base):
         return {}, [papers, "số phiếu cộng lại không khớp"]
-    found = naive.count_on_paper(slip, sheet["marks"], base, threshold, rules)
+    found = independent_count.count_on_paper(slip, sheet["marks"], base, threshold, rules)
     heads = [names[one] for one in slip["names"]] or ["kết quả"]
     rows = (
         f"{head}: {'/'.join(map(str, marks))} phiếu, {_WORDS[verdict]}"

@@ -6,14 +6,14 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from server.verify import work
+from server.verify import tasks
 from server.verify.chain import VerifiedEntry
 from server.verify.course import ProcedureChecker
 from server.verify.findings import Finding, Findings, Level, fingerprint
 from server.verify.people import AttendanceChecker
 from server.verify.rules import note_decision_mismatches, note_rule_differences
+from server.verify.tasks import VIETNAM as VIETNAM
 from server.verify.votes import VoteChecker
-from server.verify.work import VIETNAM as VIETNAM
 from voting.electorate import quorum, voting_base
 from voting.errors import VotingError
 from voting.kinds import ONE_ROOM, PARTIAL, held_under
@@ -21,7 +21,7 @@ from voting.rules import RuleSet, rules_of_log
 from voting.signing import PublicKey
 
 # Their content decides nothing that is recomputed here.
-UNCOUNTED = work.WORK_ENTRY_TYPES | frozenset(
+UNCOUNTED = tasks.WORK_ENTRY_TYPES | frozenset(
     """document-added document-withdrawn waiting-opened secretary-named vouched
     agenda-approved item-started item-finished item-postponed floor-asked floor-withdrawn
     floor-given floor-ended muted note-added vote-extended objection-raised chat-allowed

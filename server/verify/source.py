@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, Protocol
 
-from server.verify.shape import FILES, Shape, shape_mismatch
+from server.verify.schema import FILES, Shape, shape_mismatch
 
 LOG = "log.jsonl"
 MAX_READ_BYTES = 256 * 1024 * 1024  # bytes unpacked; a log of ten hours has a tenth of it

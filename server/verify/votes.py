@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from server.verify.chain import VerifiedEntry
-from server.verify.paper import PAPER_ENTRY_TYPES, PaperVoteChecker
+from server.verify.paper_ballots import PAPER_ENTRY_TYPES, PaperVoteChecker
 from server.verify.people import AttendanceChecker
 from voting.ballot import Accepted, Ballot, Choice, DeviceKey, Motion, SignedBallot, accept
 from voting.chain import chain_breaks

@@ -12,7 +12,7 @@ from typing import Any
 import numpy as np
 
 from recording.audio import RATE, wav
-from server.scribe.recogniser import Samples, normalise_gain, rms_level
+from server.recordings.recogniser.interface import Samples, normalise_gain, rms_level
 from tests.e2e.meeting import CALM, CHAIR, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.stack import Stack

@@ -11,7 +11,7 @@ import httpx
 
 from server.demo.headless import Account
 from server.demo.seed import next_code, session_of_today
-from server.launch import Plan
+from server.ops.launch import Plan
 from tests.bench.large_demo import people_of, plans_from
 from tests.e2e.drive import Hook, run_session
 from tests.e2e.stack import Stack

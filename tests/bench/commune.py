@@ -19,14 +19,14 @@ from typing import Any
 from server.app import build_services
 from server.config import Config
 from server.http.origin import csrf_token
-from server.launch import prepare_database, with_secrets
-from server.supervisor import die_with_parent
+from server.ops.launch import prepare_database, with_secrets
+from server.ops.supervisor import die_with_parent
 from tests.bench.processes import tree
 from tests.bench.results import ROOT
 from tests.bench.scenery import LAYERS
 from tests.e2e.stack import free_ports
+from tests.server.meeting.live.town import Device, enter
 from tests.server.session.meeting import AGENDA, convened
-from tests.server.session.town import Device, enter
 
 ROLES = ("app", "media", "recorder", "worker")
 MOST_MEMBERS = 100  # of a cell, so that all people of the commune have numbers of their own

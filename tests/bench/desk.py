@@ -20,20 +20,20 @@ import httpx
 from playwright.async_api import Browser
 from sqlalchemy import Table, case, func, literal, select
 
+from server.base.search_passage import Passage
 from server.demo.seed import DOCUMENTS
-from server.desk.figures import Kept
-from server.desk.indexing import INDEX_VERSION
-from server.desk.models import SessionFigures
-from server.search.passage import Passage
-from server.store import passages
+from server.oversight.desk.figures import Kept
+from server.oversight.desk.indexing import INDEX_VERSION
+from server.oversight.desk.models import SessionFigures
 from server.store.database import Connection, Database
-from server.store.desk_tables import passage, summary
-from server.store.need_tables import cell_officer
-from server.store.peer_tables import followed, inbox, peer
+from server.store.documents import search_index
 from server.store.schema import upgrade
+from server.store.tables.assignments import cell_officer
+from server.store.tables.federation import followed, inbox, peer
+from server.store.tables.oversight import passage, summary
 from tests.bench.postgres import private_cluster
 from tests.e2e.screens import chromium
-from tests.server.submission.installations import Installation, ok
+from tests.server.federation.installations import Installation, ok
 
 NAME = "desk"
 CELLS, MONTHS, TIMES = 60, 36, 3
@@ -66,7 +66,7 @@ def _session(cell: int, month: int, each: int, now: datetime) -> Iterator[tuple[
     yield summary, named | made
     for n in range(each):
         said = Passage("opinion", " ".join(chance.choices(WORDS, k=16)), at + timedelta(minutes=n))
-        yield passage, {"session_id": key["session_id"], **passages.row_of(said)}
+        yield passage, {"session_id": key["session_id"], **search_index.row_of(said)}
 
 
 def generate(conn: Connection, each: int) -> None:

@@ -21,12 +21,12 @@ from recording.signing import Signer
 from server.app import build_services
 from server.config import Config
 from server.session.log.fold import fold
-from server.store import events as store
+from server.store.meeting import events as store
 from tests.bench.postgres import private_cluster
 from tests.bench.results import percentile
 from tests.bench.wire import Ballot, Listener, Statements, post
 from tests.e2e.stack import ROOT, free_ports
-from tests.server.session.town import SERVICE_KEY, SESSION, Person, persons, settings, settle
+from tests.server.meeting.live.town import SERVICE_KEY, SESSION, Person, persons, settings, settle
 
 NAME = "flood"
 MEMBERS, EACH = 50, 10

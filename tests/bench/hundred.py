@@ -18,7 +18,7 @@ from tests.bench.scenery import painted
 from tests.bench.scribing import scribing
 from tests.bench.verifier import Verifier
 from tests.recording.recorder_rig import Process, own_engine, running, token
-from tests.server.words.speaking import voice
+from tests.server.recordings.transcription.speaking import voice
 
 NAME = "hundred"
 WITH_SCRIBE = "hundred-scribe"  # kept apart: a short pair does not replace the long run

@@ -13,7 +13,7 @@ from string import ascii_lowercase, ascii_uppercase
 from server.demo import seed
 from server.demo.people import PEOPLE, FictionalPerson
 from server.demo.run import make_plans, show_addresses
-from server.launch import Plan, prepare_database, run_until_stopped
+from server.ops.launch import Plan, prepare_database, run_until_stopped
 
 
 def people_of(size: int) -> tuple[FictionalPerson, ...]:

@@ -12,14 +12,14 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from server.priority import use_idle_scheduling
-from server.scribe.ears import ModelLoader
-from server.scribe.service import TranscriptionService
-from server.scribe.yielding import CpuLoad
-from server.words.settings import TranscriptionSettings
+from server.base.priority import use_idle_scheduling
+from server.base.settings.transcription import TranscriptionSettings
+from server.recordings.recogniser.model_cache import ModelLoader
+from server.recordings.recogniser.service import TranscriptionService
+from server.recordings.recogniser.throttle import CpuLoad
 from tests.bench.processes import memory_megabytes
 from tests.bench.results import ROOT
-from tests.server.words.notebook import Notebook
+from tests.server.recordings.transcription.notebook import Notebook
 
 
 @contextmanager

@@ -18,16 +18,16 @@ import numpy as np
 
 from recording.audio import RATE, Decoder, decoded
 from recording.disk import SessionDisk
-from server.scribe.captioning import LiveCaptioner
-from server.scribe.ears import ModelLoader
-from server.scribe.recogniser import Samples, rms_level, samples_of
-from server.scribe.service import TranscriptionService
-from server.words.settings import TranscriptionSettings
-from server.words.spelling import syllables
+from server.base.settings.transcription import TranscriptionSettings
+from server.recordings.recogniser.captioning import LiveCaptioner
+from server.recordings.recogniser.interface import Samples, rms_level, samples_of
+from server.recordings.recogniser.model_cache import ModelLoader
+from server.recordings.recogniser.service import TranscriptionService
+from server.recordings.transcription.spelling import syllables
 from tests.bench.processes import memory_megabytes
 from tests.bench.results import spread
-from tests.server.words.notebook import Notebook
-from tests.server.words.speaking import packets, silence, speak, speaking
+from tests.server.recordings.transcription.notebook import Notebook
+from tests.server.recordings.transcription.speaking import packets, silence, speak, speaking
 
 NAME = "words"
 SPEAKERS, ROUNDS = 5, 4  # of the assembled session: each clip is said so often

@@ -24,7 +24,7 @@ from server.session.law.replay import find_breaches
 from server.session.log.events import AgendaLine
 from tests.e2e.screens import DESKTOP, PATIENCE, PHONE, Screen, chromium, picture
 from tests.e2e.stack import DemoPerson
-from tests.server.session import town
+from tests.server.meeting.live import town
 from tests.server.session.hall import people
 from tests.server.verify.evidence import faults
 

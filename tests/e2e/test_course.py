@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from playwright.async_api import expect
 
+from server.base.times import VIETNAM
 from server.demo.headless import Account, HeadlessMember
-from server.session.log.times import VIETNAM
 from tests.e2e.meeting import CHAIR, SECRETARY, SEN
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.stack import Stack

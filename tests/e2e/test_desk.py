@@ -7,7 +7,15 @@ import pytest
 from playwright.async_api import Browser
 
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
-from tests.server.desk.conftest import Pair, cell_side, committee, exchange, of_cell, pair, reported
+from tests.server.oversight.desk.conftest import (
+    Pair,
+    cell_side,
+    committee,
+    exchange,
+    of_cell,
+    pair,
+    reported,
+)
 from tests.server.session.meeting import Meeting
 
 __all__ = ["cell_side", "committee", "pair", "reported"]

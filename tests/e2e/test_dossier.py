@@ -13,21 +13,21 @@ import pytest_asyncio
 from playwright.async_api import Page, async_playwright
 
 from server import cli
-from server.issuing.comparing import verify_dossier_document
+from server.documents.issuing.log_check import verify_dossier_document
+from server.documents.signatures import isolation, visible_text
+from server.documents.signatures.authority import CertificateAuthority
+from server.documents.signatures.subprocess_main import task_of
+from server.recordings.committee.key_escrow import load_recorder_statements
 from server.session.law.replay import replay_findings
-from server.signatures import apart, printed
-from server.signatures.authority import CertificateAuthority
-from server.signatures.process import task_of
-from server.vault.custody import load_recorder_statements
 from server.verify.command import verify_dossier
 from server.verify.dossier import VERDICT_HEADLINES, Means
 from server.verify.findings import MARK, fingerprint
 from tests.server.archive.forger import DEEDS, Forger, Truth, files_in, flipped, zipped
 from tests.server.archive.kept import acknowledged, destroy_recording, held, recorder_of
 from tests.server.archive.signer import SIGNED, outside
-from tests.server.issuing.authorities import Authorities, running
-from tests.server.issuing.office import tended
-from tests.server.submission.installations import (
+from tests.server.documents.issuing.authorities import Authorities, running
+from tests.server.documents.issuing.office import tended
+from tests.server.federation.installations import (
     SESSION,
     Installation,
     introduce,
@@ -35,7 +35,7 @@ from tests.server.submission.installations import (
     review,
     until,
 )
-from tests.server.submission.test_corrections import corrected
+from tests.server.federation.test_corrections import corrected
 
 pytestmark = [pytest.mark.browser, pytest.mark.asyncio(loop_scope="module")]
 PAGE = Path(__file__).parents[2] / "docs/reference/dossier-format.md"
@@ -49,8 +49,8 @@ signatures = cache(lambda trust, *given: verify_dossier_document(*given, datetim
 def _signing_in_this_process() -> Iterator[None]:
     """A process of its own for each signature and check would be most of this file's time."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(apart, "_run", lambda task, *given: asyncio.run(task_of(task)(*given)))
-        patch.setattr(apart, "read_visible_text", cache(printed.extract_visible_text))
+        patch.setattr(isolation, "_run", lambda task, *given: asyncio.run(task_of(task)(*given)))
+        patch.setattr(isolation, "read_visible_text", cache(visible_text.extract_visible_text))
         yield
 
 

@@ -11,16 +11,16 @@ from typing import Any
 import pypdfium2
 from playwright.async_api import Browser, Page, expect
 
+from server.accounts.identity.installation import first_administrator_link
+from server.base.keys import Keyring
 from server.config import Config
-from server.identity.installation import first_administrator_link
-from server.keys import Keyring
 from server.store.database import Database
 from server.store.schema import upgrade
 from tests.e2e.eyes import barriers, flaws
 from tests.e2e.screens import ARTEFACTS, NARROWEST, PATIENCE, chromium, picture
 from tests.e2e.stack import ROOT
 from tests.e2e.test_signing_in import LOCK, UNLOCK
-from tests.server.session.town import application, settings
+from tests.server.meeting.live.town import application, settings
 
 DESK = {"width": 1280, "height": 800}
 PASSWORD = "hoa ban trắng 1954"

@@ -16,8 +16,8 @@ from playwright.async_api import Error, async_playwright
 from server.demo.lan import LanAddress, prepare_lan
 from server.demo.run import make_plans, show_addresses
 from server.demo.seed import seed_accounts
-from server.launch import prepare_database, programs
-from server.supervisor import Supervisor
+from server.ops.launch import prepare_database, programs
+from server.ops.supervisor import Supervisor
 from tests.authority import pinned
 from tests.e2e.stack import ROOT, free_ports
 

@@ -13,7 +13,7 @@ import pytest
 import typst
 from playwright.async_api import Browser, expect
 
-from server.session.log.times import VIETNAM
+from server.base.times import VIETNAM
 from tests.e2e.eyes import barriers
 from tests.e2e.screens import ARTEFACTS, DESKTOP, PHONE, Screen, chromium
 from tests.e2e.stack import ROOT, Stack, fetch

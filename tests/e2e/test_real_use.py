@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 
 from server.demo.seed import seed_accounts, seed_over_http
-from server.launch import plan_from_environment
-from server.setup.file import read
+from server.ops.launch import plan_from_environment
+from server.ops.settings_file import read
 from tests.authority import Authority, pinned
 from tests.e2e.meeting import CHAIR, SEN, other_act
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium

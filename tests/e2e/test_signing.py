@@ -8,9 +8,9 @@ from playwright.async_api import Page, expect
 from tests.e2e.eyes import barriers, flaws
 from tests.e2e.fictional import PHONE
 from tests.e2e.screens import ARTEFACTS, DESKTOP, chromium
-from tests.server.issuing.conftest import authorities, cell_side, committee, pair
-from tests.server.issuing.office import PASSWORD, reported, tended
-from tests.server.submission.installations import SESSION, until
+from tests.server.documents.issuing.conftest import authorities, cell_side, committee, pair
+from tests.server.documents.issuing.office import PASSWORD, reported, tended
+from tests.server.federation.installations import SESSION, until
 
 __all__ = ["authorities", "cell_side", "committee", "pair"]
 pytestmark = pytest.mark.browser

@@ -8,14 +8,14 @@ from pathlib import Path
 import pytest
 from playwright.async_api import Page, expect
 
+from server.accounts.identity.passwords import hash_blocking
 from server.config import Config
-from server.identity.passwords import hash_blocking
-from server.store import accounts, people
+from server.store.accounts import accounts, people
 from server.store.database import Connection, Database
 from server.store.schema import upgrade
 from tests.e2e.screens import PATIENCE, chromium
 from tests.e2e.stack import ROOT
-from tests.server.session.town import application, settings
+from tests.server.meeting.live.town import application, settings
 
 PHONE, NAME, PASSWORD = "0900000104", "Lường Thị Sen", "hoa ban trắng 1954"
 UNLOCK = "Mở khóa bằng vân tay, khuôn mặt hoặc mã khóa máy"

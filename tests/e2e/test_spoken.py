@@ -15,8 +15,8 @@ from tests.e2e.drive import press_next
 from tests.e2e.meeting import CALM, CHAIR, DEPUTY
 from tests.e2e.screens import PHONE, Screen, chromium
 from tests.e2e.stack import Stack
-from tests.server.submission.installations import until
-from tests.server.words.speaking import SAID, voice
+from tests.server.federation.installations import until
+from tests.server.recordings.transcription.speaking import SAID, voice
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
 # `make words` has no other interface, and Chromium would find no way for media.

@@ -12,7 +12,7 @@ from sqlalchemy import select
 
 from server.demo.run import make_plans
 from server.store.database import Connection, Database
-from server.store.tables import job_lease
+from server.store.tables.main import job_lease
 from tests.e2e.stack import Stack
 from tests.faults.meeting import Meeting, until
 

@@ -13,7 +13,7 @@ import httpx
 import pytest
 
 from recording import synthetic
-from server.supervisor import STEADY_SECONDS, Child, Program, Supervisor
+from server.ops.supervisor import STEADY_SECONDS, Child, Program, Supervisor
 from signaling.client.client import HeadlessClient
 from signaling.client.interface import QuietHandler, RemoteTrack
 from signaling.client.member import SyntheticMember

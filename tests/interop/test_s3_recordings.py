@@ -9,16 +9,17 @@ from pathlib import Path
 
 import pytest
 
-from server.operations.condition import HealthStatus, evaluate_alarms
-from server.store import upkeep
-from server.vault import moving, shelf
-from server.vault.moving import SegmentUploader
+from server.ops.condition import HealthStatus, evaluate_alarms
+from server.recordings.storage import segments as storage_segments
+from server.recordings.storage import upload
+from server.recordings.storage.upload import SegmentUploader
+from server.store import key_values
 from tests.interop.minio_rig import Minio
 from tests.interop.test_s3_storage import minio
-from tests.server.portal.test_handover import Pair, handed_over, segments
-from tests.server.portal.test_officer import get_verdict, sentences
-from tests.server.submission.installations import SESSION, Installation, ok
-from tests.server.vault.conftest import (
+from tests.server.federation.installations import SESSION, Installation, ok
+from tests.server.oversight.portal.test_handover import Pair, handed_over, segments
+from tests.server.oversight.portal.test_officer import get_verdict, sentences
+from tests.server.recordings.retention.conftest import (
     LEADER,
     SAID,
     Taping,
@@ -30,7 +31,13 @@ from tests.server.vault.conftest import (
     reported,
     said,
 )
-from tests.server.vault.test_destruction import accepted, do, seconded, without_term, worked
+from tests.server.recordings.retention.test_destruction import (
+    accepted,
+    do,
+    seconded,
+    without_term,
+    worked,
+)
 
 __all__ = ["cell_side", "committee", "minio", "pair"]
 
@@ -88,7 +95,7 @@ async def alarmed(cell: Installation) -> bool:
     """After one step of a worker that has just begun, and some minutes."""
     await SegmentUploader(cell.services).step()
     now = cell.services.clock() + timedelta(minutes=6)
-    waits = await cell.services.database.read(upkeep.get, "upload_waits")
+    waits = await cell.services.database.read(key_values.get, "upload_waits")
     return bool(evaluate_alarms(HealthStatus(upload_waits=waits and waits[1]), now))
 
 
@@ -97,10 +104,10 @@ async def test_nothing_is_lost_to_a_bad_bucket_and_what_it_loses_later_is_named(
 ):
     cell = pair[0]
     object.__setattr__(cell.config, "recording_url", f"s3://chibo/{front.server_port}")
-    taping, bucket = await Taping.begun(cell), shelf.recording_store(cell.services)
+    taping, bucket = await Taping.begun(cell), storage_segments.recording_store(cell.services)
     for fault in ("refusing", "slow", "losing"):
         front.fault = fault
-        monkeypatch.setattr(moving, "UPLOAD_TIMEOUT", 0.2 if fault == "slow" else 60)
+        monkeypatch.setattr(upload, "UPLOAD_TIMEOUT", 0.2 if fault == "slow" else 60)
         assert await alarmed(cell), fault
         assert (len(segments(cell)), front.uploaded) == (3, [])
     front.fault = ""

@@ -7,18 +7,18 @@ from typing import Any
 import pytest
 
 from recording.disk import SessionDisk
-from server.blobs import open_blobs
+from server.base.errors import Unavailable
 from server.config import Config
-from server.core import Blobs
-from server.http.errors import Unavailable
-from server.launch import CannotStart, check_storage
+from server.ops.launch import CannotStart, check_storage
 from server.session.log import events as e
+from server.store.blobs import open_blobs
+from server.store.core import Blobs
 from tests.interop.minio_rig import Minio
-from tests.server.blob_contract import CONTRACT, NAME
-from tests.server.convening.conftest import pdf
-from tests.server.convening.test_over_http import a_cell, a_draft, send
-from tests.server.recordings.conftest import Recorded, media
+from tests.server.meeting.convening.conftest import pdf
+from tests.server.meeting.convening.test_over_http import a_cell, a_draft, send
+from tests.server.recordings.playback.conftest import Recorded, media
 from tests.server.site import Site
+from tests.server.store.blob_contract import CONTRACT, NAME
 
 __all__ = ["media", "pdf"]  # fixtures of the tests beside the server
 BUCKET = "s3://chibo/cell"

@@ -6,13 +6,13 @@ import numpy as np
 import pytest
 
 from recording.disk import SessionDisk
+from server.base.settings.transcription import ModelUnavailable
 from server.config import Config
-from server.scribe.ears import ModelLoader
-from server.words.settings import ModelUnavailable
+from server.recordings.recogniser.model_cache import ModelLoader
 from tests.models import transducer
-from tests.server.words.notebook import Notebook
-from tests.server.words.speaking import SAID, clip, silence, speak
-from tests.server.words.test_scribe import BEGIN, catch_up
+from tests.server.recordings.transcription.notebook import Notebook
+from tests.server.recordings.transcription.speaking import SAID, clip, silence, speak
+from tests.server.recordings.transcription.test_recogniser import BEGIN, catch_up
 
 
 def ears_of(folder: Path) -> ModelLoader:

@@ -11,9 +11,9 @@ import numpy as np
 import onnx
 from onnx import compose, helper, numpy_helper, parser
 
-from server.scribe.elf import read_exported_array
-from server.scribe.embedded import VOCABULARY_SIZE
-from server.words.settings import embedded_library
+from server.base.settings.transcription import embedded_library
+from server.recordings.recogniser.elf import read_exported_array
+from server.recordings.recogniser.embedded import VOCABULARY_SIZE
 
 HEAD = '<ir_version: 8, opset_import: ["": 17]>'
 # A window at a time, as `Stream` does. A piece that lasts two frames must come only once.

@@ -8,13 +8,13 @@ from datetime import UTC, datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from server.keys import Keyring
-from server.reports.docx import render_docx
-from server.reports.pdf import render_pdf
-from server.signatures.authority import CertificateAuthority
-from server.signatures.signing import add_signature
-from server.signatures.terms import SignatureExpectations
-from tests.server.issuing.samples import documents, large
+from server.base.keys import Keyring
+from server.documents.render.docx import render_docx
+from server.documents.render.pdf import render_pdf
+from server.documents.signatures.authority import CertificateAuthority
+from server.documents.signatures.messages import SignatureExpectations
+from server.documents.signatures.signing import add_signature
+from tests.server.documents.issuing.samples import documents, large
 
 FOLDER = Path("artifacts/documents")
 VERAPDF = ("java", "-cp", "build/verapdf/*", "org.verapdf.apps.GreenfieldCliWrapper")

@@ -9,19 +9,19 @@ from typing import Any
 import pytest
 from starlette.requests import Request
 
-from server.blobs import LocalBlobs
-from server.caller import Principal
+from server.base.keys import Keyring, new_id
+from server.base.probe_state import ProbeState
 from server.config import Config
 from server.http.call import Call
-from server.http.guard import RevocationMonitor
-from server.http.rates import RateLimiter
-from server.keys import Keyring, new_id
-from server.operations.health_state import ProbeState
-from server.operations.measures import Metrics
+from server.http.metrics import Metrics
+from server.http.rate_limits import RateLimiter
+from server.http.services import Services
+from server.http.socket_guard import RevocationMonitor
+from server.meeting.live.service import SessionService
 from server.routes import ROUTES
-from server.services import Services
-from server.session.running.service import SessionService
-from server.store import people
+from server.store.accounts import people
+from server.store.blobs import LocalBlobs
+from server.store.caller import Principal
 from server.store.database import Connection, Database
 from tests.databases import with_schema
 

@@ -11,13 +11,13 @@ import pyotp
 from argon2 import PasswordHasher
 from starlette.applications import Starlette
 
+from server.accounts.identity import codes, passwords
+from server.accounts.identity.sign_in import add_factor
 from server.app import create_app
+from server.base.keys import new_id
 from server.config import Config
-from server.identity import codes, passwords
-from server.identity.signing_in import add_factor
-from server.keys import new_id
-from server.services import Services
-from server.store import accounts, people
+from server.http.services import Services
+from server.store.accounts import accounts, people
 from server.store.database import Connection
 from tests.databases import with_schema
 from tests.ports import free_port

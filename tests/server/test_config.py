@@ -3,7 +3,7 @@ from pathlib import Path
 import pytest
 
 from server.config import Config, ConfigError
-from server.launch import runs_engine
+from server.ops.launch import runs_engine
 
 GOOD = {
     "LIVEKIT_API_KEY": "key",

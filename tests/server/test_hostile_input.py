@@ -17,18 +17,18 @@ from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 from websockets.asyncio.client import connect
 
+from server.base.keys import Keyring
 from server.config import Config
 from server.http.authorise import worker_key
 from server.http.openapi import document
-from server.http.peers import signed_headers
+from server.http.peer_signatures import signed_headers
 from server.http.routing import Route, Who
-from server.keys import Keyring
 from server.routes import ROUTES
 from server.session.log import events as e
 from server.store.database import Connection
-from server.store.peer_tables import peer
-from tests.server.identity.conftest import ADMINISTRATOR, SECRETARY, Village
-from tests.server.session import town
+from server.store.tables.federation import peer
+from tests.server.accounts.identity.conftest import ADMINISTRATOR, SECRETARY, Village
+from tests.server.meeting.live import town
 from tests.server.site import Browser
 from voting.signing import to_base64url
 

@@ -16,14 +16,14 @@ import pytest
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
 
-from server.keys import Keyring
-from server.reports.bundle import build_signed_report, pack_report
+from server.base.keys import Keyring
+from server.base.times import to_text
+from server.documents.reports.bundle import build_signed_report, pack_report
+from server.federation.cell.progress import build_live_status, event_payloads, header_of
 from server.routes import ROUTES
 from server.session.log import events as e
-from server.session.log.times import to_text
-from server.store import submission as store
-from server.store.peer_tables import peer as peers
-from server.submission.running import build_live_status, event_payloads, header_of
+from server.store.federation import peers as store
+from server.store.tables.federation import peer as peers
 from tests.server.session.meeting import Meeting, at_vote
 from tests.server.test_hostile_input import Target
 from voting.signing import PrivateKey, to_base64url

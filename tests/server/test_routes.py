@@ -11,17 +11,17 @@ import pytest
 import pytest_asyncio
 
 import server.app
+from server.base.errors import Refused
+from server.base.keys import Keyring
 from server.http.authorise import worker_key
 from server.http.call import Call
-from server.http.errors import Refused
-from server.http.peers import signed_headers
+from server.http.peer_signatures import signed_headers
 from server.http.routing import Route, Who
-from server.keys import Keyring
 from server.routes import ROUTES
-from server.store import tables as t
 from server.store.database import Connection
-from server.store.need_tables import cell_officer, reading_grant
-from server.store.peer_tables import followed, peer
+from server.store.tables import main as t
+from server.store.tables.assignments import cell_officer, reading_grant
+from server.store.tables.federation import followed, peer
 from tests.server.site import ORIGIN, Browser, Site
 from voting.signing import to_base64url
 

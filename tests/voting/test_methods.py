@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from server.verify import naive
+from server.verify import independent_count
 from voting.ballot import Choice
 from voting.electorate import Base
 from voting.errors import VotingError
@@ -84,7 +84,7 @@ def test_engine_and_naive_counting_agree_on_open_votes():
             votes.append(Vote(who, choice, origin, order))
         chance.shuffle(votes)
         found = OpenBallot().count(Base(members, (), exempt), threshold, votes)
-        expected = naive.count_by_name(members, exempt, *last.values(), threshold)
+        expected = independent_count.count_by_name(members, exempt, *last.values(), threshold)
         assert {name: getattr(found, name) for name in expected} == expected
 
 
@@ -118,7 +118,7 @@ def test_engine_and_naive_counting_agree_on_paper(rules):
         in_force, values = chance.choice(settings)
         found = PaperBallot(slip, in_force).count(base_of(base), threshold, sheet)
         told = asdict(slip)
-        assert naive.count_on_paper(told, sheet.marks, base, threshold, values) == {
+        assert independent_count.count_on_paper(told, sheet.marks, base, threshold, values) == {
             "base": base,
             "needed": found.needed,
             "verdicts": list(found.verdicts),
@@ -130,5 +130,7 @@ def test_engine_and_naive_counting_agree_on_paper(rules):
         off = [chance.choice((0, 0, 0, 1, -1)) for _ in range(3)]
         marks = ((first + off[0], *others), *rows)
         slipped = replace(sheet, marks=marks, issued=base + off[1], valid=sheet.valid + off[2])
-        assert naive.adds_up(told, asdict(slipped), base) != any(mismatches(slip, slipped, base))
+        assert independent_count.adds_up(told, asdict(slipped), base) != any(
+            mismatches(slip, slipped, base)
+        )
     assert min(seen[verdict] for verdict in Verdict) > 50

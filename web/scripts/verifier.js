@@ -1,5 +1,5 @@
 // Makes the page that verifies dossiers one file, with Python in it. The server adds the verifier's
-// source as it gives the page out (server/archive/page.py).
+// source as it gives the page out (server/archive/verifier_page.py).
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

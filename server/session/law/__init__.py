@@ -1,1 +1,1 @@
-"""What may happen: every command, who may give it and when, and the events it makes. Pure."""
+"""Session law: every command, who may give it and when, and the events that it produces."""

@@ -5,9 +5,9 @@ from typing import Literal
 
 from pydantic import Field
 
-from server.http.model import Model
+from server.base.model import Model
+from server.base.user_text import OneLine, Paragraphs
 from server.session.log.events import Choice, NoteKind, Standing
-from server.written import OneLine, Paragraphs
 
 
 class Command(Model):

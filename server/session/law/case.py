@@ -10,12 +10,12 @@ from datetime import datetime
 from enum import Enum, auto
 from typing import Any
 
+from server.base.texts import say
 from server.session.law.bodies import Command
 from server.session.law.refusal import Unlawful
 from server.session.log.events import Event
 from server.session.log.stages import CALLED, COUNTED, ENDED, Stage
 from server.session.log.state import Attendance, Item, Member, Motion, State
-from server.texts import say
 
 
 class RequiredRole(Enum):

@@ -1,6 +1,6 @@
 """The checkpoint that the recorder signs and posts; the session law decides on it."""
 
-from server.http.model import Model
+from server.base.model import Model
 
 
 class TrackStatus(Model):

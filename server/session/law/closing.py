@@ -1,6 +1,6 @@
 """Session law for recess, conclusion, minutes and ending the session."""
 
-from server.minutes.minutes import minutes_to_read_out, text_hash
+from server.base.times import to_text
 from server.session.law import recording
 from server.session.law.agenda import end_turn
 from server.session.law.bodies import Adjourn, AgreeMinutes, Conclude, Reason
@@ -9,7 +9,7 @@ from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.attendance import count_attendance
 from server.session.log.state import ItemStage, State
-from server.session.log.times import to_text
+from server.session.minutes.minutes import minutes_to_read_out, text_hash
 
 
 def ready_for_recess(case: CommandContext) -> None:

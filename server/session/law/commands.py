@@ -16,16 +16,16 @@ from server.session.law import (
     leaderless,
     matters,
     opening,
-    paper,
+    paper_ballots,
     report,
     scoring,
     secrets,
     standing,
+    tasks,
     votes,
-    work,
 )
+from server.session.law import applicable as use
 from server.session.law import bodies as b
-from server.session.law import useful as use
 from server.session.law.case import (
     CommandContext,
     Events,
@@ -176,14 +176,16 @@ LAWS: Laws = {
     ),
     "leave": Law(_ANY, RUNNING, b.Command, opening.leave, useful=use.may_leave),
     "begin-step": Law(
-        _CHAIR, _ITEMS, work.BeginStep, work.begin_step, useful=use.at_item, makes=e.StepBegun
+        _CHAIR, _ITEMS, tasks.BeginStep, tasks.begin_step, useful=use.at_item, makes=e.StepBegun
     ),
-    "give-task": Law(_BOTH, _LATE, work.GiveTask, work.give_task, makes=e.TaskGiven),
-    "withdraw-task": Law(_BOTH, _LATE, work.TaskCommand, work.withdraw_task, makes=e.TaskWithdrawn),
-    "review-task": Law(_BOTH, _LATE, work.ReviewTask, work.review_task, makes=e.TaskReviewed),
-    "petition": Law(_BOTH, _LATE, work.MakePetition, work.make_petition, makes=e.PetitionMade),
+    "give-task": Law(_BOTH, _LATE, tasks.GiveTask, tasks.give_task, makes=e.TaskGiven),
+    "withdraw-task": Law(
+        _BOTH, _LATE, tasks.TaskCommand, tasks.withdraw_task, makes=e.TaskWithdrawn
+    ),
+    "review-task": Law(_BOTH, _LATE, tasks.ReviewTask, tasks.review_task, makes=e.TaskReviewed),
+    "petition": Law(_BOTH, _LATE, tasks.MakePetition, tasks.make_petition, makes=e.PetitionMade),
     "withdraw-petition": Law(
-        _BOTH, _LATE, work.PetitionCommand, work.withdraw_petition, makes=e.PetitionWithdrawn
+        _BOTH, _LATE, tasks.PetitionCommand, tasks.withdraw_petition, makes=e.PetitionWithdrawn
     ),
     "claim-score": Law(
         _BOTH,
@@ -201,7 +203,9 @@ LAWS: Laws = {
         useful=scoring.score_to_agree,
         makes=e.ScoreAgreed,
     ),
-    "correct-note": Law(_BOTH, COUNTED, work.CorrectNote, work.correct_note, makes=e.NoteCorrected),
+    "correct-note": Law(
+        _BOTH, COUNTED, tasks.CorrectNote, tasks.correct_note, makes=e.NoteCorrected
+    ),
     "note": Law(_BOTH, COUNTED, b.AddNote, agenda.add_note),
     "reserve-opinion": Law(
         _ANY, _LATE, b.ReserveOpinion, agenda.reserve_opinion, useful=use.is_checked_in
@@ -234,22 +238,28 @@ LAWS: Laws = {
         makes=e.HandEntered,
     ),
     "close-vote": Law(_CHAIR, _ITEMS, b.CloseVote, votes.close_vote, useful=use.vote_open),
-    "enter-count": Law(_ANY, _ITEMS, paper.EnterCount, paper.enter_count, useful=paper.may_count),
+    "enter-count": Law(
+        _ANY,
+        _ITEMS,
+        paper_ballots.EnterCount,
+        paper_ballots.enter_count,
+        useful=paper_ballots.may_count,
+    ),
     "photograph-sheet": Law(
         _ANY,
         _ITEMS,
-        paper.PhotographSheet,
-        paper.photograph_sheet,
-        useful=paper.may_count,
+        paper_ballots.PhotographSheet,
+        paper_ballots.photograph_sheet,
+        useful=paper_ballots.may_count,
         makes=e.SheetPhotographed,
-        most_bytes=2 * paper.MAX_PHOTO_BYTES,
+        most_bytes=2 * paper_ballots.MAX_PHOTO_BYTES,
     ),
     "confirm-count": Law(
         _ANY,
         _ITEMS,
-        paper.ConfirmCount,
-        paper.confirm_count,
-        useful=paper.may_count,
+        paper_ballots.ConfirmCount,
+        paper_ballots.confirm_count,
+        useful=paper_ballots.may_count,
         makes=e.CountConfirmed,
     ),
     "object": Law(

@@ -2,14 +2,14 @@
 
 from datetime import date, datetime, timedelta
 
+from server.base.texts import say
+from server.base.times import VIETNAM, from_text
 from server.session.law.case import Events
 from server.session.law.kinds import require_fit_kind
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import ENDED, GATHERING, Stage
 from server.session.log.state import State, standing
-from server.session.log.times import VIETNAM, from_text
-from server.texts import say
 from voting.electorate import can_decide, official_members
 from voting.kinds import held_under
 from voting.rules import RuleSet, rules_of_log

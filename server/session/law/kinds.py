@@ -5,11 +5,11 @@ It also holds the rule for sessions in one room.
 
 from collections.abc import Iterable
 
+from server.base.texts import say
 from server.session.law.case import CommandContext
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import State
-from server.texts import say
 from voting.decision import Content, DecisionKind, OnlineBar, bars_in
 from voting.kinds import may_decide
 from voting.ruleset import RuleSet

@@ -10,6 +10,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from math import ceil
 
+from server.base.texts import say
+from server.base.times import clock_vi, date_vi, to_text
 from server.session.law.agenda import end_turn
 from server.session.law.bodies import Reason
 from server.session.law.case import CommandContext, Events, require_here
@@ -19,8 +21,6 @@ from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import ENDED, GATHERING, RUNNING, Stage
 from server.session.log.state import State
-from server.session.log.times import clock_vi, date_vi, to_text
-from server.texts import say
 from voting.errors import RuleMissing
 
 

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from pydantic import Field
 
+from server.base.texts import say
 from server.session.law.agenda import proposal
 from server.session.law.bodies import ItemCommand
 from server.session.law.case import (
@@ -19,13 +20,12 @@ from server.session.law.case import (
     require_no_pending_vote,
 )
 from server.session.law.kinds import require_competent
-from server.session.law.paper import barred_from_counting
-from server.session.law.putting import require_votable
+from server.session.law.motions import require_votable
+from server.session.law.paper_ballots import barred_from_counting
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.decided import classified_members, elected, in_room, standing_matters
 from server.session.log.state import Motion, MotionStage, State
-from server.texts import say
 from voting.electorate import may_vote, official_members
 from voting.matter import (
     ABOUT_ONE,

@@ -2,6 +2,8 @@
 
 from datetime import date, datetime, timedelta
 
+from server.base.texts import say
+from server.base.times import VIETNAM, clock_vi, date_vi, to_text
 from server.session.law import recording
 from server.session.law.bodies import (
     CheckIn,
@@ -26,8 +28,6 @@ from server.session.log import events as e
 from server.session.log.attendance import base_now, needed_for_roll, quorum_now
 from server.session.log.stages import Stage
 from server.session.log.state import Attendance, Member, MotionStage, Place, State
-from server.session.log.times import VIETNAM, clock_vi, date_vi, to_text
-from server.texts import say
 from voting.electorate import not_expected
 from voting.errors import RuleMissing
 from voting.signing import PublicKey

@@ -7,13 +7,13 @@ statements into log events.
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 
+from server.base.times import to_text
 from server.session.law.case import CommandContext, Events, ExternalFacts, RecorderFacts
 from server.session.law.checkpoint import Checkpoint
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.stages import RUNNING
 from server.session.log.state import RecorderStage, State
-from server.session.log.times import to_text
 
 # A statement is posted every `recording.confirm_seconds`; it stands until the next is overdue by
 # this much, which covers posting and writing it down.

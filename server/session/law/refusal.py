@@ -3,8 +3,8 @@
 It carries a code, which selects three sentences in texts/session.toml.
 """
 
-from server.http.errors import Param, Refused
-from server.texts import catalogue, say
+from server.base.errors import Param, Refused
+from server.base.texts import catalogue, say
 
 WRONG_PERSON = (
     "not_chair",

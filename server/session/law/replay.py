@@ -16,8 +16,8 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from server.minutes.first_words import first_version_minutes
-from server.minutes.minutes import text_hash
+from server.base.texts import former_wording, say
+from server.base.times import VIETNAM, from_text
 from server.session.law.case import CommandContext, ExternalFacts, RecorderFacts
 from server.session.law.commands import LAWS, decide
 from server.session.law.convened import require_convenable
@@ -29,8 +29,8 @@ from server.session.log.events import Event, LoggedEvent
 from server.session.log.fold import BrokenLog, apply, initial_state
 from server.session.log.stages import IllegalTransition
 from server.session.log.state import State
-from server.session.log.times import VIETNAM, from_text
-from server.texts import former_wording, say
+from server.session.minutes.minutes import text_hash
+from server.session.minutes.wording_law0 import first_version_minutes
 from server.verify.findings import Finding
 from voting.eligibility import MemberCircumstance, eligibility
 from voting.errors import VotingError

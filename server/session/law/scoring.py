@@ -8,13 +8,13 @@ from datetime import datetime, timedelta
 
 from pydantic import Field
 
+from server.base.times import VIETNAM, from_text
 from server.session.law.bodies import Command
 from server.session.law.case import CommandContext, Events
 from server.session.law.convened import needs_late_reason
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import Attendance, State
-from server.session.log.times import VIETNAM, from_text
 from voting.electorate import not_expected
 from voting.kinds import MONTHLY, least_minutes
 from voting.score import Measure, ScoreLine, grade, score_lines

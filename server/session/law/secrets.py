@@ -6,11 +6,11 @@ the cell's own book, on paper (Law 117/2025/QH15).
 
 from dataclasses import replace
 
+from server.base.texts import say
 from server.session.law.case import CommandContext
 from server.session.law.refusal import Unlawful
 from server.session.log.events import AgendaLine
 from server.session.log.state import State
-from server.texts import say
 
 _WORDS = ("text", "conclusion", "result")  # of matters that name people, see matters.py
 # Rights that a secret takes from nobody: the log tells that they were used, without the words.

@@ -4,12 +4,12 @@ The cell's own roster is not in the log, so a change there would not show a reco
 counts from when. The log entry made here does.
 """
 
+from server.base.times import VIETNAM
 from server.session.law.bodies import NoteStanding
 from server.session.law.case import CommandContext, Events, member_of
 from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.state import State
-from server.session.log.times import VIETNAM
 from voting.electorate import can_decide, official_members
 from voting.eligibility import Circumstance, MemberCircumstance, eligibility
 

@@ -3,7 +3,8 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from server.session.law import matters, paper, putting, recording
+from server.base.times import to_text
+from server.session.law import matters, motions, paper_ballots, recording
 from server.session.law.agenda import proposal
 from server.session.law.bodies import (
     CastBallot,
@@ -38,7 +39,6 @@ from server.session.log.attendance import (
 )
 from server.session.log.decided import voters_now
 from server.session.log.state import Motion, MotionStage, Place, State
-from server.session.log.times import to_text
 from voting.ballot import Accepted, Ballot, DeviceKey, SignedBallot, accept
 from voting.ballot import Motion as OpenedMotion
 from voting.decision import DecisionKind, decision_rule
@@ -62,11 +62,11 @@ def propose_motion(case: CommandContext) -> Events:
     if not text:
         raise Unlawful("text_missing")
     kind = DecisionKind(body.decision)
-    putting.require_votable(state, kind)
-    if putting.needs_names(item.line, kind):
+    motions.require_votable(state, kind)
+    if motions.needs_names(item.line, kind):
         raise Unlawful("matter_missing")
-    why = putting.wording_override_reason(
-        putting.wording_warning(state, body.item, text, kind), body.why_ordinary
+    why = motions.wording_override_reason(
+        motions.wording_warning(state, body.item, text, kind), body.why_ordinary
     )
     return [replace(proposal(state, body.item, text, body.decision), why_ordinary=why)]
 
@@ -75,7 +75,7 @@ def unexplained_wording_warning(state: State, motion: Motion) -> Unlawful | None
     """What the chair has yet to explain: a motion of the agenda was proposed unasked."""
     if motion.matter or motion.why_ordinary:
         return None
-    return putting.wording_warning(state, motion.item, motion.text, motion.kind)
+    return motions.wording_warning(state, motion.item, motion.text, motion.kind)
 
 
 def open_vote(case: CommandContext) -> Events:
@@ -98,7 +98,7 @@ def require_openable(case: CommandContext, motion: Motion) -> None:
         raise Unlawful("item_not_current", number=number)
     if state.floor is not None:
         raise Unlawful("floor_held", name=state.name(state.floor.person))
-    putting.require_votable(state, motion.kind)
+    motions.require_votable(state, motion.kind)
     require_enough_members(state)
     count = quorum_now(state, motion.rule.base)
     if not count.can_pass(motion.rule.threshold):
@@ -108,7 +108,7 @@ def require_openable(case: CommandContext, motion: Motion) -> None:
         raise Unlawful("room_too_few", present=voters, base=count.base, needed=needed)
     matters.require_settled(state, motion)
     if motion.slip is not None:
-        paper.require_board(state, motion)
+        paper_ballots.require_board(state, motion)
     recording.require_recording(case)
 
 
@@ -149,11 +149,11 @@ def _opening(case: CommandContext, motion: Motion, motion_id: str) -> e.VoteOpen
         to_text(case.now + timedelta(seconds=body.seconds)),
         base.if_voting,
         motion.slip,
-        paper.counters(case.state, motion) if motion.slip else (),
-        putting.wording_override_reason(
+        paper_ballots.counters(case.state, motion) if motion.slip else (),
+        motions.wording_override_reason(
             unexplained_wording_warning(case.state, motion), body.why_ordinary
         ),
-        putting.queue_override_reason(case.state, body.why_unheard),
+        motions.queue_override_reason(case.state, body.why_unheard),
     )
 
 
@@ -269,7 +269,7 @@ def announce(case: CommandContext) -> Events:
     motion = motion_of(case.state, body.motion)
     require_announceable(case, motion)
     if motion.slip is not None:
-        return [paper.announcement(case.state, motion)]
+        return [paper_ballots.announcement(case.state, motion)]
     count = tally_of(motion)
     return [
         e.VoteAnnounced(
@@ -293,7 +293,7 @@ def require_announceable(case: CommandContext, motion: Motion) -> None:
     if motion.stage is not MotionStage.CLOSED:
         raise Unlawful("nothing_to_announce")
     if motion.slip is not None:
-        paper.require_confirmed(case.state, motion)
+        paper_ballots.require_confirmed(case.state, motion)
     recording.require_recording(case)
 
 

@@ -1,1 +1,1 @@
-"""What happened: events, the chain that holds them, and the state that they add up to."""
+"""The event log: event types, the hash chain, and the state that the events fold into."""

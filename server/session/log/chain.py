@@ -5,8 +5,8 @@ import json
 from dataclasses import dataclass, replace
 from typing import Any
 
+from server.base.times import from_text
 from server.session.log.events import Event, LoggedEvent, from_data, to_data
-from server.session.log.times import from_text
 from voting.signing import canonical_bytes, statement_hash
 
 GENESIS = "0" * 64  # `prev` of the first event

@@ -8,10 +8,11 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
 
+from server.base.times import from_text
 from server.session.log import events as e
 from server.session.log import fold_guests, fold_items, fold_people, fold_votes, fold_work
+from server.session.log.ballot_ledger import LogLedger
 from server.session.log.events import LoggedEvent
-from server.session.log.ledger import LogLedger
 from server.session.log.stages import Stage, checked_transition
 from server.session.log.state import (
     AttachmentWithdrawal,
@@ -27,7 +28,6 @@ from server.session.log.state import (
     ScheduleChange,
     State,
 )
-from server.session.log.times import from_text
 from voting.kinds import held_under
 from voting.rules import RuleSet, rules_of_log
 

@@ -3,13 +3,13 @@
 from dataclasses import replace
 from typing import Any
 
+from server.base.times import from_text
 from server.session.log import events as e
 from server.session.log.attendance import tally_of
 from server.session.log.counting import PaperCountProgress
 from server.session.log.decided import paper_result, voters_now
 from server.session.log.events import LoggedEvent
 from server.session.log.state import CastChoice, Motion, MotionStage, State
-from server.session.log.times import from_text
 from voting.ballot import Ballot, Choice
 from voting.decision import BallotForm, DecisionKind, decision_rule
 from voting.electorate import Base, Exclusion

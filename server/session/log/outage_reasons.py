@@ -1,6 +1,6 @@
 """Why the recorder was not recording, as a sentence for screens and minutes."""
 
-from server.texts import say
+from server.base.texts import say
 
 _REASONS = {
     "silent": "silent",

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 
+from server.session.log.ballot_ledger import LogLedger
 from server.session.log.counting import PaperCountProgress
 from server.session.log.events import (
     AgendaLine,
@@ -23,7 +24,6 @@ from server.session.log.events import (
     RosterLine,
     StandingNoted,
 )
-from server.session.log.ledger import LogLedger
 from server.session.log.stages import Stage
 from server.session.log.work import Work
 from voting.ballot import Choice

@@ -1,1 +1,1 @@
-"""What screens see of a session: one picture of the state for each viewer, and its changes."""
+"""Projections of a session's state for each viewer's screen, and patches between them."""

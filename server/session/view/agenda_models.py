@@ -5,7 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from server.http.model import Model
+from server.base.model import Model
 from server.session.log.events import Declared
 
 ItemKind = Literal["report", "discussion", "vote", "other"]

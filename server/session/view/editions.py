@@ -14,10 +14,10 @@ from typing import Any
 from pydantic_core import to_json
 
 from server.session.log.chain import Entry
-from server.session.view.parts import SharedViewParts
+from server.session.view.context import Viewer
 from server.session.view.patch import UNCHANGED, diff
+from server.session.view.shared_parts import SharedViewParts
 from server.session.view.signed import header_of
-from server.session.view.surroundings import Viewer
 from server.session.view.view import view_of
 
 EntryReader = Callable[[int, int], list[Entry]]  # the log's lines after the first up to the second

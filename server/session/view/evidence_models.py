@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Literal
 
-from server.http.model import Model
+from server.base.model import Model
 
 
 class Witnessed(Model):

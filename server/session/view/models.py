@@ -5,12 +5,12 @@ from typing import Any, Literal
 
 from pydantic import Field
 
-from server.http.model import Model
+from server.base.model import Model
 from server.session.log.events import Choice, NoteKind, SessionMode
 from server.session.view.agenda_models import AgendaItem, Document, Stage
 from server.session.view.evidence_models import CorrectionShown, DeviceKeyShown, Review, Witnessed
 from server.session.view.paper_models import PaperVote
-from server.session.view.work import WorkShown
+from server.session.view.tasks import WorkShown
 from voting.kinds import SessionKind
 
 Attendance = Literal["expected", "present", "dropped", "left", "absent_reason", "absent", "removed"]

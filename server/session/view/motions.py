@@ -6,7 +6,7 @@ from enum import Enum, auto
 from server.session.log.attendance import base_now, not_voted_and_dropped, tally_of
 from server.session.log.state import Motion, MotionStage, State
 from server.session.view import models as m
-from server.session.view.paper import may_see_count, paper_vote_view, rule_text
+from server.session.view.paper_ballots import may_see_count, paper_vote_view, rule_text
 from voting.paper import needed_on
 
 

@@ -17,7 +17,8 @@ propose_secretary.
 from collections.abc import Callable
 from typing import Any
 
-from server.session.law import matters, putting
+from server.base.texts import say
+from server.session.law import matters, motions
 from server.session.law import votes as decide_votes
 from server.session.law.agenda import next_item
 from server.session.law.case import CommandContext, check_preconditions
@@ -34,7 +35,6 @@ from server.session.log.decided import (
 from server.session.log.stages import CALLED, ENDED, Stage
 from server.session.log.state import Item, ItemStage, Motion, MotionStage, State
 from server.session.view.models import Act, NextStep, Refusal
-from server.texts import say
 from voting.matter import KINDS, Purpose
 
 MAX_OFFERED = 3  # items that were put off, as second buttons; the agenda has them all
@@ -221,7 +221,7 @@ def _current_step(case: CommandContext, item: Item) -> NextStep:
     if again := matters.round_to_ask(state):
         shown = _matter(state, Purpose.SECOND_ROUND, of=again.id)
         return NextStep(act=shown, blocked=None, others=[*others, finish])
-    if putting.needs_names(line, line.decision):
+    if motions.needs_names(line, line.decision):
         shown = make_act("propose_matter", "propose-matter", {"item": line.id})
         if due:
             return NextStep(act=shown, blocked=None, others=others)
@@ -270,7 +270,7 @@ def _vote_step(case: CommandContext, motion: Motion, others: list[Act]) -> NextS
         asked = {
             "recount": abbreviate_names(names) if names else "",
             "doubt": doubt.reason if doubt else "",
-            "unheard": putting.queued_speaker_names(state),
+            "unheard": motions.queued_speaker_names(state),
         }
         shown.params.update({key: words for key, words in asked.items() if words})
     elif step.blocked.code == "board_missing":

@@ -2,8 +2,8 @@
 
 from pydantic import Field
 
-from server.http.model import Model
-from server.session.law.paper import CountSheet
+from server.base.model import Model
+from server.session.law.paper_ballots import CountSheet
 from voting.matter import Purpose
 from voting.paper import Form
 

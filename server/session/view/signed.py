@@ -2,10 +2,10 @@
 
 from typing import Any
 
-from server.keys import Keyring
+from server.base.keys import Keyring
+from server.base.times import from_text, to_text
 from server.session.log.chain import Entry
 from server.session.log.state import Certificate, State
-from server.session.log.times import from_text, to_text
 from server.session.view.models import Ack, DeviceCertificate, EventHeader, Head
 from voting.signing import to_base64url
 

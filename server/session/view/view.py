@@ -2,18 +2,18 @@
 
 from datetime import datetime, timedelta
 
-from server.minutes.minutes import text_hash
 from server.session.law.case import CommandContext
 from server.session.law.commands import allowed_commands
 from server.session.log.stages import ENDED
 from server.session.log.state import Note, State
+from server.session.minutes.minutes import text_hash
 from server.session.view import models as m
 from server.session.view.agenda_models import Document
+from server.session.view.context import ViewContext, Viewer
 from server.session.view.evidence_models import DeviceKeyShown
 from server.session.view.motions import current_motion_id, own_ballot, still_to_vote, visibility_for
 from server.session.view.next_step import next_step
-from server.session.view.parts import SharedViewParts
-from server.session.view.surroundings import ViewContext, Viewer
+from server.session.view.shared_parts import SharedViewParts
 
 
 def view(

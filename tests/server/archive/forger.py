@@ -10,10 +10,10 @@ from typing import Any, Self
 
 from recording.manifest import Chain
 from recording.signing import Signer
-from server.archive.bagging import Bag
-from server.reports.bundle import pack_report, unpack_report
-from server.signatures.authority import CertificateAuthority
-from tests.server.issuing.authorities import Authorities
+from server.archive.bagit import Bag
+from server.documents.reports.bundle import pack_report, unpack_report
+from server.documents.signatures.authority import CertificateAuthority
+from tests.server.documents.issuing.authorities import Authorities
 from voting.rules import rules_of_log
 from voting.signing import PrivateKey, canonical_bytes, statement_hash, to_base64url
 from voting.succession import Rotation

@@ -6,21 +6,24 @@ from dataclasses import asdict, replace
 
 from recording.disk import SessionDisk
 from recording.signing import Signer
-from server.convening.files import file_blob
+from server.base.times import to_text
+from server.federation.cell.app_client import AppClient
+from server.federation.cell.attachments import AttachmentSender
+from server.federation.cell.reviews import poll_reviews
+from server.federation.protocol.client import PeerClient
+from server.recordings.retention.destruction import RecordingDestroyer
 from server.session.log import events as e
-from server.session.log.times import to_text
-from server.store import convening, handovers, recordings, sessions, submission
-from server.submission.app_client import AppClient
-from server.submission.client import PeerClient
-from server.submission.papers import AttachmentSender
-from server.submission.reviews import poll_reviews
-from server.vault.destroying import RecordingDestroyer
-from tests.server.issuing.office import Person, people_of
-from tests.server.recordings.conftest import Recorded
+from server.store.attachment_blobs import file_blob
+from server.store.federation import peers
+from server.store.meeting import convening, sessions
+from server.store.recordings import handovers
+from server.store.recordings import status as status_store
+from tests.server.documents.issuing.office import Person, people_of
+from tests.server.federation.installations import SESSION, Installation, meeting_of, ok, until
+from tests.server.recordings.playback.conftest import Recorded
+from tests.server.recordings.retention.conftest import escort_of
+from tests.server.recordings.retention.test_destruction import seconded, without_term
 from tests.server.session.meeting import Meeting
-from tests.server.submission.installations import SESSION, Installation, meeting_of, ok, until
-from tests.server.vault.conftest import escort_of
-from tests.server.vault.test_destruction import seconded, without_term
 
 PAPER = b"%PDF-1.7 ke hoach"
 
@@ -33,7 +36,7 @@ async def acknowledged(cell: Installation, reports: int) -> bool:
     """So many receipts are in the log, and the worker has noted that."""
     if len(await cell.events("report-received")) < reports:
         return False
-    message = await cell.services.database.read(submission.report_message, SESSION)
+    message = await cell.services.database.read(peers.report_message, SESSION)
     return message["state"] == "acknowledged"
 
 
@@ -73,7 +76,7 @@ async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
     await services.database.write(convening.create_document, listed)
     posted = {"received_at": m.now, "body": body, "signature": signed["X-Signature"]}
     await services.database.write(sessions.add_checkpoint, said | by | posted)
-    await services.database.write(recordings.finish, SESSION, end, m.now)
+    await services.database.write(status_store.finish, SESSION, end, m.now)
 
     async def handed_over() -> bool:
         row = await services.database.read(handovers.get_handover, SESSION)

@@ -10,15 +10,15 @@ from unittest.mock import patch
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.pdf_utils.reader import PdfFileReader
 
-from server.issuing.comparing import document_of, parse_log_entries
-from server.issuing.kinds import fold_history
-from server.issuing.record import Record
-from server.signatures import checking
-from server.signatures.signing import add_archive_timestamp, add_signature
+from server.documents.issuing.kinds import fold_history
+from server.documents.issuing.log_check import document_of, parse_log_entries
+from server.documents.issuing.record import Record
+from server.documents.signatures import validation
+from server.documents.signatures.signing import add_archive_timestamp, add_signature
 from tests.server.archive.forger import LOG, MINUTES, RESOLUTION, Forger, flipped, redacted
-from tests.server.issuing.authorities import in_years
-from tests.server.issuing.samples import OTHER_LAYOUT, set_otherwise
-from tests.server.issuing.test_signatures import another_page
+from tests.server.documents.issuing.authorities import in_years
+from tests.server.documents.issuing.samples import OTHER_LAYOUT, set_otherwise
+from tests.server.documents.issuing.test_signatures import another_page
 
 PDF = f"{RESOLUTION}.pdf"
 
@@ -86,7 +86,7 @@ def outside(
     expected = record_of(f).signature_expectations(at, others.trusted(others.folder / "forger", at))
     stamping = f.truth.authority.timestamp_source(f"{others.url}/tsa", at)
     pdf = edit(asyncio.run(others.signs(unsigned(f), label, **how)))
-    with patch.object(others, "now", at), patch.object(checking, "_require_whole"):
+    with patch.object(others, "now", at), patch.object(validation, "_require_whole"):
         return f.put(
             PDF, asyncio.run(add_archive_timestamp(pdf, expected, stamping, 0)).pdf
         ).record(RESOLUTION)

@@ -7,25 +7,25 @@ from datetime import UTC, date, datetime
 import pytest
 from python_calamine import CalamineWorkbook
 
-from server.archive.describing import retention_schedule
-from server.archive.rounds import run_due_fixity_checks
-from server.convening.files import file_blob
-from server.dispatches import envelopes
-from server.operations.condition import evaluate_alarms
-from server.operations.health_state import ProbeState
-from server.operations.looking import check_health
-from server.store import tables as t
-from server.store import transcripts
-from server.store.desk_tables import dispatch
-from server.store.need_tables import cell_officer
-from server.store.peer_tables import followed_header
-from server.store.words_tables import transcript
+from server.archive.fixity_job import run_due_fixity_checks
+from server.archive.metadata import retention_schedule
+from server.base.probe_state import ProbeState
+from server.ops.condition import evaluate_alarms
+from server.ops.monitoring.health_checks import check_health
+from server.store.attachment_blobs import file_blob
+from server.store.federation import dispatch_envelopes
+from server.store.recordings import transcripts
+from server.store.tables import main as t
+from server.store.tables.assignments import cell_officer
+from server.store.tables.federation import followed_header
+from server.store.tables.oversight import dispatch
+from server.store.tables.transcripts import transcript
 from server.verify.command import verify_dossier
 from server.verify.dossier import Means
 from tests.server.archive.forger import flipped
 from tests.server.archive.kept import held
-from tests.server.issuing.office import later
-from tests.server.submission.installations import SESSION, Installation, ok
+from tests.server.documents.issuing.office import later
+from tests.server.federation.installations import SESSION, Installation, ok
 from voting.rules import rules_at
 
 pytestmark = pytest.mark.real_time
@@ -116,7 +116,7 @@ async def test_damage_is_found_on_schedule_and_the_alarm_ends_with_it(pair, tmp_
     assert ("nhật ký buổi họp" in log, file_blob("d1") in paper) == (True, True)
 
     now = cell.services.clock()
-    notice = envelopes.sign_dispatch(
+    notice = dispatch_envelopes.sign_dispatch(
         committee.services.keys,
         now,
         kind="notice",

@@ -6,24 +6,24 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from server.archive.disposing import dispose_due
-from server.session.log.times import from_text
-from server.store import issuing
-from server.store import tables as t
-from server.store.peer_tables import followed
-from server.submission.client import PeerClient
-from server.submission.comparing import ReportReconciler
-from server.submission.fingerprints import fingerprint
+from server.archive.disposal_job import dispose_due
+from server.base.fingerprints import fingerprint
+from server.base.times import from_text
+from server.federation.cell.resync import ReportReconciler
+from server.federation.protocol.client import PeerClient
+from server.store.documents import issuing
+from server.store.tables import main as t
+from server.store.tables.federation import followed
 from server.verify.command import verify_dossier
 from server.verify.dossier import Means
 from tests.server.archive.forger import files_in, zipped
 from tests.server.archive.kept import forwarded, held
 from tests.server.archive.test_archive import CHECKS, OURS, faults
 from tests.server.archive.test_papers import THEIRS
-from tests.server.issuing.office import ISSUED, tended
-from tests.server.submission.installations import SESSION, ok, review, until
-from tests.server.vault.test_destruction import ruled
-from tests.server.vault.test_sealing import escorted
+from tests.server.documents.issuing.office import ISSUED, tended
+from tests.server.federation.installations import SESSION, ok, review, until
+from tests.server.recordings.retention.test_destruction import ruled
+from tests.server.recordings.retention.test_encryption import escorted
 
 pytestmark = pytest.mark.real_time
 KINDS = ("documents", "papers")

@@ -5,21 +5,22 @@ from datetime import UTC, datetime
 import pytest
 
 from server.archive.dossier import load_dossier_source, write_dossier
-from server.issuing.record import Record
-from server.keys import rotate
-from server.store import issuing, submission
+from server.base.keys import rotate
+from server.documents.issuing.record import Record
+from server.store.documents import issuing
+from server.store.federation import peers
 from server.verify.command import verify_dossier
 from server.verify.dossier import DossierVerdict, Means
 from server.verify.findings import fingerprint
-from tests.server.issuing.office import reported, tended
-from tests.server.submission.installations import SESSION, Installation, ok
-from tests.server.submission.test_rotation import keys, new_unsigned_key, tell
+from tests.server.documents.issuing.office import reported, tended
+from tests.server.federation.installations import SESSION, Installation, ok
+from tests.server.federation.test_rotation import keys, new_unsigned_key, tell
 
 pytestmark = pytest.mark.real_time
 
 
 async def verdict_of(side: Installation, *known: Installation) -> DossierVerdict:
-    row = await side.services.database.read(submission.received, SESSION)
+    row = await side.services.database.read(peers.received, SESSION)
     held = await load_dossier_source(side.services, SESSION, row, datetime.now(UTC))
     path = await write_dossier(held, with_recording=False)
     try:

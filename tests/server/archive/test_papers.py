@@ -2,12 +2,12 @@
 
 import pytest
 
-from server.store import tables as t
-from server.store.archive_tables import received_paper
+from server.store.tables import main as t
+from server.store.tables.archive import received_paper
 from server.verify.enclosed import unzipped
 from tests.server.archive.kept import PAPER, forwarded, held
 from tests.server.archive.test_archive import faults
-from tests.server.submission.installations import SESSION, ok, signed_post
+from tests.server.federation.installations import SESSION, ok, signed_post
 
 pytestmark = pytest.mark.real_time
 THEIRS = f"/api/officer/sessions/{SESSION}"

@@ -5,15 +5,18 @@ from types import SimpleNamespace
 
 from sqlalchemy import LargeBinary
 
-from server.archive.checking import TABLE_CHECKS
-from server.archive.rounds import run_due_fixity_checks
-from server.blobs import LocalBlobs
-from server.issuing.owed import update_signature_summary
-from server.ledger import InventoriedBlobs
-from server.store import archive, disposals, films, issuing
-from server.store import tables as t
+from server.archive.fixity import TABLE_CHECKS
+from server.archive.fixity_job import run_due_fixity_checks
+from server.base.texts import say
+from server.documents.issuing.signature_status import update_signature_summary
+from server.store.archive import disposals
+from server.store.archive import sessions as sessions_store
+from server.store.blob_inventory import InventoriedBlobs
+from server.store.blobs import LocalBlobs
 from server.store.database import Connection, Database
-from server.texts import say
+from server.store.documents import issuing
+from server.store.recordings import films
+from server.store.tables import main as t
 
 NOW = datetime(2027, 1, 5, tzinfo=UTC)
 LATER = NOW + timedelta(days=1)
@@ -25,24 +28,31 @@ async def test_what_is_damaged_is_due_sooner_and_twice_is_once(database: Databas
         held = dict.fromkeys(("starts_at", "created_at", "closed_at"), NOW)
         held |= {"id": "s", "cell_id": "c", "mode": "online", "stage": "closed"}
         conn.execute(t.session.insert(), held)
-        assert archive.due_for_fixity_check(conn, NOW, LATER, LATER) == []
-        assert archive.due_for_fixity_check(conn, LATER, NOW, NOW) == ["s"]
-        archive.record_fixity_check(conn, "s", 3, [], NOW)
-        assert archive.due_for_fixity_check(conn, LATER, NOW, LATER) == []
-        archive.record_fixity_check(conn, "s", 3, ["Mất."], NOW)
-        assert archive.due_for_fixity_check(conn, LATER, NOW, LATER) == ["s"]
-        assert (archive.count_damaged(conn), archive.damaged(conn)[0]["faults"]) == (1, ["Mất."])
-        assert archive.archive_totals(conn, None) == {
+        assert sessions_store.due_for_fixity_check(conn, NOW, LATER, LATER) == []
+        assert sessions_store.due_for_fixity_check(conn, LATER, NOW, NOW) == ["s"]
+        sessions_store.record_fixity_check(conn, "s", 3, [], NOW)
+        assert sessions_store.due_for_fixity_check(conn, LATER, NOW, LATER) == []
+        sessions_store.record_fixity_check(conn, "s", 3, ["Mất."], NOW)
+        assert sessions_store.due_for_fixity_check(conn, LATER, NOW, LATER) == ["s"]
+        assert (sessions_store.count_damaged(conn), sessions_store.damaged(conn)[0]["faults"]) == (
+            1,
+            ["Mất."],
+        )
+        assert sessions_store.archive_totals(conn, None) == {
             "sessions": 1,
             "waiting": 0,
             "files": 3,
             "last_at": NOW,
         }
-        assert [len(archive.sessions(conn, cell)) for cell in ("c", "other")] == [1, 0]
+        assert [len(sessions_store.sessions(conn, cell)) for cell in ("c", "other")] == [1, 0]
         for at in (NOW, LATER):
-            archive.add_filing(conn, "s", {"place": "archive", "reference": "3", "at": at})
+            sessions_store.add_filing(conn, "s", {"place": "archive", "reference": "3", "at": at})
             films.request_film(conn, "s", "video", "Chung", at)
-        assert archive.transferred(conn)["s"]["at"] == films.next_queued(conn)["asked_at"] == NOW
+        assert (
+            sessions_store.transferred(conn)["s"]["at"]
+            == films.next_queued(conn)["asked_at"]
+            == NOW
+        )
 
         for values in ({"asked": {"name": "Chung"}}, {"hold": None}):
             disposals.change(conn, "s", "papers", values)
@@ -77,7 +87,7 @@ async def test_a_file_of_any_kind_is_read_again_until_it_is_deleted(database: Da
         await run_due_fixity_checks(
             SimpleNamespace(database=database, blobs=blobs, clock=lambda: now)
         )
-        return (await database.read(archive.last_full_fixity_check))["faults"]
+        return (await database.read(sessions_store.last_full_fixity_check))["faults"]
 
     await disk.put("document/d1/1.webp", b"of an earlier version")
     await disk.put("others/file", b"not ours")
@@ -96,6 +106,6 @@ async def test_a_file_of_any_kind_is_read_again_until_it_is_deleted(database: Da
     assert await found(29) == []
     named = [fault.split()[-1] for fault in await found(31)]
     assert named == ["document/d1/1.webp.", "novel/A/1.", "novel/once."]
-    assert await database.read(archive.count_damaged) == 1
+    assert await database.read(sessions_store.count_damaged) == 1
     await disk.put("novel/A/1", b"first")
     assert len(await found(33)) == 2

@@ -4,7 +4,7 @@ from pathlib import Path
 import pytest
 
 from server.http.openapi import document
-from server.http.web import Bundle
+from server.http.web_bundle import Bundle
 from server.routes import ROUTES
 from tests.server.site import Browser, Site
 
@@ -136,7 +136,7 @@ async def test_an_error_inside_tells_the_reader_nothing_of_the_inside(
     def broken(*_: object, **__: object) -> None:
         raise RuntimeError("secret detail")
 
-    monkeypatch.setattr("server.identity.api.describe_installation", broken)
+    monkeypatch.setattr("server.accounts.identity.api.describe_installation", broken)
     answer = await browser("GET", "/api/installation")
     assert (answer.status_code, answer.json()["code"]) == (500, "internal")
     assert "secret detail" not in answer.text

@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 
+from server.base.times import from_text, to_text
 from server.session.law import system
 from server.session.law.case import CommandContext, ExternalFacts, Lookup, RecorderFacts, TrackFact
 from server.session.law.commands import LAWS, decide_once
@@ -22,10 +23,9 @@ from server.session.log import events as e
 from server.session.log.chain import GENESIS, Entry, make_entry
 from server.session.log.fold import apply, fold, initial_state
 from server.session.log.state import State
-from server.session.log.times import from_text, to_text
+from server.session.view.context import ViewContext, Viewer
 from server.session.view.models import Head, SessionView
-from server.session.view.parts import SharedViewParts
-from server.session.view.surroundings import ViewContext, Viewer
+from server.session.view.shared_parts import SharedViewParts
 from server.session.view.view import view_of
 from voting.rules import RuleValue, rules_at
 from voting.signing import PrivateKey, to_base64url

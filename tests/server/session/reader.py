@@ -3,9 +3,9 @@
 import json
 from typing import Any
 
+from server.session.view.context import Viewer
 from server.session.view.editions import ViewVersion
 from server.session.view.patch import apply_patch
-from server.session.view.surroundings import Viewer
 from tests.server.session.meeting import Meeting
 
 

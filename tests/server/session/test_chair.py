@@ -3,11 +3,11 @@
 from dataclasses import replace
 from datetime import timedelta
 
+from server.base.times import clock_vi
 from server.session.law.chair import question_allowed_at
 from server.session.law.leaderless import leaderless_since, leaderless_timeout_events
 from server.session.log import events as e
 from server.session.log.stages import Stage
-from server.session.log.times import clock_vi
 from tests.server.session.meeting import START, Meeting, at_vote, convened, meeting
 from tests.server.verify.evidence import faults
 from voting.rules import RuleSet

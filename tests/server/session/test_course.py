@@ -9,7 +9,7 @@ from server.session.law.case import RecorderFacts, TrackFact
 from server.session.law.commands import LAWS
 from server.session.log.stages import ENDED, TRANSITIONS, Stage
 from server.session.log.state import Attendance, ItemStage
-from server.session.view.surroundings import ViewContext
+from server.session.view.context import ViewContext
 from tests.server.session.meeting import START, Meeting, at_vote, convened, meeting
 from tests.server.verify.evidence import faults
 from voting.rules import RuleSet, rules_at

@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
-from server.followup.calendar import CalendarSession, next_congress
-from server.minutes.minutes import minutes_to_read_out
+from server.meeting.followup.calendar import CalendarSession, next_congress
 from server.session.law.refusal import Unlawful
 from server.session.log.decided import board_of, elected
-from server.session.view.paper import matter_offers
+from server.session.minutes.minutes import minutes_to_read_out
+from server.session.view.paper_ballots import matter_offers
 from tests.server.session.hall import Hall, hall, people
 from tests.server.session.meeting import START, Meeting, convened
 from voting.matter import KINDS, Purpose

@@ -10,6 +10,7 @@ from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule
 
+from server.base.times import to_text
 from server.session.law.case import CommandContext
 from server.session.law.commands import LAWS, allowed_commands
 from server.session.law.leaderless import leaderless_timeout_events
@@ -22,7 +23,6 @@ from server.session.log.decided import paper_result
 from server.session.log.fold import fold
 from server.session.log.stages import ENDED, TRANSITIONS, Stage
 from server.session.log.state import MotionStage
-from server.session.log.times import to_text
 from server.session.view.view import view_of
 from tests.server.session.hall import Hall
 from tests.server.session.meeting import AGENDA, START, Meeting, meeting

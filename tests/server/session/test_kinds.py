@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from server.minutes.facts import fold_ended_log
-from server.reports.html import render_html
-from server.reports.report import report_document
+from server.documents.render.html import render_html
+from server.documents.reports.report import report_document
 from server.session.law.replay import find_breaches
 from server.session.log.attendance import base_now
+from server.session.minutes.facts import fold_ended_log
 from tests.server.session.meeting import AGENDA, Meeting, at_vote, meeting
 from tests.server.verify.evidence import faults
 

@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 
 from server.cli import main
-from server.minutes.minutes import minutes_to_read_out
-from server.reports.bundle import build_signed_report, pack_report
+from server.documents.reports.bundle import build_signed_report, pack_report
 from server.session.law.replay import replay_findings
 from server.session.log import events as e
+from server.session.minutes.minutes import minutes_to_read_out
 from server.verify.command import verify
 from tests.server.session.hall import Hall, classified, confirmation, hall, people, photo
 from tests.server.verify.evidence import faults, forged, lines

@@ -5,8 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from server.minutes.document import time_vi
-from server.minutes.minutes import minutes_to_read_out
+from server.meeting.live.media import AuthorisedDevices, may_join_media_room
 from server.session.law.refusal import Unlawful
 from server.session.log.attendance import (
     base_now,
@@ -16,8 +15,9 @@ from server.session.log.attendance import (
     seconds_present,
 )
 from server.session.log.state import Attendance, Place
-from server.session.running.media import AuthorisedDevices, may_join_media_room
-from server.session.view.surroundings import ViewContext
+from server.session.minutes.document import time_vi
+from server.session.minutes.minutes import minutes_to_read_out
+from server.session.view.context import ViewContext
 from tests.server.session.meeting import Meeting, at_vote, convened, meeting
 from tests.server.verify.evidence import faults
 

@@ -5,12 +5,12 @@ from dataclasses import replace
 
 import pytest
 
-from server.minutes import document
-from server.minutes.first_words import first_version_minutes
-from server.minutes.minutes import text_hash
+from server.base.texts import catalogue
 from server.session.law.replay import replay_findings
 from server.session.log import events as e
-from server.texts import catalogue
+from server.session.minutes import document
+from server.session.minutes.minutes import text_hash
+from server.session.minutes.wording_law0 import first_version_minutes
 from tests.server.session.meeting import Meeting, at_vote, convened, meeting
 from tests.server.verify.evidence import lines
 

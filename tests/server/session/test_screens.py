@@ -6,7 +6,7 @@ import time
 from types import SimpleNamespace
 from typing import Any
 
-from server.session.running.screens import ViewThrottle
+from server.meeting.live.screens import ViewThrottle
 from server.store.database import MAX_QUEUED_READS, Database
 
 COST = 0.05  # seconds of making and sending one edition

@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest
 
-from server.minutes.document import Heading
-from server.minutes.facts import session_facts
-from server.reports.bundle import report_contents
-from server.reports.report import report_document
+from server.documents.reports.bundle import report_contents
+from server.documents.reports.report import report_document
 from server.session.law.replay import find_breaches
 from server.session.log.chain import Entry
+from server.session.minutes.document import Heading
+from server.session.minutes.facts import session_facts
 from server.verify.chain import read_log
 from server.verify.documents import wording_faults
 from server.verify.findings import Findings

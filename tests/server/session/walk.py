@@ -11,7 +11,7 @@ from server.session.law.refusal import Unlawful
 from server.session.log import events as e
 from server.session.log.decided import elected, standing_matters, voters_now
 from server.session.log.state import Motion, MotionStage
-from server.session.view.paper import matter_offers
+from server.session.view.paper_ballots import matter_offers
 from tests.server.session.hall import confirmation, photo, recounted
 from tests.server.session.meeting import Meeting
 from tests.voting.test_methods import filled_in

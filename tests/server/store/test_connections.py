@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import text
 
-from server.http.errors import Unavailable
+from server.base.errors import Unavailable
 from server.store import leases
 from server.store.database import Connection, Database
 from server.store.schema import require_current

@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from server.store import people, rulings
+from server.store.accounts import people, rulings
 from server.store.database import Connection, Database
 from voting.rules import RuleValue
 

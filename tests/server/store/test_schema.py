@@ -6,15 +6,15 @@ from alembic.runtime.migration import MigrationContext
 from sqlalchemy import column, table
 from sqlalchemy.exc import StatementError
 
-from server.http.errors import BadInput
-from server.store.access import sign_in_by_token
-from server.store.columns import UtcDateTime
+from server.base.errors import BadInput
+from server.store.accounts.factors import passkeys
+from server.store.accounts.people import create_account
+from server.store.accounts.permissions import sign_in_by_token
 from server.store.database import Connection, Database
-from server.store.desk_tables import FULL_TEXT
-from server.store.factors import passkeys
-from server.store.people import create_account
 from server.store.schema import SchemaBehind, current, head, require_current, upgrade
-from server.store.tables import metadata
+from server.store.tables.columns import UtcDateTime
+from server.store.tables.main import metadata
+from server.store.tables.oversight import FULL_TEXT
 
 
 async def test_the_migrations_make_exactly_the_tables_that_the_code_uses(

@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from server.reports.bundle import build_signed_report, pack_report, unpack_report
+from server.documents.reports.bundle import build_signed_report, pack_report, unpack_report
 from server.session.log import events as e
 from server.verify.command import verify
-from tests.server.portal.test_papers import resealed, reworded
+from tests.server.oversight.portal.test_attachments import resealed, reworded
 from tests.server.session.meeting import Meeting, convened
 from tests.server.verify.test_verify import SEAL
 

@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
+from server.base.times import to_text
 from server.session.law.leaderless import leaderless_since
 from server.session.log import events as e
 from server.session.log.chain import Entry
-from server.session.log.times import to_text
 from server.verify.authors import AUTHORS
 from server.verify.session import UNCOUNTED
 from tests.server.session.hall import classified

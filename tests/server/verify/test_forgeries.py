@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
+from server.base.fingerprints import fingerprint
 from server.session.log import events as e
 from server.session.log.chain import Entry
-from server.submission.fingerprints import fingerprint
 from server.verify.command import main, verify
 from tests.server.session.meeting import at_vote
 from tests.server.verify.evidence import faults, forged

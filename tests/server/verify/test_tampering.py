@@ -15,11 +15,11 @@ from typing import Any
 
 import pytest
 
-from server.reports.bundle import build_signed_report, pack_report, unpack_report
+from server.base.times import to_text
+from server.documents.reports.bundle import build_signed_report, pack_report, unpack_report
+from server.federation.protocol import statements
 from server.session.log import events as e
 from server.session.log.chain import Entry
-from server.session.log.times import to_text
-from server.submission import statements
 from server.verify.command import verify
 from tests.server.session.meeting import Meeting, convened
 from tests.server.verify.test_verify import (

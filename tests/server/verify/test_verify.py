@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
+from server.base.times import to_text
 from server.session.log import events as e
 from server.session.log.chain import Entry
-from server.session.log.times import to_text
 from server.verify.command import main, verify
 from tests.server.session.meeting import Meeting, at_vote, convened
 from tests.server.verify.evidence import forged, lines

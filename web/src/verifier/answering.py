@@ -6,9 +6,9 @@ from datetime import UTC, datetime, timedelta
 from functools import lru_cache, partial
 from pathlib import Path
 
-from server.issuing.comparing import verify_dossier_document
+from server.documents.issuing.log_check import verify_dossier_document
 from server.session.law.replay import replay_findings
-from server.signatures import apart
+from server.documents.signatures import isolation
 from server.verify.command import verify_dossier
 from server.verify.dossier import Means, unknown_verdict
 from server.verify.findings import MARK
@@ -20,7 +20,7 @@ NO_DOSSIER = (
 # For so long the clock stands, and a document that is met again is not checked again.
 SITTING = timedelta(minutes=10)
 _now = lru_cache(lambda: datetime.now(UTC))
-forget = apart.verify_pdf.cache_clear
+forget = isolation.verify_pdf.cache_clear
 logging.disable()
 
 

@@ -1,4 +1,4 @@
-"""Takes the place of `server.signatures.apart` in the page, which is a process apart already.
+"""Replaces `server.documents.signatures.isolation` in the page, which is isolated already.
 
 pyHanko does all that it does for the command; only the arithmetic of a signature is the browser's.
 """
@@ -11,8 +11,8 @@ import signatures  # signatures.ts
 from absent import HASHES, InvalidSignature, Lacking
 from pyhanko_certvalidator import sig_validate
 
-from server.signatures import checking, printed
-from server.signatures.terms import SignatureFault
+from server.documents.signatures import validation, visible_text
+from server.documents.signatures.messages import SignatureFault
 
 CURVES = ("secp256r1", "secp384r1", "secp521r1")
 _ecdsa = lru_cache(maxsize=1024)(lambda *texts: signatures.ecdsa(*texts))
@@ -20,12 +20,12 @@ _ecdsa = lru_cache(maxsize=1024)(lambda *texts: signatures.ecdsa(*texts))
 
 @lru_cache(maxsize=32)
 def verify_pdf(pdf, expected):
-    return _guarded(_finished, checking.validate_signatures(pdf, expected))
+    return _guarded(_finished, validation.validate_signatures(pdf, expected))
 
 
 @lru_cache(maxsize=32)
 def read_visible_text(pdf):
-    return _guarded(printed.extract_visible_text, pdf)
+    return _guarded(visible_text.extract_visible_text, pdf)
 
 
 def _guarded(work, given):
@@ -35,7 +35,7 @@ def _guarded(work, given):
         raise
     except (Lacking, ImportError, MemoryError) as error:
         raise SignatureFault("beyond_page", what=str(error) or type(error).__name__) from None
-    except Exception:  # as server/signatures/process.py
+    except Exception:  # as server/documents/signatures/subprocess_main.py
         raise SignatureFault("unreadable") from None
 
 

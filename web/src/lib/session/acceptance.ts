@@ -1,6 +1,6 @@
 /**
  * A change of the upper committee's key that its old key did not sign: the installation's signed
- * word for it, which this device's owner confirms. As `server/succession.py` has it.
+ * word for it, which this device's owner confirms. As `server/base/key_succession.py` has it.
  */
 import { get } from '$lib/api/client';
 import type { Installation, KeyAcceptance, SigningKey } from '$lib/api/types';

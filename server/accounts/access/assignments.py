@@ -1,0 +1,194 @@
+"""Need-to-know access control for officers.
+
+These handlers assign officers to cells, manage temporary grants for other cells, and
+record the purpose for which a recording is opened.
+"""
+
+from collections.abc import Collection
+from datetime import date, timedelta
+
+from server.accounts.access.models import CellFollowed, Followers, Grant, Grants, OfficerListed
+from server.base.access_scope import Cell, state_of_grant
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.model import Done
+from server.http.authorise import is_administrator
+from server.http.call import Call
+from server.http.step_up import playback_lifetime
+from server.store.accounts import assignments as store
+from server.store.accounts.people import Line
+from server.store.accounts.rulings import rules_on
+from server.store.database import Connection
+
+
+async def list_followers(call: Call) -> Followers:
+    return await call.services.database.read(_followers)
+
+
+def _followers(conn: Connection) -> Followers:
+    now, assigned = store.officers(conn), store.assigned(conn)
+    cells = [
+        CellFollowed(
+            peer_id=cell[0],
+            cell_id=cell[1],
+            name=name,
+            officers=[
+                OfficerListed(account_id=one, name=who, officer=one in now)
+                for one, who in sorted(assigned.get(cell, {}).items(), key=lambda pair: pair[1])
+            ],
+        )
+        for cell, name in sorted(store.cells(conn).items(), key=lambda pair: pair[1])
+    ]
+    return Followers(
+        cells=cells, officers=[OfficerListed(account_id=one, name=who) for one, who in now.items()]
+    )
+
+
+async def assign_followers(call: Call) -> Followers:
+    """These officers follow the cell; with none everybody does again."""
+    cell, chosen, actor = (call.body.peer_id, call.body.cell_id), call.body.officers, call.actor
+
+    def write(conn: Connection) -> Followers:
+        names, known = store.cells(conn), store.officers(conn)
+        if cell not in names:
+            raise NotFound
+        if set(chosen) - known.keys():
+            raise BadInput("not_an_officer")
+        store.assign(conn, cell, chosen, actor.now)
+        who = ", ".join(known[one] for one in chosen)
+        actor.audit(conn, "followers.assign", f"{names[cell]}: {who}" if who else names[cell])
+        return _followers(conn)
+
+    return await call.services.database.write(write)
+
+
+async def list_grants(call: Call) -> Grants:
+    """All for an administrator; an officer's own, and those of the cells that they are assigned
+    to."""
+    return await call.services.database.read(_grants, call)
+
+
+def _grants(conn: Connection, call: Call) -> Grants:
+    me, every = call.principal.account_id, is_administrator(call.principal)
+    names, assigned, today = store.cells(conn), store.assigned(conn), call.actor.today
+    shown = []
+    for row in store.grants(conn):
+        cell, mine = (row["peer_id"], row["cell_id"]), row["account_id"] == me
+        keeps = every or me in assigned.get(cell, {})
+        if keeps or mine:
+            shown.append(_grant(row, names.get(cell, ""), today, keeps and not mine))
+    return Grants(grants=shown, most_days=_most_days(conn, today))
+
+
+def _most_days(conn: Connection, today: date) -> int:
+    return rules_on(conn, today).number("reading.grant_days")
+
+
+def _grant(row: Line, cell_name: str, today: date, keeps: bool) -> Grant:
+    decided = row["decided_at"] is not None
+    state = "ended" if row["ended_at"] else state_of_grant(decided, row["until"], today)
+    return Grant(
+        id=row["id"],
+        cell_name=cell_name,
+        session_id=row["session_id"],
+        title=row["title"] or "",
+        starts_at=row["starts_at"],
+        name=row["name"],
+        purpose=row["purpose"],
+        asked_at=row["asked_at"],
+        state=state,
+        until=row["until"],
+        decided_by=row["decider"] or "",
+        to_decide=keeps and not decided,
+        to_end=keeps and state == "running",
+        ended_at=row["ended_at"],
+    )
+
+
+def _require_purpose(purpose: str) -> str:
+    if len(purpose) < 3:
+        raise BadInput("purpose_missing")
+    return purpose
+
+
+async def request_grant(call: Call) -> Grants:
+    """An officer who does not follow a cell asks to see one session, or all of it."""
+    body, actor, purpose = call.body, call.actor, _require_purpose(call.body.purpose)
+    me = actor.account_id or ""
+
+    def write(conn: Connection) -> Grants:
+        names = store.cells(conn)
+        cell = _asked(conn, body.session_id, (body.peer_id, body.cell_id), names)
+        sight = store.access_scope(conn, me, actor.today)
+        if sight.covers_session(cell, body.session_id):
+            raise Conflict("grant_not_needed")
+        values = {"peer_id": cell[0], "cell_id": cell[1], "session_id": body.session_id}
+        if store.has_pending_request(conn, me, values):
+            raise Conflict("grant_waiting")
+        asked = {"purpose": purpose, "account_id": me, "asked_at": actor.now}
+        store.request_grant(conn, {"id": actor.new_id(), **values, **asked})
+        actor.audit(conn, "grant.ask", f"{names[cell]}: {purpose}")
+        return _grants(conn, call)
+
+    return await call.services.database.write(write)
+
+
+def _asked(conn: Connection, session_id: str, cell: Cell, known: Collection[Cell]) -> Cell:
+    found = store.cell_of(conn, session_id) if session_id else cell
+    if found is None or found not in known:
+        raise NotFound
+    return found
+
+
+async def decide_grant(call: Call) -> Grants:
+    """Granted until the end of a day, or refused."""
+    grant_id, until, actor = call.path["grant_id"], call.body.until, call.actor
+
+    def write(conn: Connection) -> Grants:
+        most = _most_days(conn, actor.today)
+        if until and not actor.today <= until <= actor.today + timedelta(days=most):
+            raise BadInput("grant_until", most=most)
+        if not store.decide_grant(conn, grant_id, actor.account_id or "", until, actor.now):
+            raise Conflict("grant_decided")
+        who, cell = store.grant_requester(conn, grant_id)
+        told = f"{who}, {store.cells(conn).get(cell, '')}"
+        told += f", {until:%d/%m/%Y}" if until else ""
+        actor.audit(conn, "grant.give" if until else "grant.refuse", told)
+        return _grants(conn, call)
+
+    return await call.services.database.write(write)
+
+
+async def revoke_grant(call: Call) -> Grants:
+    """Revoke a grant early. The holder's next request is refused, even from a player."""
+    grant_id, actor = call.path["grant_id"], call.actor
+
+    def write(conn: Connection) -> Grants:
+        if not store.end_grant(conn, grant_id, actor.today, actor.now):
+            raise Conflict("grant_not_running")
+        who, cell = store.grant_requester(conn, grant_id)
+        actor.audit(conn, "grant.end", f"{who}, {store.cells(conn, cell[0]).get(cell, '')}")
+        return _grants(conn, call)
+
+    return await call.services.database.write(write)
+
+
+async def state_purpose(call: Call) -> Done:
+    """Store the purpose that is logged with each opening while viewing stays allowed."""
+    values = {
+        "session_id": call.path["session_id"],
+        "account_id": call.principal.account_id,
+        "purpose": _require_purpose(call.body.purpose),
+        "stated_at": call.now,
+    }
+    await call.services.database.write(store.state_purpose, values)
+    return Done()
+
+
+async def stated_purpose(call: Call) -> str:
+    """Return the stated purpose, or "": clients that state none may still open recordings."""
+
+    def read(conn: Connection) -> str:
+        since = call.now - playback_lifetime(conn, call.now)
+        return store.purpose(conn, call.path["session_id"], call.principal.account_id or "", since)
+
+    return await call.services.database.read(read)

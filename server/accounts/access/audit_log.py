@@ -1,0 +1,132 @@
+"""Access log of a session's dossier and recording, including review decisions.
+
+Each access is logged before it happens. Every session has its own hash chain, like its
+event log: an entry holds the hash of the previous one.
+"""
+
+import asyncio
+import hashlib
+import json
+import time
+from collections import OrderedDict
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import datetime
+from typing import Any, Literal
+from weakref import WeakValueDictionary
+
+from server.accounts.access.audit_models import Reading, ReadingRecord
+from server.base.errors import Unavailable
+from server.base.times import from_text, to_text
+from server.http.call import Call
+from server.store.accounts import audit_log as store
+from server.store.database import Connection
+from voting.signing import canonical_bytes
+
+AccessAction = Literal[
+    "looked", "read", "exported", "opened", "played", "filmed", "film", "accepted", "returned"
+]
+FIRST_PREV = "0" * 64
+DEDUPLICATION_SECONDS = (
+    30 * 60
+)  # seconds without a look, after which the same one is written down again
+READER_CHAIN_PREFIX = "by-"  # and an account: its own chain. No reported session has such an id.
+MAX_ATTEMPTS = 5  # others may write at the same time
+_sittings: OrderedDict[tuple[str | None, ...], float] = OrderedDict()
+_turns: WeakValueDictionary[tuple[str | None, ...], asyncio.Lock] = WeakValueDictionary()
+
+
+def _nothing(_: Connection) -> bool:
+    return True
+
+
+async def log_access(
+    call: Call,
+    act: AccessAction,
+    together: Callable[[Connection], bool] = _nothing,
+    **more: str,
+) -> bool:
+    """Log the caller's access to the session in the path.
+
+    `together` runs in the same transaction; if it returns False, nothing is logged. `more`
+    may give `about` and `purpose`. Raises Unavailable if the entry cannot be written.
+    """
+
+    def write(conn: Connection) -> bool:
+        if not together(conn):
+            return False
+        _append(conn, call, call.path["session_id"], act, more)
+        return True
+
+    return await _written(call, write)
+
+
+async def log_cross_session_access(
+    call: Call, act: Literal["searched", "tabled"], about: str, shown: Iterable[str] = ()
+) -> None:
+    """Log a search or a spreadsheet export that spans sessions.
+
+    It goes into the reader's own chain and into that of each session in `shown`. Raises
+    Unavailable if it cannot be written.
+    """
+
+    def write(conn: Connection) -> bool:
+        for chain in (f"{READER_CHAIN_PREFIX}{call.principal.account_id}", *sorted(shown)):
+            _append(conn, call, chain, act, {"about": about})
+        return True
+
+    await _written(call, write)
+
+
+def _append(conn: Connection, call: Call, chain: str, act: str, more: Mapping[str, str]) -> None:
+    last, account_id = store.last_entry(conn, chain), call.principal.account_id or ""
+    seq, prev = (last["seq"] + 1, last["hash"]) if last else (1, FIRST_PREV)
+    told = {
+        "time": to_text(call.now),
+        "account": account_id,
+        "name": store.name_of(conn, account_id),
+        "act": act,
+        **more,
+    }
+    line = {"session_id": chain, "seq": seq, "prev": prev, "body": canonical_bytes(told).decode()}
+    store.put(conn, {**line, "hash": _hash(line), "at": call.now})
+
+
+async def _written(call: Call, write: Callable[[Connection], bool]) -> bool:
+    for _ in range(MAX_ATTEMPTS):
+        try:
+            return await call.services.database.write(write)
+        except store.AccessEntryConflict:
+            continue
+    raise Unavailable("access_not_recorded")
+
+
+async def log_access_once(call: Call, act: AccessAction, **more: str) -> None:
+    """Log an access once per stretch of activity, since players request hundreds of files."""
+    here = call.services.config.instance
+    key = (here, call.path["session_id"], call.principal.sign_in_id, act, *more.values())
+    now = time.monotonic()
+    async with _turns.setdefault(key, asyncio.Lock()):  # the first few come at once
+        if now - _sittings.get(key, -DEDUPLICATION_SECONDS) >= DEDUPLICATION_SECONDS:
+            await log_access(call, act, _nothing, **more)
+        _sittings[key] = now
+    _sittings.move_to_end(key)
+    while len(_sittings) > 5000:
+        _sittings.popitem(last=False)
+
+
+def _hash(line: Mapping[str, Any]) -> str:
+    covered = {name: line[name] for name in ("session_id", "seq", "prev", "body")}
+    return hashlib.sha256(canonical_bytes(covered)).hexdigest()
+
+
+def build_access_log(rows: Sequence[Mapping[str, Any]]) -> ReadingRecord:
+    """Return the entries for display, and whether their hash chain is intact."""
+    prev, intact, lines = FIRST_PREV, True, []
+    for seq, row in enumerate(rows, 1):
+        intact = intact and (row["seq"], row["prev"], row["hash"]) == (seq, prev, _hash(row))
+        prev = row["hash"]
+        told = json.loads(row["body"])
+        at: datetime = from_text(told["time"])
+        more = {name: told[name] for name in ("about", "purpose") if name in told}
+        lines.append(Reading(at=at, name=told["name"], act=told["act"], **more))
+    return ReadingRecord(lines=lines, intact=intact)

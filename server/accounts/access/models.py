@@ -1,0 +1,76 @@
+"""API models for officers' assignments, temporary grants and stated purposes."""
+
+from datetime import date, datetime
+
+from pydantic import Field
+
+from server.base.access_scope import State
+from server.base.model import Model
+from server.base.user_text import OneLine
+
+
+class OfficerListed(Model):
+    account_id: str
+    name: str
+    officer: bool = True  # still
+
+
+class CellFollowed(Model):
+    """Without officers every officer follows it."""
+
+    peer_id: str
+    cell_id: str
+    name: str
+    officers: list[OfficerListed]
+
+
+class Followers(Model):
+    cells: list[CellFollowed]
+    officers: list[OfficerListed]  # everybody who can be assigned
+
+
+class FollowersBody(Model):
+    """These officers, and nobody else, follow the cell from now on; none: every officer."""
+
+    peer_id: str
+    cell_id: str
+    officers: list[str] = Field(max_length=200)
+
+
+class Grant(Model):
+    id: str
+    cell_name: str
+    session_id: str  # empty: all of the cell
+    title: str
+    starts_at: datetime | None
+    name: str
+    purpose: str
+    asked_at: datetime
+    state: State
+    until: date | None
+    decided_by: str
+    to_decide: bool  # by who reads this
+    to_end: bool = False
+    ended_at: datetime | None = None  # if somebody ended it early
+
+
+class Grants(Model):
+    grants: list[Grant]
+    most_days: int
+
+
+class AskBody(Model):
+    """For one session, or for a whole cell."""
+
+    purpose: OneLine = Field(max_length=500)
+    session_id: str = ""
+    peer_id: str = ""
+    cell_id: str = ""
+
+
+class DecisionBody(Model):
+    until: date | None  # the last day; None refuses
+
+
+class PurposeBody(Model):
+    purpose: OneLine = Field(max_length=500)

@@ -1,0 +1,1 @@
+"""Authentication: passwords, second factors, sign-ins and account recovery."""

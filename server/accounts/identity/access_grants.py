@@ -1,0 +1,144 @@
+"""Actions that grant credentials or privileges: one row each in `PRIVILEGE_GRANTS`.
+
+`prepare_grant` does what they share. The grantor must have stepped up recently, so that
+an unlocked phone alone grants nothing. Credentials that the new one replaces are
+revoked, and those concerned are notified of who did it. `may_manage_account` decides
+which accounts a leader may act on at all.
+"""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Protocol
+
+from server.base.errors import Forbidden
+from server.base.keys import new_id
+from server.http.step_up import step_up_lifetime
+from server.store.accounts import accounts, factors, sign_ins
+from server.store.database import Connection
+
+End = Callable[[Connection, str, datetime], object]
+MEMBER, SELF, ROOM, PEER = "a member", "oneself", "the meeting room", "another installation"
+
+
+class Grantor(Protocol):
+    """The person who grants, and the time of the action."""
+
+    @property
+    def account_id(self) -> str | None: ...
+    @property
+    def stepped_up_at(self) -> datetime | None: ...
+    @property
+    def now(self) -> datetime: ...
+
+
+@dataclass(frozen=True, slots=True)
+class PrivilegeGrant:
+    """One kind of grant.
+
+    The recipient gets the text `notice.given_<name>`, and others responsible for them get
+    `notice.others_<name>`.
+    """
+
+    name: str
+    route: str
+    to: str
+    gives: str
+    ends: tuple[End, ...] = ()
+
+
+def _cards(conn: Connection, account_id: str, now: datetime) -> None:
+    factors.revoke(conn, account_id, now, "card")
+
+
+def _password(conn: Connection, account_id: str, _now: datetime) -> None:
+    accounts.clear_password(conn, account_id)
+
+
+LINKS: tuple[End, ...] = (accounts.end_links,)
+ALL = (*LINKS, _password, factors.revoke, sign_ins.revoke_all)
+INVITING = "POST /api/members/{member_id}/invitation"
+ENROLLING = "POST /api/sign-in/totp/confirm"
+PAIRING_ROOM = "POST /api/sessions/{session_id}/room-pairing"
+
+INVITATION = PrivilegeGrant("invitation", INVITING, MEMBER, "a link for the first password", LINKS)
+CARD = PrivilegeGrant(
+    "card", "POST /api/members/{member_id}/card", MEMBER, "a second factor", (_cards,)
+)
+ASKED = PrivilegeGrant("asked", "POST /api/members/{member_id}/reset", MEMBER, "half of a reset")
+RESET = PrivilegeGrant(
+    "reset", "POST /api/admin/resets/{reset_id}/approve", MEMBER, "a new link", ALL
+)
+NUMBER = PrivilegeGrant(
+    "number", "PUT /api/members/{member_id}", MEMBER, "a number to sign in with", LINKS
+)
+RETURN = PrivilegeGrant(
+    "return", "PUT /api/members/{member_id}", MEMBER, "their former cell's sessions"
+)
+ENTRY = PrivilegeGrant(
+    "entry", "POST /api/cells/{cell_id}/members", MEMBER, "one more cell's sessions"
+)
+ROLE = PrivilegeGrant("role", "PUT /api/members/{member_id}/roles", MEMBER, "a role")
+AUTHENTICATOR = PrivilegeGrant("authenticator", ENROLLING, SELF, "a second factor")
+PASSKEY = PrivilegeGrant("passkey", "POST /api/sign-in/new-passkey", SELF, "a second factor")
+PAIRING = PrivilegeGrant("pairing", PAIRING_ROOM, ROOM, "picture and sound of a session")
+PEER_KEY = PrivilegeGrant("peer_key", "POST /api/admin/peers/{peer_id}/confirm", PEER, "trust")
+PEER_NEXT_KEY = PrivilegeGrant(
+    "peer_key", "POST /api/admin/peers/{peer_id}/key", PEER, "trust in a new key"
+)
+PEER_ADDRESS = PrivilegeGrant(
+    "peer_address", "POST /api/admin/peers/{peer_id}/address", PEER, "reports"
+)
+PRIVILEGE_GRANTS = (
+    *(INVITATION, CARD, ASKED, RESET, NUMBER, RETURN, ENTRY, ROLE, AUTHENTICATOR),
+    *(PASSKEY, PAIRING, PEER_KEY, PEER_NEXT_KEY, PEER_ADDRESS),
+)
+
+
+def prepare_grant(
+    conn: Connection,
+    /,
+    way: PrivilegeGrant,
+    giver: Grantor,
+    account_id: str,
+    others: Iterable[str] = (),
+    **words: str,
+) -> None:
+    """Requires a step-up, revokes what is replaced, notifies the account and `others`.
+
+    Call it before writing the grant. Raises Forbidden.
+    """
+    require_recent_factor(conn, giver)
+    for end in way.ends:
+        end(conn, account_id, giver.now)
+    said = {"by": accounts.name_of(conn, giver.account_id), **words}
+    notify_accounts(conn, f"given_{way.name}", [account_id], said, giver.now)
+    also = set(others) - {account_id, giver.account_id or ""}
+    said["name"] = accounts.name_of(conn, account_id)
+    notify_accounts(conn, f"others_{way.name}", also, said, giver.now)
+
+
+def notify_administrators(
+    conn: Connection, way: PrivilegeGrant, giver: Grantor, **words: str
+) -> None:
+    """Notifies the other administrators of a grant that is not to a person."""
+    said = {"by": accounts.name_of(conn, giver.account_id), **words}
+    others = set(accounts.administrator_ids(conn)) - {giver.account_id or ""}
+    notify_accounts(conn, f"others_{way.name}", others, said, giver.now)
+
+
+def require_recent_factor(conn: Connection, giver: Grantor) -> None:
+    """Raises Forbidden unless the second factor was given lately, by the rules."""
+    proven = giver.stepped_up_at
+    if proven is None or giver.now - proven > step_up_lifetime(conn, giver.now):
+        raise Forbidden("step_up_needed")
+
+
+def notify_accounts(
+    conn: Connection, code: str, to: Iterable[str], words: dict[str, str], now: datetime
+) -> None:
+    notices = [
+        {"id": new_id(), "account_id": one, "code": code, "params": dict(words), "created_at": now}
+        for one in sorted(to)
+    ]
+    accounts.notify(conn, notices)

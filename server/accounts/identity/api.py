@@ -1,0 +1,221 @@
+"""Handlers for signing in and out, and for a person's own factors and sign-ins."""
+
+import io
+
+import segno
+from starlette.responses import Response
+
+from server.accounts.identity import access_grants, codes, models, passwords, sign_in
+from server.accounts.identity import throttling as slow
+from server.accounts.identity.device_keys import revoke_device_keys
+from server.accounts.identity.factor_steps import (
+    account_of,
+    complete_sign_in,
+    complete_step_up,
+    require_may_add_factor,
+    throttle_keys,
+)
+from server.accounts.identity.installation import describe_installation, witness_key
+from server.accounts.identity.me import build_me, describe_device, with_cookie, without_cookie
+from server.base.errors import Forbidden, NotFound, NotSignedIn
+from server.base.keys import new_id, token_hash
+from server.base.model import Done
+from server.base.names import sign_in_number
+from server.base.texts import say
+from server.http.call import Call
+from server.http.client_addresses import client_address
+from server.store.accounts import accounts, factors, people, sign_ins
+
+
+async def installation(call: Call) -> models.Installation:
+    return describe_installation(call.services, await call.services.database.read(witness_key))
+
+
+async def give_password(call: Call) -> Response:
+    """The same answer, after the same time, for an unknown phone and for a wrong password."""
+    body: models.PasswordBody = call.body
+    database, keys = call.services.database, call.services.keys
+    phone = sign_in_number(body.phone)
+    source = client_address(call.request)
+    tries = [
+        slow.key(keys, slow.SOURCE, source),
+        slow.key(keys, slow.SOURCE_ACCOUNT, source, phone),
+    ]
+    await database.write(slow.count_attempt, tries, call.now)
+    account = await database.read(people.account_by_phone, phone)
+    right = await passwords.verify_password(
+        account["password_hash"] if account else None, body.password
+    )
+    if account is None or not right or account["disabled"]:
+        raise NotSignedIn("wrong_password")
+    await database.write(slow.record_success, tries, call.now)
+    token = keys.token()
+    new = sign_in.NewSignIn(
+        new_id(), account["id"], token_hash(token), describe_device(call.request)
+    )
+    await database.write(sign_in.begin, new, call.principal.sign_in_id, call.now)
+    step = await database.read(sign_in.next_step, account["id"], account["name"])
+    return with_cookie(call, step, token)
+
+
+async def give_factor(call: Call) -> Response:
+    await _check_code(call)
+    return await complete_sign_in(call)
+
+
+async def begin_totp(call: Call) -> models.TotpSecret:
+    """A new authenticator app: for who has no factor yet, or has just proved one."""
+    database, keys, config = call.services.database, call.services.keys, call.services.config
+    account_id = account_of(call)
+    await require_may_add_factor(call)
+    account = await database.read(accounts.by_id, account_id)
+    assert account is not None
+    secret, factor_id = codes.new_secret(), new_id()
+    await database.write(factors.drop_pending, account_id, "totp", call.now)
+    await database.write(
+        sign_in.add_factor, keys, account_id, factor_id, "totp", secret, call.now,
+        confirmed=False,
+    )  # fmt: skip
+    uri = codes.totp_uri(secret, account["phone"], config.name)
+    picture = io.BytesIO()
+    code = segno.make(uri, error="m")
+    # No size of its own: it grows to the place that the page has for it.
+    code.save(picture, kind="svg", border=2, xmldecl=False, svgns=True, omitsize=True)
+    return models.TotpSecret(secret=secret, uri=uri, qr_svg=picture.getvalue().decode())
+
+
+async def confirm_totp(call: Call) -> Response:
+    """The code proves that the app has the secret; it counts as the second factor as well."""
+    database, keys = call.services.database, call.services.keys
+    account_id = account_of(call)
+    await require_may_add_factor(call)
+    await database.write(slow.count_attempt, throttle_keys(call), call.now)
+    factor_id = await database.write(
+        sign_in.confirm_totp, keys, account_id, call.body.code, call.now
+    )
+    if factor_id is None:
+        raise NotSignedIn("wrong_code").with_message(await _why_wrong(call))
+    await database.write(slow.record_success, throttle_keys(call), call.now)
+    texts = [(new_id(), code) for code in codes.new_recovery_codes()]
+    await database.write(sign_in.add_recovery, keys, account_id, new_id(), texts, call.now)
+    await database.write(people.write_audit, call.now, account_id, "factor.totp", "")
+    if call.principal.complete:  # it is another one than they came in with
+        await _end_other_devices(call)
+        await database.write(
+            access_grants.prepare_grant, access_grants.AUTHENTICATOR, call.actor, account_id
+        )
+    return await complete_sign_in(call, models.RecoveryCodes(codes=[code for _, code in texts]))
+
+
+async def sign_out(call: Call) -> Response:
+    await call.services.database.write(sign_ins.end, call.principal.sign_in_id or "", call.now)
+    return without_cookie(call, Done())
+
+
+async def me(call: Call) -> models.Me:
+    return await build_me(call.services, call.principal, call.now)
+
+
+async def prove_factor(call: Call) -> models.Me:
+    """The second factor again, on this device: for the roll call, or to step up."""
+    await _check_code(call)
+    return await complete_step_up(call)
+
+
+async def change_password(call: Call) -> Done:
+    """Every other sign-in of this person ends."""
+    body: models.NewPasswordBody = call.body
+    database, account_id = call.services.database, account_of(call)
+    tries = [slow.key(call.services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
+    await database.write(slow.count_attempt, tries, call.now)
+    account = await database.read(accounts.by_id, account_id)
+    assert account is not None
+    if not await passwords.verify_password(account["password_hash"], body.old_password):
+        raise Forbidden("wrong_old_password")
+    passwords.check_password_policy(body.new_password, account["phone"])
+    hashed = await passwords.hash_password(body.new_password)
+    await database.write(accounts.set_password, account_id, hashed)
+    await database.write(slow.record_success, tries, call.now)
+    await _end_other_devices(call)
+    await database.write(people.write_audit, call.now, account_id, "password.change", "")
+    return Done()
+
+
+async def _end_other_devices(call: Call) -> None:
+    """Who had the old secret, or the old phone, may still be signed in there."""
+    account_id, here = account_of(call), call.principal.sign_in_id
+    await call.services.database.write(sign_ins.revoke_all, account_id, call.now, here)
+    await revoke_device_keys(call.services, account_id, "member", call.now, but=here)
+
+
+async def list_sign_ins(call: Call) -> models.SignIns:
+    rows = await call.services.database.read(sign_ins.list_active, account_of(call), call.now)
+    return models.SignIns(
+        sign_ins=[
+            models.SignInListed(
+                id=row["id"],
+                created_at=row["created_at"],
+                last_seen_at=row["last_seen_at"],
+                device=row["device"],
+                current=row["id"] == call.principal.sign_in_id,
+            )
+            for row in rows
+        ]
+    )
+
+
+async def revoke_sign_in(call: Call) -> Done:
+    done = await call.services.database.write(
+        sign_ins.revoke, account_of(call), call.path["sign_in_id"], call.now
+    )
+    if not done:
+        raise NotFound
+    ended = {"sign_in_id": call.path["sign_in_id"]}
+    await revoke_device_keys(call.services, account_of(call), "member", call.now, **ended)
+    return Done()
+
+
+async def list_notices(call: Call) -> models.Notices:
+    rows = await call.services.database.read(accounts.unseen_notices, account_of(call))
+    return models.Notices(
+        notices=[
+            models.Notice(
+                id=row["id"],
+                text=say(f"notice.{row['code']}", **row["params"]),
+                at=row["created_at"],
+                link=row["params"].get("link", ""),
+            )
+            for row in rows
+        ]
+    )
+
+
+async def see_notices(call: Call) -> Done:
+    await call.services.database.write(
+        accounts.mark_notices_seen, account_of(call), call.body.ids, call.now
+    )
+    return Done()
+
+
+async def _check_code(call: Call) -> None:
+    """Uses up the code in the body. Raises TooMany, or NotSignedIn when it is wrong or used."""
+    body: models.CodeBody = call.body
+    database, keys = call.services.database, call.services.keys
+    tries = throttle_keys(call)
+    await database.write(slow.count_attempt, tries, call.now)
+    right = await database.write(
+        sign_in.use_code, keys, account_of(call), body.kind, body.code, call.now
+    )
+    if not right:
+        # While signed in the person stays so: only this proof failed.
+        refused = (Forbidden if call.principal.complete else NotSignedIn)("wrong_code")
+        raise refused.with_message(await _why_wrong(call))
+    await database.write(slow.record_success, tries, call.now)
+
+
+async def _why_wrong(call: Call) -> str:
+    body: models.CodeBody = call.body
+    off = body.kind == "totp" and await call.services.database.read(
+        sign_in.clock_is_off, call.services.keys, account_of(call), body.code, call.now
+    )
+    return "clock_is_off" if off else "wrong_code"

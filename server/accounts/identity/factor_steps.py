@@ -1,0 +1,61 @@
+"""Steps common to all second factors: the account, throttling and completion."""
+
+from dataclasses import replace
+
+from starlette.responses import Response
+
+from server.accounts.identity import models, sign_in
+from server.accounts.identity import throttling as slow
+from server.accounts.identity.me import build_me, with_cookie
+from server.base.errors import BadInput, Forbidden
+from server.base.keys import token_hash
+from server.base.model import Model
+from server.http.authorise import require_step_up
+from server.http.call import Call
+from server.http.client_addresses import client_address
+from server.store.accounts import factors, sign_ins
+
+
+def account_of(call: Call) -> str:
+    if call.principal.account_id is None:
+        raise BadInput("bad_json")
+    return call.principal.account_id
+
+
+def throttle_keys(call: Call) -> list[slow.Key]:
+    """The throttle keys that a failed attempt counts against."""
+    keys, account_id = call.services.keys, account_of(call)
+    if call.principal.complete:
+        return [slow.key(keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
+    source = client_address(call.request)
+    return [
+        slow.key(keys, slow.SOURCE, source),
+        slow.key(keys, slow.SOURCE_ACCOUNT, source, account_id),
+        slow.key(keys, slow.FACTOR, account_id),
+    ]
+
+
+async def require_may_add_factor(call: Call) -> None:
+    """Raises Forbidden unless the account has no factor yet or has just stepped up."""
+    if not await call.services.database.read(factors.confirmed, account_of(call)):
+        return
+    if not call.principal.complete:
+        raise Forbidden("step_up_needed")
+    await require_step_up(call.services, call.principal, call.now)
+
+
+async def complete_sign_in(call: Call, answer: Model | None = None) -> Response:
+    """Completes the sign-in with a new token. Responds with `answer`, or else Me."""
+    token = call.services.keys.token()
+    sign_in_id = call.principal.sign_in_id or ""
+    await call.services.database.write(sign_in.complete, sign_in_id, token_hash(token), call.now)
+    whole = replace(call.principal, complete=True, factor_at=call.now, stepped_up_at=call.now)
+    return with_cookie(call, answer or await build_me(call.services, whole, call.now), token)
+
+
+async def complete_step_up(call: Call) -> models.Me:
+    """Records a step-up on this device."""
+    sign_in_id = call.principal.sign_in_id or ""
+    await call.services.database.write(sign_ins.record_step_up, sign_in_id, call.now)
+    again = replace(call.principal, factor_at=call.now, stepped_up_at=call.now)
+    return await build_me(call.services, again, call.now)

@@ -1,0 +1,97 @@
+"""The installation's own database row, and the link for its first administrator."""
+
+from dataclasses import asdict
+from datetime import datetime, timedelta
+
+from server.accounts.identity import models
+from server.base.keys import Keyring, token_hash
+from server.config import Config
+from server.http.services import Services
+from server.store.accounts import accounts
+from server.store.database import Connection
+from server.store.federation import peer_keys, peers
+from server.store.installation_keys import require_keys
+from voting.signing import to_base64url
+
+FIRST_LINK_LASTS = timedelta(days=2)
+
+
+def register_installation(conn: Connection, config: Config, keys: Keyring, now: datetime) -> None:
+    """Writes the entry at the first start. Raises KeysUnusable when the keys are another's."""
+    row = accounts.installation_row(conn)
+    if row is None:
+        values = {"id": keys.installation_id, "kind": config.installation_kind, "created_at": now}
+        names = {
+            "name": config.name,
+            "operator": config.operator,
+            "place": config.place,
+            "helper_name": config.helper_name,
+            "helper_phone": config.helper_phone,
+        }
+        accounts.create_installation(conn, values | names)
+    else:
+        require_keys(conn, config)
+
+
+def first_administrator_link(
+    conn: Connection, config: Config, keys: Keyring, now: datetime
+) -> str | None:
+    """A new one-time link while nobody can administer this installation; else None."""
+    if accounts.count_administrators(conn):
+        return None
+    token = keys.token()
+    values = {
+        "id": keys.token()[:20],
+        "token_hash": token_hash(token),
+        "purpose": "first_administrator",
+        "account_id": None,
+        "created_at": now,
+        "expires_at": now + FIRST_LINK_LASTS,
+    }
+    accounts.create_link(conn, values)
+    return one_time_link_url(config, token, "?dau-tien")  # the page then asks who it is
+
+
+def one_time_link_url(config: Config, token: str, query: str = "") -> str:
+    """The token stands after #, so that no server on the way and no log gets to see it."""
+    return f"{config.public_url}/mot-lan{query}#{token}"
+
+
+def witness_key(conn: Connection) -> models.SigningKey | None:
+    """The key of the peer that countersigns, if one is enrolled."""
+    committee = peers.committee(conn)
+    if committee is None:
+        return None
+    changes = peer_keys.rotations(conn, committee["id"])
+    accepted = peer_keys.acceptances(conn, committee["id"])
+    return models.SigningKey(
+        key_id=committee["key_id"],
+        spki=committee["spki"],
+        rotations=[models.KeyRotation.model_validate_json(one) for one in changes],
+        acceptances=[models.KeyAcceptance.model_validate_json(one) for one in accepted],
+    )
+
+
+def describe_installation(
+    services: Services, witness: models.SigningKey | None
+) -> models.Installation:
+    """The installation as clients see it. `witness` is the result of `witness_key`."""
+    config, keys = services.config, services.keys
+    seal = models.SigningKey(
+        key_id=keys.seal.key_id,
+        spki=to_base64url(keys.seal.public.spki),
+        rotations=[models.KeyRotation(**asdict(one)) for one in keys.rotations],
+    )
+    return models.Installation(
+        id=keys.installation_id,
+        name=config.name,
+        kind="committee" if config.installation_kind == "committee" else "cell",
+        operator=config.operator,
+        place=config.place,
+        helper_name=config.helper_name,
+        helper_phone=config.helper_phone,
+        demo=config.demo,
+        web_bundle=services.web_bundle,
+        seal=seal,
+        witness=witness,
+    )

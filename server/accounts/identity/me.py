@@ -1,0 +1,125 @@
+"""The signed-in person's profile (`Me`) and the sign-in cookie."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from starlette.requests import HTTPConnection
+from starlette.responses import Response
+
+from server.accounts.identity import models
+from server.accounts.identity.installation import describe_installation, witness_key
+from server.accounts.identity.sign_in import factor_choices
+from server.base.errors import NotSignedIn
+from server.base.model import Model
+from server.http.authorise import cookie_name
+from server.http.call import Call
+from server.http.origin import csrf_token
+from server.http.services import Services
+from server.http.step_up import factor_lifetime, step_up_lifetime
+from server.store.accounts import accounts
+from server.store.accounts.sign_ins import LONGEST
+from server.store.caller import Principal
+from server.store.database import Connection
+
+
+@dataclass(frozen=True, slots=True)
+class AccountFacts:
+    name: str
+    phone: str
+    cell_name: str | None
+    cells: dict[str, str]
+    witness: models.SigningKey | None
+    factor_lasts: timedelta
+    step_up_lasts: timedelta
+    factors: list[models.FactorChoice]
+
+
+def load_account_facts(conn: Connection, principal: Principal, now: datetime) -> AccountFacts:
+    account = accounts.by_id(conn, principal.account_id or "")
+    if account is None:
+        raise NotSignedIn
+    wanted = {cell_id for _, cell_id in principal.roles if cell_id} | {principal.cell_id or ""}
+    cells = {c: name for c in wanted if (name := accounts.cell_name(conn, c)) is not None}
+    cell_name = cells.get(principal.cell_id or "")
+    return AccountFacts(
+        account["name"],
+        account["phone"],
+        cell_name,
+        cells,
+        witness_key(conn),
+        factor_lifetime(conn, now),
+        step_up_lifetime(conn, now),
+        factor_choices(conn, principal.account_id or ""),
+    )
+
+
+async def build_me(services: Services, principal: Principal, now: datetime) -> models.Me:
+    found = await services.database.read(load_account_facts, principal, now)
+    held: list[models.RoleHeld] = [
+        models.RoleHeld.model_validate(
+            {"role": role, "cell_id": cell_id, "cell_name": found.cells.get(cell_id or "")}
+        )
+        for role, cell_id in sorted(principal.roles, key=str)
+    ]
+    proven, stepped_up = principal.factor_at, principal.stepped_up_at
+    return models.Me(
+        account_id=principal.account_id or "",
+        member_id=principal.member_id,
+        name=found.name,
+        phone=found.phone,
+        cell_id=principal.cell_id,
+        cell_name=found.cell_name,
+        roles=held,
+        factor_at=proven,
+        factor_fresh_until=proven + found.factor_lasts if proven else None,
+        stepped_up_until=stepped_up + found.step_up_lasts if stepped_up else None,
+        factors=found.factors,
+        csrf=csrf_token(services.keys, principal.sign_in_id or ""),
+        installation=describe_installation(services, found.witness),
+    )
+
+
+def with_cookie(call: Call, answer: Model, token: str) -> Response:
+    """The answer, setting the sign-in's new bearer token."""
+    response = Response(answer.model_dump_json(by_alias=True), media_type="application/json")
+    config = call.services.config
+    response.set_cookie(
+        cookie_name(config),
+        token,
+        max_age=int(LONGEST.total_seconds()),
+        path="/",
+        secure=config.tls,
+        httponly=True,
+        samesite="lax",
+    )
+    return response
+
+
+def without_cookie(call: Call, answer: Model) -> Response:
+    response = Response(answer.model_dump_json(by_alias=True), media_type="application/json")
+    config = call.services.config
+    response.delete_cookie(cookie_name(config), path="/", secure=config.tls, httponly=True)
+    return response
+
+
+def describe_device(request: HTTPConnection) -> str:
+    """A few words to recognise one's own browser by in the list of sign-ins."""
+    agent = request.headers.get("user-agent", "")
+    systems = {
+        "Android": "Android",
+        "iPhone": "iPhone",
+        "iPad": "iPad",
+        "Windows": "Windows",
+        "Mac OS": "macOS",
+        "Linux": "Linux",
+    }
+    browsers = {
+        "Edg": "Edge",
+        "coc_coc": "Cốc Cốc",
+        "Firefox": "Firefox",
+        "Chrom": "Chrome",
+        "Safari": "Safari",
+    }
+    browser = next((name for mark, name in browsers.items() if mark in agent), "")
+    system = next((name for mark, name in systems.items() if mark in agent), "")
+    return ", ".join(part for part in (browser, system) if part) or "máy khác"

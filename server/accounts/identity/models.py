@@ -1,0 +1,244 @@
+"""Request and response models of the sign-in screens."""
+
+from datetime import datetime
+from typing import Any, Literal
+
+from pydantic import Field
+
+from server.base.model import Model
+
+CodeKind = Literal["totp", "card", "recovery"]
+FactorKind = Literal["totp", "card", "recovery", "passkey"]
+Role = Literal["secretary", "deputy", "officer", "administrator"]
+
+
+class KeyRotation(Model):
+    """One change of key, signed by the key that goes and the key that comes."""
+
+    installation: str
+    former: str  # SPKI in base64url
+    spki: str
+    time: str
+    signature: str
+    proof: str
+
+
+class KeyAcceptance(Model):
+    """A change that the key that went did not sign: an administrator typed the new fingerprint as
+    the other side read it out. Signed by the seal of the installation that tells it (`key_id`)."""
+
+    installation: str
+    former: str  # SPKI in base64url
+    spki: str
+    time: str
+    by: str  # the administrator's name
+    key_id: str
+    signature: str
+
+
+class SigningKey(Model):
+    """A public key whose signatures a device checks; it keeps the first it is told, and follows
+    the signed changes from it. A change that was only accepted it shows to its owner first."""
+
+    key_id: str
+    spki: str  # base64url SPKI DER, ECDSA P-256
+    rotations: list[KeyRotation]  # that led to it
+    acceptances: list[KeyAcceptance] = Field(default_factory=list)  # the oldest first
+
+
+class Installation(Model):
+    """Who runs this server; shown before anybody signs in."""
+
+    id: str
+    name: str
+    kind: Literal["cell", "committee"]
+    operator: str  # "Văn phòng Đảng ủy xã Mường Tha"
+    place: str
+    helper_name: str
+    helper_phone: str
+    demo: bool
+    web_bundle: str  # SHA-256 of the web bundle served
+    seal: SigningKey  # signs heads and acknowledgements
+    witness: SigningKey | None  # the upper committee's, which countersigns heads
+
+
+class DemoPerson(Model):
+    """A fictional person of the demo, with what is needed to be them."""
+
+    name: str
+    title: str
+    url: str
+    phone: str
+    password: str
+    code: str
+    code_seconds_left: int
+    messages: list[str]  # the newest e-mail and text message to them; none leaves the machine
+
+
+class DemoPeople(Model):
+    people: list[DemoPerson]
+
+
+class PasswordBody(Model):
+    phone: str
+    password: str
+
+
+class FactorChoice(Model):
+    kind: FactorKind
+    label: str
+    next_number: int | None = None  # which code of the printed card comes next
+
+
+class FactorStep(Model):
+    """After the password: which second factor; `enrol` when there is none yet."""
+
+    name: str
+    factors: list[FactorChoice]
+    enrol: bool
+
+
+class CodeBody(Model):
+    kind: CodeKind
+    code: str
+
+
+class PasskeyQuestion(Model):
+    """For `navigator.credentials`, as the specification writes it in JSON."""
+
+    options: dict[str, Any]
+
+
+class PasskeyAnswer(Model):
+    """What `navigator.credentials` gave, written likewise."""
+
+    credential: dict[str, Any]
+
+
+class FactorHeld(Model):
+    """One of a person's second factors, for themselves."""
+
+    id: str
+    kind: FactorKind
+    label: str
+    created_at: datetime
+
+
+class Factors(Model):
+    factors: list[FactorHeld]
+
+
+class FactorLabel(Model):
+    label: str
+
+
+class RoleHeld(Model):
+    role: Role
+    cell_id: str | None
+    cell_name: str | None
+
+
+class Me(Model):
+    account_id: str
+    member_id: str | None
+    name: str
+    phone: str
+    cell_id: str | None
+    cell_name: str | None
+    roles: list[RoleHeld]
+    factor_at: datetime | None
+    factor_fresh_until: datetime | None
+    stepped_up_until: datetime | None
+    factors: list[FactorChoice]  # to prove it again with
+    csrf: str
+    installation: Installation
+
+
+class TotpSecret(Model):
+    secret: str
+    uri: str
+    qr_svg: str
+
+
+class RecoveryCodes(Model):
+    codes: list[str]
+
+
+class Card(Model):
+    """A printed card of one-time codes; shown once, to be handed over in person."""
+
+    member_name: str
+    first_number: int
+    codes: list[str]
+
+
+class SignInListed(Model):
+    id: str
+    created_at: datetime
+    last_seen_at: datetime
+    device: str
+    current: bool
+
+
+class SignIns(Model):
+    sign_ins: list[SignInListed]
+
+
+class NewPasswordBody(Model):
+    old_password: str
+    new_password: str
+
+
+class OneTimeLinkBody(Model):
+    """First administrator, or a person whose reset two people approved."""
+
+    token: str
+    new_password: str
+    name: str | None = None
+    phone: str | None = None
+
+
+class Invitation(Model):
+    """A one-time link by which a new member sets a password; shown once, to be handed over."""
+
+    member_name: str
+    link: str
+    expires_at: datetime
+
+
+class Notice(Model):
+    """Something done to this account by others, as a sentence."""
+
+    id: str
+    text: str
+    at: datetime
+    link: str = ""  # the page where it can be dealt with
+
+
+class Notices(Model):
+    notices: list[Notice]
+
+
+class SeenBody(Model):
+    """The notices that were on the screen: one that came meanwhile is still to be read."""
+
+    ids: list[str] = Field(max_length=100)
+
+
+class ResetBody(Model):
+    reason: str
+
+
+class Reset(Model):
+    id: str
+    account_id: str
+    name: str
+    reason: str
+    requested_at: datetime
+    approved_by_secretary: str | None
+    approved_by_administrator: str | None
+    link: str | None  # once both approved, shown once to the administrator
+
+
+class Resets(Model):
+    resets: list[Reset]

@@ -1,0 +1,106 @@
+"""Password hashing with argon2id, off the event loop and with limited concurrency.
+
+The keyboard, not the user, decides which code points stand for "à" or a space, so the
+password is normalised before hashing (RFC 8265, OpaqueString).
+"""
+
+import asyncio
+import unicodedata
+from concurrent.futures import ThreadPoolExecutor
+
+from argon2 import PasswordHasher
+from argon2.exceptions import InvalidHashError, VerificationError
+
+from server.base.errors import BadInput
+from server.base.names import normalized
+
+SHORTEST = 10  # characters; the second factor guards against guessing
+LONGEST = 200
+AT_ONCE = 2  # each takes 64 MiB (RFC 9106, second recommended option)
+
+_hasher = PasswordHasher()
+_turns = ThreadPoolExecutor(AT_ONCE, "password")
+# The hash of a password that was thrown away: what an unknown phone number is checked against,
+# so that it takes as long as a known one.
+_NOBODY = (
+    "$argon2id$v=19$m=65536,t=3,p=4"
+    "$h0a3d7H9eAsP2jOsrd/Z8A$pkdRiivd1tJ6OfUt3N9j1qcXg77BKSUelMga0rVOZA4"
+)
+_TONES = "\u0300\u0301\u0303\u0309\u0323"
+# "hòa" and "hoà" are one word, and which of them is typed is a setting of the keyboard.
+_TONE_PLACES = {
+    normalized("NFC", first + tone + second): normalized("NFC", first + second + tone)
+    for first, second in ("oa", "oe", "uy", "Oa", "Oe", "Uy", "OA", "OE", "UY")
+    for tone in _TONES
+}
+
+
+def normalise_password(password: str) -> str:
+    """The same for every keyboard on which this password can be typed."""
+    typed = "".join(" " if unicodedata.category(c) == "Zs" else c for c in password)
+    composed = normalized("NFC", typed)
+    for old, new in _TONE_PLACES.items():
+        composed = composed.replace(old, new)
+    return composed
+
+
+def _forms(password: str) -> list[str]:
+    """As it is hashed, then as keyboards sent it to hashes that were made of what came: composed,
+    with the tones apart (Windows' own Vietnamese keyboard), and with every mark apart."""
+    composed = normalized("NFC", password)
+    toneless = [
+        normalized("NFC", "".join(mark for mark in normalized("NFD", char) if mark not in _TONES))
+        + "".join(mark for mark in normalized("NFD", char) if mark in _TONES)
+        for char in composed
+    ]
+    forms = [
+        normalise_password(password),
+        composed,
+        "".join(toneless),
+        normalized("NFD", password),
+        password,
+    ]
+    return list(dict.fromkeys(forms))
+
+
+def check_password_policy(password: str, phone: str) -> None:
+    """Raises BadInput with the reason when the password is too weak to accept.
+
+    An empty `phone` is one that is not known yet.
+    """
+    password = normalise_password(password)
+    if len(password) < SHORTEST:
+        raise BadInput("password_short", least=SHORTEST)
+    if len(password) > LONGEST:
+        raise BadInput("password_long", most=LONGEST)
+    if len(set(password)) < 4 or (phone and phone in password.replace(" ", "")):
+        raise BadInput("password_plain")
+
+
+async def hash_password(password: str) -> str:
+    return await asyncio.get_running_loop().run_in_executor(_turns, hash_blocking, password)
+
+
+def hash_blocking(password: str) -> str:
+    """Hashes on the calling thread, which blocks for about 0.1 s."""
+    return _hasher.hash(normalise_password(password))
+
+
+async def verify_password(password_hash: str | None, password: str) -> bool:
+    """Takes the same time whether there is a hash or not."""
+    if len(normalized("NFC", password)) > LONGEST:
+        return False
+    loop = asyncio.get_running_loop()
+    right = await loop.run_in_executor(_turns, _verify, password_hash or _NOBODY, password)
+    return right and password_hash is not None
+
+
+def _verify(password_hash: str, password: str) -> bool:
+    return any(_is_hash_of(password_hash, form) for form in _forms(password))
+
+
+def _is_hash_of(password_hash: str, form: str) -> bool:
+    try:
+        return _hasher.verify(password_hash, form)
+    except (VerificationError, InvalidHashError):
+        return False

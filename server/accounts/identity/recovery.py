@@ -1,0 +1,239 @@
+"""Handlers for account recovery: one-time links, cards and two-person resets."""
+
+from datetime import datetime, timedelta
+from typing import Any
+
+from server.accounts.identity import access_grants, codes, models, passwords, sign_in
+from server.accounts.identity import throttling as slow
+from server.accounts.identity.device_keys import revoke_device_keys
+from server.accounts.identity.installation import one_time_link_url
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound
+from server.base.keys import Keyring, new_id, token_hash
+from server.base.model import Done
+from server.base.names import normalise_name, normalise_phone
+from server.base.user_text import one_line
+from server.http.call import Call
+from server.http.client_addresses import client_address
+from server.http.services import Services
+from server.store.accounts import accounts, people, permissions, sign_ins
+from server.store.caller import Actor
+from server.store.database import Connection
+
+INVITATION_LASTS = timedelta(days=7)
+RESET_LINK_LASTS = timedelta(days=1)
+
+
+async def use_one_time_link(call: Call) -> Done:
+    """Sets the password of the account the link is for, or makes the first administrator."""
+    body: models.OneTimeLinkBody = call.body
+    database, keys = call.services.database, call.services.keys
+    tries = [slow.key(keys, slow.LINK, client_address(call.request))]
+    await database.write(slow.count_attempt, tries, call.now)
+    phone = normalise_phone(body.phone or "") or ""
+    passwords.check_password_policy(body.new_password, phone)
+    hashed = await passwords.hash_password(body.new_password)
+    name = normalise_name(body.name or "") or ""
+    await database.write(_use_link, body, hashed, name, phone, call.now)
+    await database.write(slow.record_success, tries, call.now)
+    return Done()
+
+
+def _use_link(
+    conn: Connection,
+    body: models.OneTimeLinkBody,
+    hashed: str,
+    name: str,
+    phone: str,
+    now: datetime,
+) -> None:
+    used = accounts.use_link(conn, token_hash(body.token), now)
+    if used is None:
+        raise BadInput("link_unknown")
+    account_id, giver = used["account_id"], used["given_by"]
+    if giver is not None and not _may_invite(conn, giver, account_id):
+        raise BadInput("link_unknown")  # its giver, or the account, holds another role by now
+    if used["purpose"] == "first_administrator":
+        if not name or not phone:
+            raise BadInput("name_and_phone_needed")
+        if accounts.count_administrators(conn):
+            raise Conflict("administrator_exists")
+        account_id = _administrator(conn, name, phone, now)
+    elif account := accounts.by_id(conn, account_id):
+        passwords.check_password_policy(
+            body.new_password, account["phone"]
+        )  # refused, the link stays good
+    accounts.set_password(conn, account_id, hashed)
+    sign_ins.revoke_all(conn, account_id, now)
+    people.write_audit(conn, now, account_id, f"link.{used['purpose']}", "")
+
+
+def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> str:
+    known = people.account_by_phone(conn, phone)
+    account_id = str(known["id"]) if known else new_id()
+    if known is None:
+        people.create_account(conn, account_id, phone, name, now)
+    if ("administrator", None) not in permissions.roles_held(conn, account_id):
+        values = {"id": new_id(), "account_id": account_id, "role": "administrator"}
+        people.grant_role(conn, {**values, "cell_id": None, "granted_at": now})
+    return account_id
+
+
+async def invite(call: Call) -> models.Invitation:
+    """For a member who has never had a password; one who has, or whose was taken by a reset, needs
+    two people."""
+    services, giver = call.services, call.actor
+    account = await _account(call)
+    token, expires = services.keys.token(), call.now + INVITATION_LASTS
+    await services.database.write(_invite, giver, account, token, expires)
+    return models.Invitation(
+        member_name=account["member_name"],
+        link=one_time_link_url(services.config, token),
+        expires_at=expires,
+    )
+
+
+def _invite(conn: Connection, giver: Actor, account: Any, token: str, expires: datetime) -> None:
+    known = accounts.by_id(conn, account["id"])
+    if known is None or known["password_hash"] or accounts.was_reset(conn, account["id"]):
+        raise Conflict("has_password")
+    if not _may_invite(conn, giver.account_id or "", account["id"]):
+        raise Forbidden("account_elsewhere")
+    access_grants.prepare_grant(conn, access_grants.INVITATION, giver, account["id"])
+    _write_link(conn, giver, account["id"], "invitation", token, expires)
+    giver.audit(conn, "invite", account["name"])
+
+
+def _may_invite(conn: Connection, giver: str, account_id: str) -> bool:
+    administers = ("administrator", None) in permissions.roles_held(conn, giver)
+    return administers or permissions.may_manage_account(conn, giver, account_id)
+
+
+async def issue_card(call: Call) -> models.Card:
+    """A new printed card; the member's older one stops working, and the member is told.
+
+    Who holds a role beyond the cell gets none from it: one leader alone would make a second factor
+    for more than the leader answers for.
+    """
+    account, secret = await _account(call), codes.new_secret()
+    keys, giver = call.services.keys, call.actor
+    await call.services.database.write(_write_card, keys, giver, account, secret)
+    return models.Card(
+        member_name=account["member_name"], first_number=1, codes=codes.card_codes(secret)
+    )
+
+
+async def _account(call: Call) -> Any:
+    account = await call.services.database.read(accounts.account_of_member, call.path["member_id"])
+    if account is None:
+        raise NotFound
+    return account
+
+
+async def request_reset(call: Call) -> models.Reset:
+    """A leader says that the member lost password or phone; an administrator must agree."""
+    database, giver = call.services.database, call.actor
+    reason = one_line(call.body.reason)
+    if not 3 <= len(reason) <= 300:
+        raise BadInput("reason_needed")
+    account = await _account(call)
+    reset_id = new_id()
+    values = {
+        "id": reset_id,
+        "account_id": account["id"],
+        "reason": reason,
+        "requested_at": call.now,
+        "secretary_id": giver.account_id,
+    }
+
+    def ask(conn: Connection) -> None:
+        access_grants.prepare_grant(conn, access_grants.ASKED, giver, account["id"])
+        accounts.request_reset(conn, values)
+        giver.audit(conn, "reset.request", account["name"])
+
+    await database.write(ask)
+    return await _reset(call.services, reset_id)
+
+
+async def list_resets(call: Call) -> models.Resets:
+    rows = await call.services.database.read(accounts.resets)
+    return models.Resets(resets=[_shown(row) for row in rows])
+
+
+async def approve_reset(call: Call) -> models.Reset:
+    """Password, factors and sign-ins end; the link to begin anew is shown once."""
+    services, reset_id = call.services, call.path["reset_id"]
+    token = services.keys.token()
+    account_id = await services.database.write(_approve, call, reset_id, token)
+    await revoke_device_keys(services, account_id, "reset", call.now)
+    found = await _reset(services, reset_id)
+    return found.model_copy(update={"link": one_time_link_url(services.config, token)})
+
+
+def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
+    rows = accounts.resets(conn, reset_id)
+    if not rows:
+        raise NotFound
+    row, me = rows[0], call.principal.account_id or ""
+    if row["secretary_id"] == me or row["account_id"] == me:
+        raise Forbidden("second_person_needed")
+    if not accounts.approve_reset(conn, reset_id, me, call.now):
+        raise Conflict("reset_done")
+    account_id, giver = str(row["account_id"]), call.actor
+    told = {row["secretary_id"], *_leaders(conn, account_id), *accounts.administrator_ids(conn)}
+    access_grants.prepare_grant(
+        conn, access_grants.RESET, giver, account_id, told, asker=row["secretary_name"] or ""
+    )
+    _write_link(conn, giver, account_id, "reset", token, call.now + RESET_LINK_LASTS)
+    giver.audit(conn, "reset.approve", row["name"])
+    return account_id
+
+
+def _leaders(conn: Connection, account_id: str) -> set[str]:
+    cells = {line["cell_id"] for line in people.members_of_account(conn, account_id)}
+    return {leader for cell_id in cells for leader in accounts.leaders_of(conn, cell_id)}
+
+
+def _write_link(
+    conn: Connection, giver: Actor, account_id: str, purpose: str, token: str, expires: datetime
+) -> None:
+    values = {
+        "id": new_id(),
+        "token_hash": token_hash(token),
+        "purpose": purpose,
+        "account_id": account_id,
+        "given_by": giver.account_id,
+        "created_at": giver.now,
+        "expires_at": expires,
+    }
+    accounts.create_link(conn, values)
+
+
+def _write_card(conn: Connection, keys: Keyring, giver: Actor, account: Any, secret: str) -> None:
+    account_id = account["id"]
+    if not permissions.may_manage_account(conn, giver.account_id or "", account_id):
+        raise Forbidden("account_elsewhere")
+    access_grants.prepare_grant(conn, access_grants.CARD, giver, account_id)
+    sign_in.add_factor(
+        conn, keys, account_id, new_id(), "card", secret, giver.now, confirmed=True, counter=0
+    )
+    giver.audit(conn, "factor.card", account["name"])
+
+
+async def _reset(services: Services, reset_id: str) -> models.Reset:
+    rows = await services.database.read(accounts.resets, reset_id)
+    if not rows:
+        raise NotFound
+    return _shown(rows[0])
+
+
+def _shown(row: Any) -> models.Reset:
+    return models.Reset(
+        id=row["id"],
+        account_id=row["account_id"],
+        name=row["name"],
+        reason=row["reason"],
+        requested_at=row["requested_at"],
+        approved_by_secretary=row["secretary_name"],
+        approved_by_administrator=row["administrator_name"],
+        link=None,
+    )

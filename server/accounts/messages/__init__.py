@@ -1,0 +1,1 @@
+"""E-mail and SMS to people: the queue, the senders and the wording."""

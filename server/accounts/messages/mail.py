@@ -1,0 +1,199 @@
+"""SMTP client: `send(server, addresses, subject, text)` mails several people.
+
+It blocks, so that any process can use it. In an event loop, call
+`asyncio.to_thread(send, ...)`.
+"""
+
+import re
+import smtplib
+import ssl
+from base64 import b64encode
+from collections.abc import Iterable
+from dataclasses import dataclass
+from email.headerregistry import Address
+from email.message import EmailMessage
+from email.policy import SMTP
+from email.utils import format_datetime, localtime, make_msgid
+from typing import Self
+
+from server.accounts.messages.failures import NotSent
+from server.base.settings.messages import MailServer
+
+ANSWER = 20.0  # seconds that one answer may take
+EACH = 20  # messages on one connection; servers end longer ones
+POLICY = SMTP.clone(cte_type="7bit")  # not every server on the way takes 8BITMIME
+# Providers answer an allowance that is used up with 5xx, each under a status of its own.
+_USED_UP = re.compile(r"quota|limit|exceed|too many|try again| 5\.4\.5", re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class Calendar:
+    """An appointment to enter, change or take away: `method` REQUEST or CANCEL (RFC 5546)."""
+
+    method: str
+    data: bytes
+
+
+@dataclass(frozen=True, slots=True)
+class Mail:
+    """To one person, at an address as `mail_address` gives it.
+
+    `message_id` stays when a message is sent again, so that the reader's program shows it once;
+    without one it gets its own.
+    """
+
+    to: str
+    subject: str
+    text: str
+    message_id: str = ""
+    calendar: Calendar | None = None
+
+
+def send(
+    server: MailServer, addresses: Iterable[str], subject: str, text: str
+) -> dict[str, NotSent]:
+    """Sends each address a message of its own. Returns those that were not reached, and why."""
+    missed: dict[str, NotSent] = {}
+    away: NotSent | None = None
+    with SmtpConnection(server) as line:
+        for to in dict.fromkeys(addresses):
+            try:
+                if away:
+                    raise away
+                line.send(Mail(to, subject, text))
+            except NotSent as error:
+                missed[to] = error
+                away = None if error.personal else error
+    return missed
+
+
+class SmtpConnection:
+    """A connection that takes several messages, one after the other."""
+
+    def __init__(self, server: MailServer) -> None:
+        self.server = server
+        self.smtp: smtplib.SMTP | None = None
+        self.given = 0  # messages on this connection
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        if self.smtp is not None:
+            self.smtp.close()  # QUIT would only wait for an answer that nobody needs
+            self.smtp = None
+
+    def send(self, mail: Mail) -> None:
+        """Raises NotSent; the next message then gets a new connection if it needs one."""
+        message = compose_message(self.server, mail)
+        if self.given >= EACH:
+            self.close()
+        try:
+            line = self.smtp or self._connect()
+            line.send_message(message, self.server.sender, [mail.to])
+            self.given += 1
+        except (smtplib.SMTPException, OSError) as error:
+            refused = isinstance(error, smtplib.SMTPRecipientsRefused)
+            if not refused or self.smtp is None or self.smtp.sock is None:
+                self.close()
+            raise _explained(error, self.server) from error
+
+    def open(self) -> None:
+        """Connects and logs in, which `send` does by itself. Raises NotSent."""
+        try:
+            self._connect()
+        except (OSError, UnicodeError) as error:  # smtplib's own too; a name that cannot be one
+            raise _explained(error, self.server) from error
+
+    def _connect(self) -> smtplib.SMTP:
+        server = self.server
+        context = ssl.create_default_context()
+        named = server.domain  # in EHLO; asking the system for its name can take long
+        if server.security == "tls":
+            self.smtp = smtplib.SMTP_SSL(
+                server.host, server.port, named, timeout=ANSWER, context=context
+            )
+        else:
+            self.smtp = smtplib.SMTP(server.host, server.port, named, timeout=ANSWER)
+        self.given = 0
+        if server.security == "starttls":
+            self.smtp.starttls(context=context)
+        if server.user:
+            _log_in(self.smtp, server.user, server.password)
+        return self.smtp
+
+
+def _log_in(smtp: smtplib.SMTP, user: str, password: str) -> None:
+    """In UTF-8 (RFC 4616) where there are accents: smtplib knows only ASCII."""
+    if (user + password).isascii():
+        smtp.login(user, password)
+        return
+    smtp.ehlo_or_helo_if_needed()
+    offered = smtp.esmtp_features.get("auth", "").upper().split()
+    ways = {"PLAIN": [f"\0{user}\0{password}"], "LOGIN": [user, password]}
+    way = next((one for one in ways if one in offered), None)
+    if way is None:
+        raise smtplib.SMTPNotSupportedError("AUTH PLAIN, AUTH LOGIN")
+    status, words = smtp.docmd("AUTH", way)
+    for answer in ways[way]:
+        if status == 334:  # it asks for more
+            status, words = smtp.docmd(b64encode(answer.encode()).decode())
+    if status != 235:
+        raise smtplib.SMTPAuthenticationError(status, words)
+
+
+def compose_message(server: MailServer, mail: Mail) -> EmailMessage:
+    message = EmailMessage(POLICY)
+    message["From"] = Address(server.sender_name, addr_spec=server.sender)
+    message["To"] = Address(addr_spec=mail.to)
+    message["Subject"] = " ".join(mail.subject.split())
+    message["Date"] = format_datetime(localtime())
+    message["Message-ID"] = mail.message_id or make_msgid(domain=server.domain)
+    message["Auto-Submitted"] = "auto-generated"  # RFC 3834: no holiday notes in answer
+    message.set_content(mail.text)
+    if mail.calendar:
+        # Gmail and Outlook read it as another form of the text, Apple's Mail as an attachment.
+        method, data = mail.calendar.method, mail.calendar.data
+        params = {"method": method, "charset": "UTF-8"}
+        message.add_alternative(data, maintype="text", subtype="calendar", params=params)
+        message.add_attachment(data, maintype="application", subtype="ics", filename="hop.ics")
+    return message
+
+
+def _explained(error: Exception, server: MailServer) -> NotSent:
+    """Only a refusal of this person or message is final: the rest a person or time can mend."""
+    at = f"{server.host}:{server.port}"
+    match error:
+        case smtplib.SMTPRecipientsRefused():
+            status, words = next(iter(error.recipients.values()))
+            said = _said(status, words)
+            # 5.7.x (RFC 3463) is about what this server may send, not about the address.
+            final = status >= 500 and " 5.7." not in said and not _USED_UP.search(said)
+            return NotSent("mail_address", personal=status != 421, final=final, said=said)
+        case smtplib.SMTPSenderRefused():
+            said = _said(error.smtp_code, error.smtp_error)
+            return NotSent("mail_sender", sender=server.sender, said=said)
+        case smtplib.SMTPAuthenticationError():
+            return NotSent("mail_login", at=at, said=_said(error.smtp_code, error.smtp_error))
+        case smtplib.SMTPNotSupportedError():  # asked for STARTTLS, then for a login
+            return NotSent("mail_offers_not", at=at, said=str(error))
+        case smtplib.SMTPDataError():
+            said = _said(error.smtp_code, error.smtp_error)
+            final = error.smtp_code >= 500 and not _USED_UP.search(said)
+            return NotSent("mail_refused", personal=True, final=final, said=said)
+        case ssl.SSLCertVerificationError():
+            return NotSent("mail_certificate", at=at, said=error.verify_message)
+        case ssl.SSLError():
+            return NotSent("mail_tls", at=at, said=error.reason or "")
+        case _ if isinstance(error, TimeoutError) or isinstance(error.__context__, TimeoutError):
+            return NotSent("mail_slow", at=at)
+        case _:
+            return NotSent("mail_away", at=at)
+
+
+def _said(status: int, words: bytes | str) -> str:
+    text = words.decode("utf-8", "replace") if isinstance(words, bytes) else words
+    return f"{status} {' '.join(text.split())}"[:300]

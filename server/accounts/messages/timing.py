@@ -1,0 +1,42 @@
+"""Scheduling of messages about a session: reminders, quiet hours and retries. Pure."""
+
+from datetime import datetime, timedelta
+
+from server.base.times import VIETNAM
+
+QUIET_FROM, QUIET_UNTIL = 22, 6  # hours of the day in Vietnam
+SOON = timedelta(minutes=10)
+RECENTLY_NOTIFIED = timedelta(hours=1)  # somebody told of the session that lately needs no reminder
+
+
+def reminders(starts_at: datetime, now: datetime) -> dict[str, datetime]:
+    """By kind, when each reminder of a session that is told of now is due."""
+    due = {"day": starts_at - timedelta(days=1), "soon": starts_at - SOON}
+    return {kind: time for kind, time in due.items() if time - now >= RECENTLY_NOTIFIED}
+
+
+def defer_past_quiet_hours(time: datetime, starts_at: datetime) -> datetime:
+    """The next morning for what would come at night, unless the session is too near for that."""
+    local = time.astimezone(VIETNAM)
+    if QUIET_UNTIL <= local.hour < QUIET_FROM:
+        return time
+    morning = local.replace(hour=QUIET_UNTIL, minute=0, second=0, microsecond=0)
+    if local.hour >= QUIET_FROM:
+        morning += timedelta(days=1)
+    return morning if morning + timedelta(hours=3) <= starts_at else time
+
+
+def is_too_late(kind: str, starts_at: datetime, now: datetime) -> bool:
+    """Whether the message would tell nobody anything any more."""
+    match kind:
+        case "day":  # the next reminder says it better
+            return now >= starts_at - SOON
+        case "cancelled":  # some are on their way, or try to get in
+            return now >= starts_at + timedelta(hours=1)
+        case _:
+            return now >= starts_at
+
+
+def retry_backoff(due_at: datetime, now: datetime) -> timedelta:
+    """The delay before a retry: the time waited so far, from a minute to an hour."""
+    return min(max(now - due_at, timedelta(minutes=1)), timedelta(hours=1))

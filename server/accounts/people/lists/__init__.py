@@ -1,0 +1,1 @@
+"""Parsers for member lists in spreadsheets, CSV files and pasted tables."""

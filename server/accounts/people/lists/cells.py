@@ -1,0 +1,125 @@
+"""Parsers for the spreadsheet cells of a member list: phones, names, dates, keywords."""
+
+import re
+from collections.abc import Mapping
+from datetime import date
+
+from server.accounts.people.models import MemberKind, Temporary
+from server.base.names import fold_for_matching, normalise_phone, same_name
+from voting.eligibility import Circumstance
+
+KINDS: Mapping[str, MemberKind] = {
+    "chinh thuc": "official",
+    "ct": "official",
+    "dang vien chinh thuc": "official",
+    "dv chinh thuc": "official",
+    "dvct": "official",
+    "du bi": "probationary",
+    "db": "probationary",
+    "dang vien du bi": "probationary",
+    "dv du bi": "probationary",
+    "dvdb": "probationary",
+}
+FLAGS = {"x": True, "co": True, "1": True, "": False, "khong": False, "0": False}
+TEMPORARY: Mapping[str, Temporary] = {
+    "": "none",
+    "tai chi bo": "none",
+    "noi khac": "elsewhere",
+    "tam thoi noi khac": "elsewhere",
+    "noi khac den": "here",
+    "tam thoi den": "here",
+}
+_SHORT = {
+    "": Circumstance.NONE,
+    "khong": Circumstance.NONE,
+    "nuoc ngoai": Circumstance.ABROAD,
+    "nhieu tinh": Circumstance.OFFICES_IN_SEVERAL_PROVINCES,
+    "tinh khac": Circumstance.OFFICES_IN_SEVERAL_PROVINCES,
+    "lam xa": Circumstance.WORK_FAR_FROM_HOME,
+    "lam viec xa": Circumstance.WORK_FAR_FROM_HOME,
+    "sinh vien": Circumstance.STUDENT_SUMMER_BREAK,
+    "luc luong vu trang": Circumstance.ARMED_FORCES_DUTY,
+    "y te": Circumstance.HEALTH_DUTY,
+    "kiem lam": Circumstance.FOREST_RANGER_DUTY,
+    "tau bien": Circumstance.SHIP_SEA_OR_ISLAND,
+    "hai dao": Circumstance.SHIP_SEA_OR_ISLAND,
+    "thien tai": Circumstance.DISASTER,
+    "khan cap": Circumstance.EMERGENCY,
+}
+CIRCUMSTANCES = {
+    **{fold_for_matching(c.text_vi): c for c in Circumstance},
+    **{fold_for_matching(c.value): c for c in Circumstance},
+    **_SHORT,
+}
+# What cells write under “Chức vụ” or “Ghi chú”, and what decides who is counted.
+STANDINGS = {
+    "exempt": re.compile(r"(duoc )?mien (cong tac( va)? )?sinh hoat( dang)?"),
+    "suspended": re.compile(r"(bi |dang )*dinh chi sinh hoat( dang)?"),
+}
+# Remarks about the same in words of their own: somebody has to read them.
+REMARK = re.compile(
+    r"\b(mien\b.*\b(sinh hoat|shd|cong tac)|dinh chi|(da |moi )chuyen|chuyen (sinh hoat|di)|tu tran"
+    r"|da mat|xoa ten|khai tru|tam giam)\b"
+)
+MARKS = frozenset(["x", "v", "✓", "✔", "√", "+", "1", "có"])
+_NOTHING = (
+    "",
+    "khong",
+    "khong co",
+    "chua co",
+    "chua",
+    "ko",
+    "k",
+    "0",
+    "khong dung",
+    "khong su dung",
+)
+_ROUNDED = re.compile(r"\d([.,]\d+)?E\+?\d+", re.I)  # 9,00E+08: the column was too narrow
+_BETWEEN = re.compile(r"[/;,\n]|\s[-–]\s|\s(?:và|hoặc)\s|\s{2,}")
+_DAY = re.compile(r"\b(\d{1,2})[/.\-](\d{1,2})[/.\-](\d{4})\b|\b(\d{4})-(\d\d)-(\d\d)\b")
+_YEAR = re.compile(r"\b(?:\d{1,2}[/.\-])?(19\d\d|20\d\d)\b")
+_COMRADE = re.compile(r"^(?:đ/c|đc\.|đồng chí)\s*", re.I)
+
+
+def has_no_phone(text: str) -> bool:
+    return fold_for_matching(text) in _NOTHING
+
+
+def is_rounded(text: str) -> bool:
+    return _ROUNDED.fullmatch(text.strip()) is not None
+
+
+def phones(text: str) -> list[str]:
+    """Each number in the cell, the first one first."""
+    if (whole := normalise_phone(text)) is not None:
+        return [whole]
+    return [phone for part in _BETWEEN.split(text) if (phone := normalise_phone(part)) is not None]
+
+
+def name_in(text: str) -> str:
+    """The name of a cell that may hold two, as the register does: the one used, in capitals, and
+    below it the one of the birth certificate. Other lines are one long name."""
+    lines = [line for line in (part.strip() for part in text.splitlines()) if line]
+    if len(lines) > 1:
+        alike = [line for line in lines if same_name(line, lines[0])]
+        if len(alike) == len(lines):
+            lines = [next((line for line in alike if not line.isupper()), lines[0])]
+        elif lines[0].isupper() and not lines[1].isupper():
+            lines = lines[:1]
+    return _COMRADE.sub("", " ".join(lines))
+
+
+def is_mark(text: str) -> bool:
+    return text.strip().casefold() in MARKS
+
+
+def days(text: str) -> list[date]:
+    """The days in a cell; of a month or a year, its first."""
+    found = []
+    for match in _DAY.finditer(text):
+        d, m, y, year, month, day = (int(part or 0) for part in match.groups())
+        try:
+            found.append(date(y or year, m or month, d or day))
+        except ValueError:
+            continue
+    return found or [date(int(year), 1, 1) for year in _YEAR.findall(text)]

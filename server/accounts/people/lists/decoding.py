@@ -1,0 +1,92 @@
+"""Detects and decodes the encodings of Windows, spreadsheets and old programs."""
+
+import codecs
+import re
+from collections.abc import Iterable
+from functools import cache
+
+from server.accounts.people.lists.legacy_fonts import detect_font
+from server.accounts.people.lists.syllables import is_syllable
+from server.base.names import normalized
+
+_MARKS = (
+    (codecs.BOM_UTF8, "utf-8"),
+    (codecs.BOM_UTF16_LE, "utf-16-le"),
+    (codecs.BOM_UTF16_BE, "utf-16-be"),
+)
+# The first byte of each letter of ours in UTF-8, as Western or Vietnamese Windows shows it, and a
+# second one that stands in no Vietnamese word.
+_MISREAD = re.compile("(?:á[º»]|[ÃÄÆĂ][\u0080-\u00bf\u0152-\u0192\u02c6-\u2122\ufffd])")
+_WORD = re.compile(r"[^\W\d_]+")
+
+
+def decode(data: bytes) -> tuple[str, bool]:
+    """The text, and whether its encoding was guessed, so that a person must look at it."""
+    for mark, encoding in _MARKS:
+        if data.startswith(mark):
+            return data[len(mark) :].decode(encoding, "replace"), False
+    if encoding := _unmarked_utf16(data):
+        return data.decode(encoding, "replace"), False
+    try:
+        return data.decode("utf-8"), False
+    except UnicodeDecodeError:
+        vietnamese, western = (_old_page(data, page) for page in ("cp1258", "cp1252"))
+        # Old fonts write what Western Windows takes for letters: they are converted cell by cell.
+        old = detect_font(western.splitlines()) is not None and _strange(vietnamese) > 0
+        return (western, False) if old else (vietnamese, True)
+
+
+def fix_mojibake(text: str) -> str:
+    """Repairs UTF-8 that a program misread as its own code page and saved again."""
+    if not _MISREAD.search(text):
+        return text
+    for page in ("cp1252", "cp1258", "latin-1"):
+        try:
+            return _page_bytes(text, page).decode("utf-8").removeprefix("\ufeff")
+        except UnicodeError:
+            continue
+    return text
+
+
+def is_lossy(texts: Iterable[str]) -> bool:
+    """Letters were lost when the file was saved: a question mark within a word, or worse."""
+    return any("\ufffd" in text or re.search(r"\?[^\W\d_]", text) for text in texts)
+
+
+def _unmarked_utf16(data: bytes) -> str:
+    """Nearly every character of a table is below 256: one byte of its two is zero."""
+    head = data[:2000]
+    low, high = head[0::2].count(0), head[1::2].count(0)
+    if max(low, high) * 4 < len(head):
+        return ""
+    return "utf-16-le" if high > low else "utf-16-be"
+
+
+def _old_page(data: bytes, page: str) -> str:
+    """As Windows decodes it: a byte without a character becomes the control character."""
+    characters = _characters(page)
+    return normalized("NFC", "".join(characters[byte] for byte in data))
+
+
+@cache
+def _characters(page: str) -> list[str]:
+    return [bytes([n]).decode(page, "ignore") or chr(n) for n in range(256)]
+
+
+@cache
+def _bytes_of(page: str) -> dict[str, int]:
+    return {char: byte for byte, char in enumerate(_characters(page))}
+
+
+def _page_bytes(text: str, page: str) -> bytes:
+    """Raises UnicodeError for what that page has no byte for."""
+    known = _bytes_of(page)
+    try:
+        return bytes(known[char] for char in text)
+    except KeyError as error:
+        raise UnicodeError(str(error)) from None
+
+
+def _strange(text: str) -> int:
+    words = _WORD.findall(text[:50_000])
+    return sum(1 for word in words if not word.isascii() and not is_syllable(word))

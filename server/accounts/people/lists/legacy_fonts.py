@@ -1,0 +1,91 @@
+"""Converts names from the legacy Vietnamese font encodings TCVN3 and VNI to Unicode.
+
+Without those fonts the names show as other letters. TCVN3 (also called ABC; its font
+names begin with .Vn) encodes each letter with its tone as one character of the Western
+code page. VNI encodes most as a letter and a character for the diacritics.
+"""
+
+import re
+import unicodedata
+from collections.abc import Callable, Iterable, Mapping
+from typing import Literal
+
+from server.accounts.people.lists.syllables import is_syllable
+
+Font = Literal["TCVN3", "VNI"]
+
+_TCVN3 = dict(
+    zip(
+        map(chr, range(0xA1, 0xFF)),
+        "ĂÂÊÔƠƯĐăâêôơưđẰ\u0300\u0309\u0303\u0301\u0323àảãáạẲằẳẵắẴẮẦẨẪẤỀặầẩẫấậèỂẻẽéẹềểễếệìỉỄẾỒĩíịò"
+        "ỔỏõóọồổỗốộờởỡớợùỖủũúụừửữứựỳỷỹýỵ",
+        strict=True,
+    )
+)
+_HUYEN, _HOI, _NGA, _SAC, _NANG = "\u0300", "\u0309", "\u0303", "\u0301", "\u0323"
+_TONES = {"ø": _HUYEN, "û": _HOI, "õ": _NGA, "ù": _SAC, "ï": _NANG}
+_CIRCUMFLEX = {"â": "", "à": _HUYEN, "å": _HOI, "ã": _NGA, "á": _SAC, "ä": _NANG}
+_BREVE = {"ê": "", "è": _HUYEN, "ú": _HOI, "ü": _NGA, "é": _SAC, "ë": _NANG}
+_VNI_ALONE = {"ñ": "đ", "ô": "ơ", "ö": "ư", "æ": "ỉ", "ó": "ĩ", "ò": "ị", "î": "ỵ"}
+
+
+def _vni() -> dict[str, str]:
+    """Every pair and single character of VNI; capitals are the capitals of the same."""
+    pairs = {
+        f"{letter}{mark}": letter + tone for letter in "aeouy" for mark, tone in _TONES.items()
+    }
+    pairs |= {old + mark: _VNI_ALONE[old] + t for old in "ôö" for mark, t in _TONES.items()}
+    pairs |= {letter + m: letter + "\u0302" + t for letter in "aeo" for m, t in _CIRCUMFLEX.items()}
+    pairs |= {"a" + mark: "a\u0306" + tone for mark, tone in _BREVE.items()}
+    known = pairs | _VNI_ALONE
+    known |= {old.upper(): new.upper() for old, new in known.items()}
+    known |= {old[0].upper() + old[1:]: new[0].upper() + new[1:] for old, new in known.items()}
+    return {old: unicodedata.normalize("NFC", new) for old, new in known.items()}
+
+
+_VNI = _vni()
+_VNI_PIECE = re.compile("|".join(sorted(map(re.escape, _VNI), key=len, reverse=True)))
+_WORDS = re.compile(r"[^\W\d_\u0300-\u036f][^\s\d(),;:/.\-]*|[\u00a1-\u00ff][^\s\d(),;:/.\-]*")
+
+
+def from_tcvn3(text: str) -> str:
+    new = unicodedata.normalize("NFC", "".join(_TCVN3.get(char, char) for char in text))
+    # These fonts have no capitals with a tone: ".VnTimeH" draws the small letter as one.
+    return re.sub(r"(?<!\S)[^\W\d_](?=[^\W\d_]*[^\W\d_])", lambda m: m[0].upper(), new)
+
+
+def from_vni(text: str) -> str:
+    return _VNI_PIECE.sub(lambda piece: _VNI[piece[0]], text)
+
+
+CONVERT: Mapping[Font, Callable[[str], str]] = {"TCVN3": from_tcvn3, "VNI": from_vni}
+
+
+def detect_font(texts: Iterable[str]) -> Font | None:
+    """The old font that makes Vietnamese of these texts, when as Unicode they are none."""
+    suspects = [text for text in texts if _could_be_old(text)][:200]
+    now = _strange(suspects)
+    if not now:
+        return None
+    left = {font: _strange(map(convert, suspects)) for font, convert in CONVERT.items()}
+    font = min(left, key=lambda one: left[one])
+    return font if left[font] * 4 <= now else None
+
+
+def to_unicode(text: str, font: Font) -> str:
+    """In Unicode; as it is when it cannot have been typed for that font."""
+    if not _could_be_old(text):
+        return text
+    new = CONVERT[font](text)
+    return text if _strange([new]) > _strange([text]) else new
+
+
+def _could_be_old(text: str) -> bool:
+    """Old text has characters of the Western page beyond ASCII, and none of our own letters."""
+    return not text.isascii() and all(char < "\u0100" or not char.isalpha() for char in text)
+
+
+def _strange(texts: Iterable[str]) -> int:
+    """Words with a letter beyond ASCII that are no Vietnamese."""
+    words = (word for text in texts for word in _WORDS.findall(text[:200]))
+    return sum(1 for word in words if not word.isascii() and not is_syllable(word))

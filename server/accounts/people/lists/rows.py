@@ -1,0 +1,280 @@
+"""Lenient parser of member lists: each line with its errors, and what was skipped."""
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import TypeVar
+
+from server.accounts.people.lists import cells as c
+from server.accounts.people.lists.decoding import is_lossy
+from server.accounts.people.lists.sheets import UnreadableSheet, sheets_of_file, sheets_of_text
+from server.accounts.people.lists.standing import MemberKindResolver
+from server.accounts.people.lists.table import MAX_COLUMNS, Row, Table, find_table
+from server.accounts.people.models import CsvLine, MemberBody, MemberKind
+from server.base.names import fold_for_matching, normalise_name, same_name
+from server.base.settings.messages import mail_address
+from server.base.texts import say
+
+T = TypeVar("T")
+
+MAX_LINES = 300  # three times the largest cells; all are one transaction, of about a second
+SHOWN = 3  # examples in a sentence
+SELDOM = ("exempt", "suspended", "temporary", "circumstance")  # what few lists have a column for
+_SUM = re.compile(r"\s*(tổng (cộng|số)|cộng)\b", re.I)
+_SIGNED = re.compile(
+    r"\b(người lập|bí thư|t/m|tm\.|ký tên|ký, ghi|xác nhận|chi ủy|chi uỷ|đảng ủy|đảng uỷ)"
+    r"|ngày.*tháng.*năm",
+    re.I,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class ParsedLine:
+    """One line of the list; `member` is None when it has errors (sentences).
+
+    Its phone is empty when the list has none for them.
+    """
+
+    line: int
+    cells: Mapping[str, str]
+    errors: tuple[str, ...] = ()
+    member: MemberBody | None = None
+    notes: tuple[str, ...] = ()
+    told: tuple[str, ...] = ()  # what the list itself says of who counts
+    shares_with: int | None = None  # the line above that has the same telephone
+
+    def to_csv_line(self, more: tuple[str, ...] = (), notes: tuple[str, ...] = ()) -> CsvLine:
+        return CsvLine(
+            line=self.line,
+            name=self.cells.get("name", "")[:80],
+            phone=self.cells.get("phone", "")[:30],
+            kind=self.cells.get("kind", "")[:30],
+            errors=[*self.errors, *more],
+            notes=[*self.notes, *self.told, *notes],
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class ParsedList:
+    """`guesses` are sentences about what a person must look at before it is written."""
+
+    lines: list[ParsedLine]
+    notes: list[str] = field(default_factory=list)
+    guesses: list[str] = field(default_factory=list)
+    asks_kind: bool = False  # the list does not say who is official
+
+
+def read_list(source: str | bytes, today: date, kind: MemberKind | None = None) -> ParsedList:
+    """Every person in the list; what is wrong with the file stands on a line without a name.
+
+    `kind` is that of whom the list does not call official or probationary.
+    """
+    try:
+        sheets = sheets_of_text(source) if isinstance(source, str) else sheets_of_file(source)
+    except UnreadableSheet as error:
+        return _refused(1, str(error))
+    if not any(sheet.rows for sheet in sheets):
+        return _refused(1, "empty")
+    tables = [table for sheet in sheets if (table := find_table(sheet)) is not None]
+    if not tables:
+        line, first = next(sheet.rows[0] for sheet in sheets if sheet.rows)
+        if is_lossy(cell for sheet in sheets for _, row in sheet.rows[:20] for cell in row[:50]):
+            return _refused(line, "letters_lost")
+        if len(first) > MAX_COLUMNS:
+            return _refused(line, "too_many_columns", most=MAX_COLUMNS)
+        return _refused(line, "no_header")
+    table = max(tables, key=lambda one: (len(one.fields), len(one.rows)))
+    others = [one for one in tables if one is not table and one.rows]
+    return _Reader(table, others, today, kind).read()
+
+
+class _Reader:
+    def __init__(
+        self, table: Table, others: list[Table], today: date, kind: MemberKind | None
+    ) -> None:
+        self._table = table
+        self._others = others  # lists on other sheets of the file
+        self._standing = MemberKindResolver(table, today, kind)
+        self._first_line: dict[str, tuple[int, str]] = {}  # by phone
+        self._left: list[str] = []
+        self._passed: list[str] = []
+
+    def read(self) -> ParsedList:
+        table = self._table
+        if table.twice:
+            return _refused(1, "column_twice", column=" ".join(table.twice.split())[:40])
+        people = list(self._people())
+        if not people:
+            return _refused(1, "empty")
+        if len(people) > MAX_LINES:
+            return _refused(1, "too_many_lines", most=MAX_LINES)
+        if is_lossy(row.cells.get("name", "") for row, _ in people):
+            return _refused(people[0][0].line, "letters_lost")
+        lines = [self._line(row, section) for row, section in people]
+        return ParsedList(lines, self._notes(lines), self._guesses(lines), self._standing.asked)
+
+    def _people(self) -> Iterator[tuple[Row, MemberKind | None]]:
+        """Those in the list, each with the kind that a heading between the lines gives them."""
+        section: MemberKind | None = None
+        for row in map(_with_name, self._table.rows):
+            if not self._is_person(row):
+                text = " ".join((*row.cells.values(), *row.others)).strip()
+                self._passed.append(" ".join(text.split())[:60])
+                section = _section(text) or section
+            elif not c.has_no_phone(row.cells.get("left", "")):
+                self._left.append(row.cells["name"][:60])
+            else:
+                yield row, section
+
+    def _is_person(self, row: Row) -> bool:
+        name, phone = row.cells.get("name", ""), row.cells.get("phone", "")
+        numbered = any(char.isdigit() for char in row.cells.get("number", ""))
+        known = bool(c.phones(phone)) or fold_for_matching(row.cells.get("kind", "")) in c.KINDS
+        if _SUM.match(name) or _SUM.match(row.cells.get("number", "")):
+            return False
+        if known or (numbered and name and not _section(name)):
+            return True
+        words = [value for value in row.cells.values() if value]
+        if not name or _section(name) or any(_SIGNED.search(value) for value in words):
+            return False
+        return len(words) > 1 or "number" not in self._table.fields
+
+    def _line(self, row: Row, section: MemberKind | None) -> ParsedLine:
+        errors: list[str] = []
+        notes: list[str] = []
+        told: list[str] = []
+        cells = dict(row.cells)
+
+        def judged(code: str, field: str, value: T | None) -> T | None:
+            if value is None:
+                errors.append(say(f"csv.{code}", value=cells.get(field, "")[:40]))
+            return value
+
+        def word(code: str, field: str, words: Mapping[str, T]) -> T | None:
+            return judged(code, field, words.get(fold_for_matching(cells.get(field, ""))))
+
+        if row.beyond:
+            errors.append(say("csv.too_many_values"))
+        missing = "bad_name" if cells.get("name") else "name_missing"
+        name = judged(missing, "name", normalise_name(cells.get("name", "")))
+        phone = self._phone(cells.get("phone", ""), errors, notes)
+        kind = self._standing.resolve(row, section, errors)
+        for flag, said in c.STANDINGS.items():
+            if not cells.get(flag) and any(
+                said.fullmatch(fold_for_matching(one)) for one in row.others
+            ):
+                cells[flag] = "x"
+                notes.append(say(f"csv.{flag}"))
+            elif c.FLAGS.get(fold_for_matching(cells.get(flag, ""))):
+                told.append(say(f"csv.{flag}"))
+        for remark in row.others:
+            words = fold_for_matching(remark)
+            understood = any(said.fullmatch(words) for said in c.STANDINGS.values())
+            if c.REMARK.search(words) and not understood:
+                told.append(say("csv.remark", remark=_cut(" ".join(remark.split()))))
+        values = {
+            "name": name,
+            "phone": phone,
+            "email": mail_address(cells.get("email", "")),
+            "kind": kind,
+            "exempt": word("bad_flag", "exempt", c.FLAGS),
+            "suspended": word("bad_flag", "suspended", c.FLAGS),
+            "temporary": word("bad_place", "temporary", c.TEMPORARY),
+            "circumstance": word("bad_circumstance", "circumstance", c.CIRCUMSTANCES),
+        }
+        shares_with = None
+        if phone:
+            first, owner = self._first_line.setdefault(phone, (row.line, name or ""))
+            if first != row.line:
+                if name is None or same_name(owner, name):
+                    errors.append(say("csv.phone_twice", line=first))
+                else:
+                    shares_with = first
+        shown = {
+            "name": name or cells.get("name", ""),
+            "phone": phone or cells.get("phone", ""),
+            "kind": say(f"kind.{kind}") if kind else cells.get("kind", ""),
+        }
+        if errors:
+            return ParsedLine(row.line, shown, tuple(errors), None, tuple(notes))
+        given = {field: value for field, value in values.items() if self._tells(field, cells)}
+        member = MemberBody.model_validate(given)
+        return ParsedLine(row.line, shown, (), member, tuple(notes), tuple(told), shares_with)
+
+    def _tells(self, field: str, cells: Mapping[str, str]) -> bool:
+        """Whether the list says anything of it, be it by an empty cell."""
+        return field not in SELDOM or field in self._table.fields or bool(cells.get(field))
+
+    def _phone(self, text: str, errors: list[str], notes: list[str]) -> str:
+        """Empty when there is none, or none that is right."""
+        if c.has_no_phone(text):
+            return ""
+        if c.is_rounded(text):
+            errors.append(say("csv.phone_rounded", value=text[:40]))
+            return ""
+        found = c.phones(text)
+        if not found:
+            errors.append(say("csv.bad_phone", value=" ".join(text.split())[:40]))
+            return ""
+        if len(found) > 1:
+            notes.append(say("csv.phone_first", others=", ".join(found[1:])[:60]))
+        return found[0]
+
+    def _notes(self, lines: list[ParsedLine]) -> list[str]:
+        table = self._table
+        where = say("csv.in_sheet", sheet=table.sheet[:40]) if table.sheet else ""
+        notes = [say("csv.found", people=len(lines), where=where, first=lines[0].line)]
+        notes += [say("csv.other_sheet", sheet=one.sheet[:40]) for one in self._others[:10]]
+        if self._standing.by_date:
+            notes.append(say("csv.kind_by_date"))
+        if table.passed:
+            columns = ", ".join(f"“{_cut(title)}”" for title in table.passed[:30])
+            notes.append(say("csv.columns_passed", columns=columns))
+        emails = [row.cells.get("email", "") for row in table.rows]
+        if wrong := [one[:40] for one in emails if "@" in one and mail_address(one) is None]:
+            notes.append(say("csv.emails_passed", emails=", ".join(wrong[:10])))
+        if self._left:
+            notes.append(say("csv.left_passed", names=", ".join(self._left[:30])))
+        if self._passed:
+            rows = ", ".join(f"“{text}”" for text in self._passed[:10])
+            notes.append(say("csv.rows_passed", n=len(self._passed), rows=rows))
+        return notes
+
+    def _guesses(self, lines: list[ParsedLine]) -> list[str]:
+        guesses = []
+        if self._table.font:
+            samples = self._table.samples[:SHOWN]
+            shown = "; ".join(f"“{old[:40]}” → “{new[:40]}”" for old, new in samples)
+            guesses.append(say("csv.old_font", font=self._table.font, samples=shown))
+        elif self._table.guessed:
+            names = [line.cells["name"] for line in lines if not line.cells["name"].isascii()]
+            shown = ", ".join(f"“{name[:40]}”" for name in names[:SHOWN])
+            guesses.append(say("csv.old_encoding", samples=shown))
+        return guesses
+
+
+def _with_name(row: Row) -> Row:
+    """With the name as one cell, also where the list has it in two."""
+    family, given = row.cells.get("family", ""), row.cells.get("given", "")
+    name = c.name_in(row.cells.get("name", "") or f"{family} {given}".strip())
+    return replace(row, cells={**row.cells, "name": name})
+
+
+def _cut(text: str) -> str:
+    return text if len(text) <= 40 else f"{text[:40].rstrip(' ,')}…"
+
+
+def _section(text: str) -> MemberKind | None:
+    """“II. Đảng viên dự bị” above the lines of those."""
+    official, probationary = (
+        "chinh thuc" in fold_for_matching(text),
+        "du bi" in fold_for_matching(text),
+    )
+    if official == probationary or _SUM.match(text):
+        return None
+    return "official" if official else "probationary"
+
+
+def _refused(line: int, code: str, **params: int | str) -> ParsedList:
+    return ParsedList([ParsedLine(line, {}, (say(f"csv.{code}", **params),))])

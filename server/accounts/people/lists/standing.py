@@ -1,0 +1,62 @@
+"""Infers official or probationary membership from a list's words, marks or dates."""
+
+from datetime import date, timedelta
+
+from server.accounts.people.lists import cells as c
+from server.accounts.people.lists.table import Row, Table
+from server.accounts.people.models import MemberKind
+from server.base.names import fold_for_matching
+from server.base.texts import say
+
+# Probation lasts a year, and the decision may take months: later, a day is missing in the list.
+PROBATION = timedelta(days=2 * 365)
+
+
+class MemberKindResolver:
+    def __init__(self, table: Table, today: date, unsaid: MemberKind | None) -> None:
+        self._today = today
+        self._unsaid = unsaid
+        self._fields = table.fields
+        self.asked = False  # somebody's kind is not in the list
+
+        def holds(field: str, least: int = 1) -> bool:
+            # A column in which nobody has anything says nothing about those in it.
+            values = [row.cells.get(field, "") for row in table.rows]
+            return any(len(c.days(v)) >= least or (least == 1 and c.is_mark(v)) for v in values)
+
+        self._official = holds("official")
+        self._both = holds("dates", 2)
+        self._marked = any(c.is_mark(row.cells.get("probationary", "")) for row in table.rows)
+        self.by_date = self._official or self._both
+
+    def resolve(self, row: Row, section: MemberKind | None, errors: list[str]) -> MemberKind | None:
+        """None with a sentence in `errors` when it cannot be told."""
+        said = row.cells.get("kind", "")
+        if said:
+            if (kind := c.KINDS.get(fold_for_matching(said))) is None:
+                errors.append(say("csv.bad_kind", value=said[:40]))
+            return kind
+        official, admitted = self._days(row)
+        if c.is_mark(row.cells.get("official", "")) or (official and official <= self._today):
+            return "official"
+        if c.is_mark(row.cells.get("probationary", "")) or official:
+            return "probationary"
+        if self.by_date and admitted:
+            if self._today - admitted > PROBATION:
+                errors.append(say("csv.official_day_missing", day=f"{admitted:%d/%m/%Y}"))
+                return None
+            return "probationary"
+        if self.by_date and not {"probationary", "dates"} & self._fields:
+            return "probationary"
+        kind = section or ("official" if self._marked else self._unsaid)
+        if kind is None:
+            self.asked = True
+            errors.append(say("csv.kind_missing"))
+        return kind
+
+    def _days(self, row: Row) -> tuple[date | None, date | None]:
+        """From which day official, and when admitted."""
+        both = c.days(row.cells.get("dates", ""))
+        official = c.days(row.cells.get("official", "")) or both[1:2]
+        admitted = c.days(row.cells.get("probationary", "")) or both[:1]
+        return next(iter(official), None), next(iter(admitted), None)

@@ -1,0 +1,182 @@
+"""Finds the member table in a sheet, below any titles.
+
+Its header may span two rows or merged columns.
+"""
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from server.accounts.people.lists.legacy_fonts import CONVERT, Font, detect_font, to_unicode
+from server.accounts.people.lists.sheets import Sheet
+from server.accounts.people.lists.titles import Field, field_of
+from server.base.names import fold_for_matching
+
+SEARCHED = 60  # rows in which the header is looked for
+MAX_COLUMNS = 100
+_HEADING = re.compile(r"\(?(\d{1,2}|[a-hA-H])\)?")  # the numbers or letters below a header
+_DIGITS = re.compile(r"\d")
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    line: int
+    cells: Mapping[str, str]  # by field
+    others: tuple[str, ...]  # what stands in columns that are passed over
+    beyond: bool  # something stands to the right of the last title
+
+
+@dataclass(frozen=True, slots=True)
+class Table:
+    sheet: str
+    fields: frozenset[Field]
+    rows: list[Row]
+    passed: list[str]  # titles of the columns that are not needed
+    guessed: bool = False  # as in Sheet
+    twice: str = ""  # a title that two columns have
+    font: Font | None = None
+    samples: list[tuple[str, str]] = field(default_factory=list)  # names before and after
+
+
+def find_table(sheet: Sheet) -> Table | None:
+    """None when no row has the titles of a list of people."""
+    rows = sheet.rows
+    for at in range(min(SEARCHED, len(rows))):
+        for font in (None, *CONVERT):
+            if (found := _header(rows, at, font)) is not None:
+                titles, below = found
+                return _table(sheet, titles, rows[below:], font)
+    return None
+
+
+def _header(
+    rows: list[tuple[int, list[str]]], at: int, font: Font | None
+) -> tuple[list[str], int] | None:
+    """The titles when row `at` has them, and where the people begin."""
+    titles = [_read(title, font) for title in rows[at][1][:MAX_COLUMNS]]
+    if not any(titles):
+        return None
+    second = [_read(title, font) for title in rows[at + 1][1]] if at + 1 < len(rows) else []
+    below = at + 1
+    if _is_second(titles, second):
+        titles, below = _joined(titles, second[:MAX_COLUMNS]), at + 2
+    fields = {field_of(title) for title in titles} - {None}
+    named = "name" in fields or "given" in fields
+    if not named or len(fields) < 2:
+        return None
+    return titles, below
+
+
+def _read(text: str, font: Font | None) -> str:
+    text = text[:300].strip()
+    return CONVERT[font](text) if font and not text.isascii() else text
+
+
+def _is_second(titles: list[str], second: list[str]) -> bool:
+    """Titles of merged columns stand apart below; a person has a number or a name at least."""
+    own = [n for n, title in enumerate(second) if title]
+    if not own or any(_DIGITS.search(second[n]) for n in own):
+        return False
+    named = [n for n, title in enumerate(titles) if field_of(title) in ("name", "number")]
+    return all(n >= len(second) or not second[n] for n in named) and any(
+        n >= len(titles) or not titles[n] or field_of(second[n]) for n in own
+    )
+
+
+def _joined(titles: list[str], second: list[str]) -> list[str]:
+    """“Ngày vào Đảng” merged over “Dự bị” and “Chính thức” stands in the first cell only."""
+    wide = max(len(titles), len(second))
+    titles = titles + [""] * (wide - len(titles))
+    second = second + [""] * (wide - len(second))
+    above, joined = "", []
+    for title, own in zip(titles, second, strict=True):
+        above = title or (above if own else "")
+        joined.append(f"{above} {own}".strip())
+    return joined
+
+
+def _table(
+    sheet: Sheet, titles: list[str], rows: list[tuple[int, list[str]]], font: Font | None
+) -> Table:
+    while rows and all(_HEADING.fullmatch(cell.strip()) for cell in rows[0][1] if cell.strip()):
+        rows = rows[1:]
+    fields, twice = _fields(titles, rows)
+    passed = [
+        " ".join(title.split())
+        for title, one in zip(titles, fields, strict=True)
+        if title and one is None
+    ]
+    names = [n for n, one in enumerate(fields) if one in ("name", "family", "given")]
+    if font is None:
+        font = detect_font(row[n] for _, row in rows for n in names if n < len(row))
+    samples: list[tuple[str, str]] = []
+    read = [_row(line, row, fields, font, samples) for line, row in rows]
+    known = frozenset(one for one in fields if one is not None)
+    return Table(
+        sheet.name,
+        known,
+        read,
+        passed,
+        guessed=sheet.guessed,
+        twice=twice,
+        font=font if samples else None,
+        samples=samples,
+    )
+
+
+def _fields(titles: list[str], rows: list[tuple[int, list[str]]]) -> tuple[list[Field | None], str]:
+    """What each column holds; of two that hold the same, the one with the shorter title."""
+    fields = [field_of(title) for title in titles]
+    twice = ""
+    for one in ("name", "phone", "email", "kind", "official", "probationary", "dates"):
+        same = [n for n, other in enumerate(fields) if other == one]
+        same.sort(key=lambda n: (_rank(titles[n]), len(titles[n])))
+        for n in same[1:]:
+            if one == "name" and fold_for_matching(titles[n]) == fold_for_matching(titles[same[0]]):
+                twice = titles[n]
+            fields[n] = None
+    if "name" not in fields and "given" in fields and "family" not in fields:
+        fields[fields.index("given")] = "name"
+    if "name" in fields:
+        fields = [None if one in ("family", "given") else one for one in fields]
+        at = fields.index("name")
+        # “Họ và tên” merged over two columns, the given name in the second.
+        if at + 1 < len(titles) and not titles[at + 1] and _holds_given_names(rows, at + 1):
+            fields[at : at + 2] = ["family", "given"]
+    return fields, twice
+
+
+def _rank(title: str) -> int:
+    """Somebody's own telephone goes before one at home or at work."""
+    words = fold_for_matching(title)
+    return 0 if re.search(r"\b(di dong|dtdd|mobile)\b", words) else 1
+
+
+def _holds_given_names(rows: list[tuple[int, list[str]]], at: int) -> bool:
+    held = [row[at].strip() for _, row in rows if at < len(row) and row[at].strip()]
+    words = sum(1 for value in held if value.isalpha())
+    return words > 0 and words * 3 >= len(rows)
+
+
+def _row(
+    line: int,
+    row: list[str],
+    fields: list[Field | None],
+    font: Font | None,
+    samples: list[tuple[str, str]],
+) -> Row:
+    cells: dict[str, str] = {}
+    others = []
+    for one, value in zip(fields, row, strict=False):
+        before = value.strip()
+        value = to_unicode(before, font) if font else before
+        if one is None:
+            others.append(value)
+        elif one == "left":
+            cells[one] = cells.get(one, "") or value
+        else:
+            cells[one] = value
+            if value != before and one in ("name", "family", "given"):
+                samples.append((before, value))
+    beyond = any(value.strip() for value in row[len(fields) :])
+    return Row(line, cells, tuple(value for value in others if value), beyond)

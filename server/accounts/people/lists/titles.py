@@ -1,0 +1,67 @@
+"""Maps column titles, as Party cells and offices write them, to member fields."""
+
+import re
+from typing import Literal
+
+from server.base.names import fold_for_matching
+
+Field = Literal[
+    "number",
+    "name",
+    "family",  # with the middle name, where the given name has a column of its own
+    "given",
+    "phone",
+    "email",
+    "kind",
+    "official",  # the day, or a mark, from which one is an official member
+    "probationary",  # the day of admission, or a mark
+    "dates",  # both days in one cell, as in the Party's register
+    "left",  # moved away, died, left the Party
+    "exempt",
+    "suspended",
+    "temporary",
+    "circumstance",
+]
+
+_RELATIVE = re.compile(r"\b(cha|me|(?<!can )bo|vo|chong|con|than nhan|nguoi)\b")
+_ADMITTED = r"\b(vao dang|ket nap|du bi)\b"
+# The first that fits decides. Titles are compared without marks, in lower case.
+_PATTERNS: tuple[tuple[Field, re.Pattern[str]], ...] = (
+    ("number", re.compile(r"s?tt|so tt|so thu tu|no")),
+    ("family", re.compile(r"ho|ho( va)?( ten)?( chu)? (dem|lot)")),
+    ("name", re.compile(r"(ho( va)? ten|hoten|ten dang vien|full name)( .*)?|dang vien|name")),
+    ("given", re.compile(r"ten")),
+    ("phone", re.compile(r".*\b(dien thoai|sdt|so dt|dtdd|di dong|zalo|mobile|phone)\b.*")),
+    ("email", re.compile(r".*\b(e ?mail|gmail|thu dien tu)\b.*")),
+    ("left", re.compile(r".*\b(chuyen (sinh hoat )?di|tu tran|ra (khoi )?dang|xoa ten)\b.*")),
+    ("kind", re.compile(r"(loai|dien|tinh trang|tu cach)( dang vien| dv)?")),
+    ("kind", re.compile(r"(?!.*\bngay\b)(?=.*\b(chinh thuc|ct)\b).*\b(du bi|db)\b.*")),
+    ("official", re.compile(r".*\bchinh thuc\b.*")),
+    ("probationary", re.compile(rf".*{_ADMITTED}.*")),
+    ("exempt", re.compile(r"mien( sinh hoat| cong tac va sinh hoat)?")),
+    ("suspended", re.compile(r"dinh chi( sinh hoat)?")),
+    ("temporary", re.compile(r"noi( sinh hoat)?")),
+    ("circumstance", re.compile(r"hoan canh")),
+)
+
+
+def field_of(title: str) -> Field | None:
+    title = title[:300]
+    words = fold_for_matching(title)
+    if words == "dt":  # điện thoại, or dân tộc
+        return "phone" if "đ" in title.casefold() else None
+    if _names_both_days(title):
+        return "dates"
+    field = next((field for field, pattern in _PATTERNS if pattern.fullmatch(words)), None)
+    return None if field in ("name", "phone", "email") and _RELATIVE.search(words) else field
+
+
+def _names_both_days(title: str) -> bool:
+    """“Ngày vào Đảng, ngày chính thức”; not “Ngày vào Đảng chính thức”, on two lines perhaps."""
+    for separator, day in ((r"[,;/&+]", ""), (r"\n", "ngay")):
+        parts = [fold_for_matching(part) for part in re.split(separator, title)]
+        admitted = [n for n, part in enumerate(parts) if re.search(_ADMITTED, part) and day in part]
+        official = [n for n, part in enumerate(parts) if "chinh thuc" in part and day in part]
+        if admitted and official and admitted != official and "ngay" in fold_for_matching(title):
+            return True
+    return False

@@ -1,0 +1,145 @@
+"""Imports a member list into a cell: all rows or, on request, only the valid ones."""
+
+import base64
+
+from server.accounts.people.lists.rows import SELDOM, ParsedLine, ParsedList, read_list
+from server.accounts.people.members import change_member, create_member
+from server.accounts.people.models import CsvBody, CsvLine, CsvPreview, MemberBody
+from server.base.errors import Refused
+from server.base.names import canonical_spelling, is_generated_number, same_name
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.store.accounts import people as store
+from server.store.caller import Actor
+from server.store.database import Connection, Database
+
+KEPT = (*SELDOM, "detained", "honour")  # of a member, where the list says nothing of it
+
+
+async def import_members(
+    database: Database, actor: Actor, cell_id: str, body: CsvBody, *, keep: bool
+) -> CsvPreview:
+    """Applies every line; undoes all of it unless `keep` is set and every line is right, or the
+    wrong ones are to be left out.
+
+    Members are found again by phone, so the same file twice changes nothing the second time.
+    """
+    reading = await in_thread_pool(_read, body, actor)
+    try:
+        return await database.write(_Import(actor, cell_id, reading, body).apply, keep)
+    except _Undone as undone:
+        return undone.preview
+
+
+def _read(body: CsvBody, actor: Actor) -> ParsedList:
+    source: str | bytes = body.text
+    if body.file:
+        try:
+            source = base64.b64decode(body.file, validate=True)
+        except ValueError:  # not base64, or not even ASCII
+            source = ""
+    return read_list(source, actor.today, body.kind)
+
+
+class _Undone(Exception):
+    """Rolls the transaction back and carries what it would have done."""
+
+    def __init__(self, preview: CsvPreview) -> None:
+        super().__init__()
+        self.preview = preview
+
+
+class _Import:
+    def __init__(self, actor: Actor, cell_id: str, reading: ParsedList, body: CsvBody) -> None:
+        self._actor = actor
+        self._cell_id = cell_id
+        self._reading = reading
+        self._body = body
+        self._found: set[str] = set()  # members that a line was about
+        self._without = {
+            canonical_spelling(line.member.name)
+            for line in reading.lines
+            if line.member is not None and not line.member.phone
+        }
+
+    def apply(self, conn: Connection, keep: bool) -> CsvPreview:
+        reading = self._reading
+        lines: list[CsvLine] = []
+        written = 0
+        for parsed in reading.lines:
+            errors: tuple[str, ...] = ()
+            notes: tuple[str, ...] = ()
+            if not self._body.notes_shown and not parsed.errors:
+                errors = self._unasked(parsed)
+            if parsed.member is not None and not errors:
+                try:
+                    changed, notes = self._line(conn, parsed, parsed.member)
+                    written += changed
+                except Refused as refusal:
+                    if refusal.code != "step_up_needed":  # that is no fault of the line
+                        errors = (refusal.message,)
+                    elif keep:
+                        raise
+            lines.append(parsed.to_csv_line(errors, notes))
+        wrong = sum(1 for line in lines if line.errors)
+        right = len(lines) - wrong
+        done = keep and (not wrong or (self._body.without_wrong and right > 0))
+        preview = CsvPreview(
+            lines=lines,
+            errors=wrong,
+            written=written if done else 0,
+            notes=reading.notes,
+            guesses=reading.guesses,
+            asks_kind=reading.asks_kind,
+        )
+        if not done:
+            raise _Undone(preview)
+        audited = say("csv.audit", lines=right, written=written)
+        self._actor.audit(conn, "member.import", audited)
+        return preview
+
+    def _unasked(self, parsed: ParsedLine) -> tuple[str, ...]:
+        """What a person would have to agree to, for a caller that shows them nothing of it."""
+        if parsed.shares_with:
+            return (say("csv.phone_twice", line=parsed.shares_with),)
+        if parsed.member is not None and not parsed.member.phone:
+            return (say("csv.phone_missing"),)
+        return (*self._reading.guesses, *parsed.notes)
+
+    def _line(
+        self, conn: Connection, parsed: ParsedLine, body: MemberBody
+    ) -> tuple[bool, tuple[str, ...]]:
+        """Whether anything was written, and what is to be said of it."""
+        known = store.member_by_phone(conn, self._cell_id, body.phone) if body.phone else None
+        notes: tuple[str, ...] = ()
+        if parsed.shares_with and known and not same_name(known["name"], body.name):
+            notes = (say("csv.phone_shared", name=known["name"]),)
+            body, known = body.model_copy(update={"phone": ""}), None
+        elif not body.phone:
+            notes = (say("csv.no_phone"),)
+        if known is None and (known := self._without_phone(conn, body)) is not None:
+            self._found.add(known["id"])
+            notes = (say("csv.phone_new", name=known["name"]),) if body.phone else ()
+            body = body.model_copy(update={"phone": body.phone or known["phone"]})
+        elif known is None or known["left_at"] or not same_name(known["name"], body.name):
+            self._found.add(create_member(conn, self._actor, self._cell_id, body))
+            return True, notes
+        # What the file has no column for stays as it is.
+        kept = {field: known[field] for field in KEPT if field not in body.model_fields_set}
+        whole = MemberBody.model_validate({**body.model_dump(), **kept, "name": known["name"]})
+        changed = change_member(conn, self._actor, known["id"], whole)
+        return changed, notes
+
+    def _without_phone(self, conn: Connection, body: MemberBody) -> store.Line | None:
+        """Whom the cell has by that name without a telephone, if no other line is about them."""
+        name = canonical_spelling(body.name)
+        alike = [
+            member
+            for member in store.current_members(conn, self._cell_id)
+            if is_generated_number(member["phone"])
+            and canonical_spelling(member["name"]) == name
+            and member["id"] not in self._found
+        ]
+        if body.phone and (len(alike) > 1 or name in self._without):
+            return None  # a telephone must not go to the wrong one of two
+        return alike[0] if alike else None

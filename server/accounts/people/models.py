@@ -1,0 +1,225 @@
+"""Request and response models for cells, members and roles."""
+
+from datetime import date as Day
+from datetime import datetime
+from typing import Literal
+
+from pydantic import Field
+
+from server.accounts.identity.models import Role
+from server.base.model import Model
+from voting.eligibility import Circumstance, NotCounted
+
+MemberKind = Literal["official", "probationary"]
+Temporary = Literal["none", "elsewhere", "here"]
+
+
+class Cell(Model):
+    id: str
+    name: str
+    committee: str  # "Đảng ủy xã Mường Tha"
+    code: str
+    official: int
+    probationary: int
+
+
+class Cells(Model):
+    cells: list[Cell]
+
+
+class CellBody(Model):
+    name: str
+    committee: str
+    code: str = ""
+
+
+class Member(Model):
+    id: str
+    cell_id: str
+    account_id: str | None
+    name: str
+    phone: str
+    email: str
+    kind: MemberKind
+    exempt: bool
+    suspended: bool
+    detained: bool
+    temporary: Temporary
+    circumstance: Circumstance
+    honour: str  # "Huy hiệu 50 năm tuổi Đảng"
+    left_at: Day | None
+    roles: list[Role]
+    has_factor: bool
+
+
+class SummonedOtherwise(Model):
+    """A summoned session that cannot be opened: the roster counts these otherwise since."""
+
+    id: str
+    title: str
+    starts_at: datetime
+    names: list[str]
+
+
+class Members(Model):
+    members: list[Member]
+    sessions_touched: list[SummonedOtherwise] = Field(default_factory=list)
+
+
+class MemberBody(Model):
+    name: str
+    phone: str  # empty: none of their own, so they sign in with a number made for them
+    email: str | None = None  # null: as it is
+    kind: MemberKind
+    exempt: bool = False
+    suspended: bool = False
+    detained: bool = False
+    temporary: Temporary = "none"
+    circumstance: Circumstance = Circumstance.NONE  # 03-HD/TW II.1.1
+    honour: str = ""
+    left_at: Day | None = None
+
+
+class RolesBody(Model):
+    roles: list[Role]
+
+
+class CsvBody(Model):
+    """A list of people: pasted, or the bytes of a file of any usual kind in base64."""
+
+    text: str = ""
+    file: str = ""
+    kind: MemberKind | None = None  # of those whom the list calls neither
+    # The caller shows `notes` before it imports: without that, what they are about is an error.
+    notes_shown: bool = False
+    without_wrong: bool = False  # write the lines that are right, leave out the others
+
+
+class CsvLine(Model):
+    line: int
+    name: str
+    phone: str
+    kind: str
+    errors: list[str]
+    notes: list[str]  # what will be done with this line beside the usual
+
+
+class CsvPreview(Model):
+    lines: list[CsvLine]
+    errors: int
+    written: int
+    notes: list[str]  # what was understood, and what was passed over
+    guesses: list[str]  # what must be looked at first, such as names in another font
+    asks_kind: bool  # the list does not say who is official: `kind` does
+
+
+class Authorisation(Model):
+    """The upper committee's permission to meet online."""
+
+    id: str
+    cell_id: str
+    issuer: str
+    number: str
+    date: Day
+    valid_until: Day
+
+
+class Authorisations(Model):
+    authorisations: list[Authorisation]
+
+
+class AuthorisationBody(Model):
+    issuer: str
+    number: str
+    date: Day
+    valid_until: Day
+
+
+class EligibilityRow(Model):
+    member_id: str
+    name: str
+    counted: bool
+    cannot_meet: bool
+    circumstance: Circumstance
+    excluded_why: NotCounted | None
+
+
+class EligibilityView(Model):
+    """The sum of 03-HD/TW II.1.1: `cannot_meet * 2 > denominator`."""
+
+    eligible: bool
+    members: int
+    exempt: int
+    suspended: int
+    denominator: int
+    cannot_meet: int
+    needed: int
+    sentence: str
+    rows: list[EligibilityRow]
+    rule_version: str
+
+
+class AuditLine(Model):
+    at: datetime
+    who: str
+    action: str
+    subject: str
+
+
+class Audit(Model):
+    lines: list[AuditLine]
+
+
+class RuleChoice(Model):
+    value: str
+    words: str
+
+
+class RulingListed(Model):
+    """A body's decision on a rule that stands, perhaps from a day to come."""
+
+    id: str
+    words: str
+    source: str  # the document it rests on
+    effective_from: Day
+
+
+class RuleListed(Model):
+    key: str
+    value: str  # as in the rule set: more_than_half, 3, true; several joined by commas
+    words: str  # the same for a reader
+    source: str
+    confidence: str
+    effective_from: Day
+    note: str
+    # What a body may decide: a value of that kind, merely that it stands as it is, or nothing.
+    open_to: Literal["number", "share", "points", "one", "several", "confirmation"] | None
+    unit: str  # of a number: "phút"
+    choices: list[RuleChoice]  # for one or several
+    rulings: list[RulingListed]
+
+
+class RulesInForce(Model):
+    version: str
+    rules: list[RuleListed]
+
+
+class RuleSetting(Model):
+    """`value` is written as in RuleListed; of a rule that is only confirmed, the one it has."""
+
+    key: str
+    value: str
+
+
+class RulingBody(Model):
+    """What one document decides, all of it from the same day on."""
+
+    settings: list[RuleSetting] = Field(min_length=1, max_length=200)
+    effective_from: Day
+    issuer: str
+    number: str
+    date: Day
+
+
+class WithdrawalBody(Model):
+    reason: str

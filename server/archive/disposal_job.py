@@ -1,0 +1,127 @@
+"""Worker job that destroys attachments or documents once two people have agreed to it.
+
+One transaction removes the rows and records which files to delete. Whatever a crash
+leaves behind is no longer served, and the next run deletes it.
+"""
+
+from contextlib import suppress
+from datetime import datetime
+from typing import Any
+
+from server.archive.disposal import load_disposal_state, subject_of
+from server.base.errors import Conflict, Refused
+from server.base.texts import say
+from server.base.times import VIETNAM, to_text
+from server.documents.issuing.kinds import DISPOSABLE_DOCUMENTS
+from server.documents.issuing.record import Record, sha256_of
+from server.documents.issuing.search_passages import index_issued
+from server.documents.issuing.signature_status import update_signature_summary
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.models import Holdings
+from server.recordings.keys.session_keys import is_cell
+from server.store.accounts import people
+from server.store.archive import disposals as store
+from server.store.attachment_blobs import file_blob, page_blob
+from server.store.blobs import BlobMissing
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.documents import issuing
+from server.store.federation import attachments, peers
+from server.store.meeting import convening
+from server.store.recordings import retention
+
+
+async def dispose_due(services: CoreServices, client: PeerClient) -> None:
+    database = services.database
+    for row in await database.read(store.pending):
+        if not row["approved"]:
+            continue
+        of, done = (row["session_id"], row["kind"]), row["destroyed"]
+        try:
+            if not done:
+                await _require_no_hold_above(services, client, row["session_id"])
+                done = await database.write(_mark_destroyed, *of, services.clock())
+            await _wipe(services, row["session_id"], done)
+        except (Refused, PeerUnavailable) as error:
+            why = error.message if isinstance(error, Refused) else say("vault.waits.away")
+            await database.write(store.change, *of, {"waits": why})
+        else:
+            await database.write(store.change, *of, {"wiped_at": services.clock()})
+
+
+async def _require_no_hold_above(
+    services: CoreServices, client: PeerClient, session_id: str
+) -> None:
+    committee = await services.database.read(peers.committee)
+    if committee is None or not is_cell(services):
+        return
+    try:
+        held = await client.get(
+            PeerAddress(committee["id"], committee["url"]), "/api/peer/holdings", Holdings
+        )
+    except PeerRefused as refusal:
+        if refusal.status == 404:
+            return  # a version that knows no holds
+        raise PeerUnavailable(refusal.code) from None
+    if session_id in held.on_hold:
+        raise Conflict("disposal_held_above")
+
+
+def _mark_destroyed(conn: Connection, session_id: str, kind: str, at: datetime) -> dict[str, Any]:
+    """If the rules and the two people still say so. Raises Conflict."""
+    retention.lock_row(conn, session_id)
+    today = at.astimezone(VIETNAM).date()
+    now, row = load_disposal_state(conn, session_id, kind, today)
+    if obstacle := now.destruction_blocker(today):
+        raise obstacle
+    if not (now.asked and now.approved) or now.destroyed:
+        raise Conflict("keeping_changed")
+    who = {"asked": now.asked["name"], "approved": now.approved["name"]}
+    rule = say("archive.disposal.rule", source=now.kept.source, words=now.kept.words, **who)
+    struck = (_drop_attachments if kind == "papers" else _drop_documents)(
+        conn, row["peer_id"], session_id
+    )
+    done = {"time": to_text(at), "rule": rule, "until": str(now.kept.until), **struck}
+    store.change(conn, session_id, kind, {"destroyed": done, "waits": ""})
+    people.write_audit(conn, at, None, "disposal.destroy", subject_of(now, row))
+    return done
+
+
+def _drop_attachments(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
+    blobs = list(attachments.received(conn, peer_id, session_id).values())
+    for one in () if peer_id else convening.documents(conn, session_id, None):
+        blobs += [file_blob(one["id"]), *(page_blob(one["id"], n + 1) for n in range(one["pages"]))]
+        convening.delete_document(conn, one["id"])
+    return {"blobs": blobs, "documents": {}}
+
+
+def _drop_documents(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
+    rows = issuing.versions(conn, peer_id, session_id)
+    records = [Record.from_row(row) for row in rows if row["name"] in DISPOSABLE_DOCUMENTS]
+    issuing.drop(conn, peer_id, session_id, DISPOSABLE_DOCUMENTS)
+    index_issued(conn, peer_id, session_id)
+    update_signature_summary(conn, peer_id, session_id)
+    return {
+        "blobs": [one.blob_name(form) for one in records for form in ("pdf", "html", "docx")],
+        "documents": {
+            one.file_name("pdf"): [one.unsigned_size, one.unsigned_sha256] for one in records
+        },
+    }
+
+
+async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -> None:
+    """Delete the files, including each document's copies from before each signature.
+
+    Those copies are recognised by starting with the unsigned document's bytes.
+    """
+    blobs, doomed = services.blobs, set(done["blobs"])
+    for name in await blobs.list_folder("issued") if done["documents"] else ():
+        if name.startswith(f"issued/{session_id}-"):
+            with suppress(BlobMissing):
+                data = await blobs.get(name)
+                if any(sha256_of(data[:size]) == one for size, one in done["documents"].values()):
+                    doomed.add(name)
+    rows = await services.database.read(issuing.session_versions, session_id)
+    # What a sender said of one document's bytes must not take another document along.
+    for name in doomed - {Record.from_row(row).blob_name() for row in rows}:
+        await blobs.delete(name)

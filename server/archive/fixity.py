@@ -1,0 +1,235 @@
+"""Fixity check of one session: compares everything stored with its hashes."""
+
+import json
+from collections.abc import Awaitable, Callable
+from functools import partial
+
+import structlog
+
+from server.accounts.access.audit_log import build_access_log
+from server.base.errors import Conflict, NotFound, Unavailable
+from server.base.texts import say
+from server.base.threads import in_long_task_pool
+from server.documents.issuing.record import Record, Sealed, sha256_of
+from server.documents.reports.bundle import PackageUnusable, log_as_jsonl, unpack_report
+from server.federation.cell.reports import package_blob
+from server.federation.committee.chain_check import check_hash_chain
+from server.recordings.committee.assessment import Record as Segment
+from server.recordings.committee.assessment import segment_basename
+from server.recordings.films.sources import film_file_name
+from server.recordings.playback.reader import RecordingReader, open_recording, verify_and_decrypt
+from server.recordings.storage import committee_copies, derived
+from server.recordings.transcription import storage as words
+from server.session.log import events as e
+from server.store.accounts import audit_log
+from server.store.archive import disposals
+from server.store.archive import sessions as store
+from server.store.attachment_blobs import file_blob
+from server.store.blob_inventory import stream_sha256
+from server.store.blobs import BlobMissing
+from server.store.core import BlobStream, CoreServices
+from server.store.database import RowMapping
+from server.store.documents import issuing
+from server.store.federation import attachments, peer_keys, peers
+from server.store.meeting import events, sessions
+from server.store.recordings import films, received_files, retention, transcripts
+from server.verify.chain import VerifiedEntry, read_log
+from server.verify.destruction import certificate_fault
+from server.verify.enclosed import attachments_of, payloads_of, sealed_reports
+from server.verify.findings import Findings
+from voting.signing import PublicKey
+
+log = structlog.get_logger()
+
+
+class SessionFixityCheck:
+    def __init__(self, services: CoreServices, session_id: str) -> None:
+        self.services, self.session, self.read = services, session_id, services.database.read
+        self.files, self.faults = 0, list[str]()
+        self._received: RowMapping | None = None  # at a committee
+        self._log: list[VerifiedEntry] = []  # at a cell
+
+    async def run(self) -> None:
+        """Raises Unavailable while a store does not answer."""
+        self._received = await self.read(peers.received, self.session)
+        await self._step("log", self._chain)
+        await self._step("report", self._reports)
+        await self._step("documents", self._documents)
+        for table, step in TABLE_CHECKS.items():
+            await self._step(table, partial(step, self))
+        if not await self.read(retention.destroyed, self.session):
+            await self._step("recording", self._recording)
+            await self._step("film", self._films)
+
+    @property
+    def _sender(self) -> str:
+        return self._received["peer_id"] if self._received else issuing.OURS
+
+    async def _step(self, what: str, step: Callable[[], Awaitable[None]]) -> None:
+        """Run one part of the check. An error counts as damage and does not stop the rest."""
+        try:
+            await step()
+        except Exception as error:
+            if isinstance(error, Unavailable) and error.code != "report_damaged":
+                raise
+            log.warning("unreadable", session=self.session, reason=type(error).__name__)
+            self._found(False, say(f"archive.part.{what}"))
+
+    def _found(self, sound: bool, name: str) -> None:
+        self.files += 1
+        if not sound:
+            self.faults.append(say("archive.fault.damaged", name=name))
+
+    async def _hashed(self, reading: Awaitable[BlobStream], sha256: str, name: str) -> None:
+        try:
+            digest = await stream_sha256(await reading)
+        except BlobMissing:
+            self.faults.append(say("archive.fault.lost", name=name))
+        else:
+            self._found(digest == sha256, name)
+
+    async def _chain(self) -> None:
+        """A committee's copy of the log is in the report."""
+        if self._received:
+            return
+        head = await self.read(events.head, self.session)
+        entries = await self.read(events.entries_after, self.session, 0)
+        lines = (await in_long_task_pool(log_as_jsonl, entries)).split(b"\n")[:-1]
+        self._log = await in_long_task_pool(read_log, lines, Findings())
+        whole = head in {(line.seq, line.hash) for line in self._log}
+        self._found(whole and all(one.body for one in entries), say("archive.part.log"))
+
+    async def _reports(self) -> None:
+        sealed = sealed_reports(self._log).items()
+        wanted = {package_blob(self.session, version): sha256 for version, sha256 in sealed}
+        if row := self._received:
+            former = await self.read(peers.returned_reports, row["peer_id"], self.session)
+            wanted = {one["blob"]: one["sha256"] for one in (row, *former)}
+        for blob, sha256 in wanted.items():
+            try:
+                package = await in_long_task_pool(
+                    unpack_report, await self.services.blobs.get(blob)
+                )
+                self._found(package.sha256 == sha256, blob)
+            except (BlobMissing, PackageUnusable):
+                self._found(False, blob)
+
+    async def _documents(self) -> None:
+        wanted = await self.read(store.report_files, self.session)
+        if not await self.read(disposals.destroyed, self.session, "papers"):
+            here = await self.read(attachments.received, self._sender, self.session)
+            wanted |= {blob: sha256 for sha256, blob in here.items()}
+            wanted |= {
+                file_blob(one["id"]): one["sha256"] for one in attachments_of(self._log).values()
+            }
+        for record in map(
+            Record.from_row, await self.read(issuing.versions, self._sender, self.session)
+        ):
+            wanted[record.blob_name()] = record.sha256
+        for blob, sha256 in wanted.items():
+            await self._hashed(self.services.blobs.read(blob), sha256, blob)
+
+    async def accesses(self) -> None:
+        lines = await self.read(audit_log.list_entries, self.session)
+        self._found(build_access_log(lines).intact, say("archive.part.access_line"))
+
+    async def statements(self) -> None:
+        """Those of the recorder that the log names."""
+        if named := {one["hash"] for one in payloads_of(self._log, e.Checkpointed.TYPE)}:
+            rows = await self.read(sessions.checkpoints, self.session)
+            there = {sha256_of(row["body"].encode()) for row in rows}
+            self._found(named <= there, say("archive.part.checkpoint"))
+
+    async def headers(self) -> None:
+        if rows := await self.read(store.witnessed, self._sender, self.session):
+            headers = [json.loads(row["header"]) for row in rows]
+            await in_long_task_pool(check_hash_chain, self.session, headers)
+            same = [one["hash"] for one in headers] == [row["hash"] for row in rows]
+            self._found(same, say("archive.part.followed_header"))
+
+    async def records(self) -> None:
+        """Verify issued documents' signatures, skipping those whose key is no longer known."""
+        theirs = map(PublicKey.from_text, await self.read(peer_keys.keys_of, self._sender))
+        keys = {key.key_id: key for key in (*theirs, *self.services.keys.public_keys)}
+        for row in await self.read(issuing.versions, self._sender, self.session):
+            told = Sealed.model_validate_json(row["sealed"])
+            if key := keys.get(told.key_id):
+                self._found(
+                    key.verify(told.record, told.signature), say("archive.part.issued_document")
+                )
+
+    async def certificates(self) -> None:
+        for certificate in await self.read(retention.certificates, self.session):
+            self._found(not certificate_fault(certificate), say("archive.part.kept_recording"))
+
+    async def transcript(self) -> None:
+        """Decrypt the transcript, which fails if it was altered."""
+        if row := await self.read(transcripts.get_transcript, self.session):
+            await words.decrypt_transcript(self.services, row)
+            self.files += 1
+
+    async def _recording(self) -> None:
+        """Each file is opened too: a sealed recording whose key is damaged is lost."""
+        if self._received:
+            return await self._copies(self._received)
+        if not (
+            ends := [one for one in payloads_of(self._log, "recording-finished") if one["segments"]]
+        ):
+            return None
+        reader = await open_recording(self.services, self.session)
+        self._found(len(reader.records) == ends[-1]["segments"], f"{self.session}/manifest.jsonl")
+        for record in reader.records.values():
+            try:
+                sound = await _opens(record, await reader.as_recorded(record), reader)
+            except NotFound:
+                sound = False
+            self._found(sound, f"{self.session}/{record['file']}")
+        return None
+
+    async def _copies(self, row: RowMapping) -> None:
+        """One that is damaged is forgotten, and so asked of the cell again."""
+        handed = await self.read(received_files.list_files, row["peer_id"], self.session)
+        if not (kept := {one["name"] for one in handed if one["kept_at"]} - {"manifest.jsonl"}):
+            return
+        reader = await open_recording(self.services, self.session)
+        for record in reader.records.values():
+            if segment_basename(record) in kept:
+                data = await committee_copies.read_replica(
+                    self.services, row, segment_basename(record), record["sha256"]
+                )
+                sound = data is not None and await _opens(record, data, reader)
+                self._found(sound, f"recording/{self.session}/{record['sha256']}")
+
+    async def _films(self) -> None:
+        for kind, row in (await self.read(films.films_by_kind, self.session)).items():
+            if row["state"] == "done":
+                reading = derived.read(self.services, self.session, film_file_name(kind))
+                name = f"{derived.folder(self.session)}/{film_file_name(kind)}"
+                await self._hashed(reading, json.loads(row["parentage"])["record"]["sha256"], name)
+
+
+# Tables beside the log whose rows are sealed, signed or chained, each with its check. A test holds
+# this against the schema.
+TABLE_CHECKS: dict[str, Callable[[SessionFixityCheck], Awaitable[None]]] = {
+    "access_line": SessionFixityCheck.accesses,
+    "checkpoint": SessionFixityCheck.statements,
+    "followed_header": SessionFixityCheck.headers,
+    "issued_document": SessionFixityCheck.records,
+    "kept_recording": SessionFixityCheck.certificates,
+    "transcript": SessionFixityCheck.transcript,
+}
+
+
+async def _opens(record: Segment, data: bytes, reader: RecordingReader) -> bool:
+    """Return whether a segment matches its hashes and decrypts.
+
+    Segments from before per-session keys are only hashed, as their key may legitimately be
+    kept elsewhere.
+    """
+    if "clear_sha256" not in record:
+        return bool(committee_copies.digest_of(data) == record["sha256"])
+    try:
+        await in_long_task_pool(verify_and_decrypt, record, data, reader.identities)
+    except (Conflict, NotFound):
+        return False
+    return True

@@ -1,0 +1,80 @@
+"""Schedules periodic fixity checks, so damage is found while a backup has the file."""
+
+from datetime import datetime, timedelta
+
+from server.archive.fixity_inventory import check_store_fixity
+from server.base.texts import say
+from server.base.times import VIETNAM
+from server.store import key_values
+from server.store.accounts.rulings import rules_on
+from server.store.archive import sessions as store
+from server.store.archive import stored_files
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.documents import reports
+
+CHECK_PERIOD_RULE, CHECK_REQUESTED_KEY = "archive.check_days", "archive_check_asked"
+DAY, MAX_LISTED = timedelta(days=1), 20
+
+
+async def run_due_fixity_checks(services: CoreServices) -> None:
+    """Run the due fixity checks: session by session, then the whole store.
+
+    A store that does not answer is not counted as a loss: this raises Unavailable, and the
+    check is retried.
+    """
+    database = services.database
+    while due := await database.read(_due, services.clock()):
+        from server.archive.fixity import (
+            SessionFixityCheck,  # which a worker need not wait for as it starts
+        )
+
+        for session_id in due:
+            check, began = SessionFixityCheck(services, session_id), services.clock()
+            await check.run()
+            await database.write(
+                store.record_fixity_check, session_id, check.files, _few(check.faults), began
+            )
+
+    async def goes_on() -> bool:
+        return await database.read(_store_check_due, services.clock()) is not None
+
+    began = services.clock()
+    before = await database.read(_store_check_due, began)
+    if before and (faults := await check_store_fixity(services, before, goes_on)) is not None:
+        files = await database.read(stored_files.count)
+        await database.write(store.record_fixity_check, store.WHOLE, files, _few(faults), began)
+
+
+def _few(faults: list[str]) -> list[str]:
+    more = len(faults) - MAX_LISTED
+    return [*faults[:MAX_LISTED], say("archive.fault.more", n=more)] if more > 0 else faults
+
+
+def _due(conn: Connection, now: datetime) -> list[str]:
+    """Return the sessions to check: at once on request, else only while none is running."""
+    asked = key_values.get(conn, CHECK_REQUESTED_KEY)
+    if (
+        asked
+        and asked[1] <= now
+        and (due := store.due_for_fixity_check(conn, asked[1], asked[1], asked[1]))
+    ):
+        return due
+    if reports.running(conn):
+        return []
+    return store.due_for_fixity_check(conn, now - DAY, now - _period(conn, now), now - DAY)
+
+
+def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
+    """Since when a file must have been read, if it is time to look: daily, for those that are new,
+    damaged or due."""
+    asked, last = key_values.get(conn, CHECK_REQUESTED_KEY), store.last_full_fixity_check(conn)
+    if asked and asked[1] <= now and (last is None or last["checked_at"] < asked[1]):
+        return asked[1]
+    if reports.running(conn) or (last and now - DAY <= last["checked_at"]):
+        return None
+    return now - _period(conn, now)
+
+
+def _period(conn: Connection, now: datetime) -> timedelta:
+    return min(rules_on(conn, now.astimezone(VIETNAM).date()).number(CHECK_PERIOD_RULE), 3650) * DAY

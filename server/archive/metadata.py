@@ -1,0 +1,76 @@
+"""A session's archival metadata and its retention schedule. Pure."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime
+from typing import Any
+
+from server.base.model import Model
+from server.base.texts import say
+from server.base.times import VIETNAM
+from server.recordings.retention.rules import RetentionPeriod
+from server.session.minutes.numbers import term_began
+from server.verify.chain import VerifiedEntry
+from server.verify.enclosed import attachments_of, metadata_from_log
+from voting.ruleset import RuleSet
+
+PROFILE = "chibo-dc/1"
+KINDS = ("record", "documents", "papers")
+
+
+class Retention(Model):
+    kind: str
+    label: str
+    words: str
+    until: date | None  # None: for ever; a recording has a day of its own
+    source: str
+    uncertain: bool
+
+
+def retention_schedule(rules: RuleSet, ended: datetime) -> list[Retention]:
+    """Years count from the end of the session's year, as archives count them."""
+    found = []
+    for kind in KINDS:
+        rule, until, words = rules.rule(f"archive.{kind}_permanent"), None, say("archive.permanent")
+        if not rule.value:
+            rule = rules.rule(f"archive.{kind}_years")
+            year = min(ended.astimezone(VIETNAM).year + rules.number(rule.key), date.max.year)
+            until, words = date(year, 12, 31), say("archive.years", n=rule.value, year=year)
+        found.append(_kept(kind, words, until, rule.source, rule.to_be_confirmed))
+    term = RetentionPeriod.from_rules(rules)
+    words = say("archive.months", n=term.months) if term.months else say("archive.until_accepted")
+    return [*found, _kept("recording", words, None, term.source, term.uncertain)]
+
+
+def _kept(kind: str, words: str, until: date | None, source: str, uncertain: bool) -> Retention:
+    label = say(f"archive.kind.{kind}")
+    return Retention(
+        kind=kind, label=label, words=words, until=until, source=source, uncertain=uncertain
+    )
+
+
+def session_times(metadata: Mapping[str, Any]) -> tuple[datetime, datetime]:
+    began, ended = map(datetime.fromisoformat, metadata["date"].split("/"))
+    return began, ended
+
+
+def metadata_of(
+    log: Sequence[VerifiedEntry], keeper: str, then: RuleSet, now: RuleSet
+) -> dict[str, Any]:
+    """The term by the rules of the session's day; retention by today's."""
+    told = metadata_from_log(log)
+    ended = session_times(told)[1]
+    return {
+        **told,
+        "conformsTo": PROFILE,
+        "publisher": keeper,
+        "language": "vi",
+        "temporal": _term(then, ended),
+        "accessRights": say("archive.internal"),
+        "hasPart": {part: paper["name"] for part, paper in attachments_of(log).items()},
+        "retention": [one.model_dump(mode="json") for one in retention_schedule(now, ended)],
+    }
+
+
+def _term(rules: RuleSet, at: datetime) -> str:
+    began = term_began(rules, at)
+    return f"{began // 12}-{(began + rules.number('numbers.term_months')) // 12}"

@@ -1,0 +1,90 @@
+"""Builds the ZIP file for manual filing in the Party's other systems.
+
+Those systems have no public interface.
+"""
+
+import hashlib
+import io
+import zipfile
+from collections.abc import Mapping
+from contextlib import suppress
+from datetime import datetime
+from typing import Any
+
+from server.archive.dossier import load_dossier_source
+from server.archive.metadata import session_times
+from server.base.errors import Conflict, NotFound
+from server.base.names import fold_for_matching
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.base.times import VIETNAM, stamp_vi
+from server.documents.issuing.files import read_version_file
+from server.documents.issuing.record import Record
+from server.documents.issuing.session_documents import load_session_documents
+from server.http.services import Services
+from server.oversight.desk.sheets import Rows, Value, as_xlsx
+from server.session.minutes.facts import SessionFacts
+from server.session.minutes.numbers import format_document_number
+
+SHEET, CHECKLIST = "phieu-thong-tin.xlsx", "viec-can-lam.txt"
+
+
+async def build_filing_package(services: Services, session_id: str, now: datetime) -> bytes:
+    """The newest version of each document, with a sheet and a checklist. Raises Refused."""
+    folder = await load_session_documents(services, session_id)
+    if folder.course.facts is None or folder.awaits_sealed_report:
+        raise NotFound("report_not_ready")
+    metadata = await (await load_dossier_source(services, session_id, None, now)).metadata()
+    files, records = dict[str, bytes](), dict[str, Record]()
+    for number, (*_, version) in enumerate(filter(None, folder.versions.values()), 1):
+        stem = "-".join([f"{number:02}", *fold_for_matching(version.record.title).split()])
+        records[f"{stem}.pdf"] = version.record
+        files[f"{stem}.pdf"] = await read_version_file(services, folder.course, version, "pdf")
+        with suppress(Conflict):  # sealed in words that this version no longer has
+            files[f"{stem}.docx"] = await read_version_file(
+                services, folder.course, version, "docx"
+            )
+    rows = [*_session_rows(metadata, folder.course.facts)]
+    for name, record in records.items():
+        rows += [[], *_document_rows(name, record, files[name])]
+    files[SHEET] = await in_thread_pool(as_xlsx, rows, (44, 80))
+    files[CHECKLIST] = _checklist(records).replace("\n", "\r\n").encode("utf-8-sig")
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w") as archive:
+        for name, data in files.items():
+            archive.writestr(name, data)
+    return packed.getvalue()
+
+
+def _labelled(**values: Value) -> Rows:
+    return [[say(f"archive.field.{name}"), value] for name, value in values.items()]
+
+
+def _session_rows(metadata: Mapping[str, Any], facts: SessionFacts) -> Rows:
+    began, ended = map(stamp_vi, session_times(metadata))
+    told = ("identifier", "title", "creator", "audience", "temporal", "accessRights")
+    return [
+        *_labelled(head=say("archive.field.value"), **{name: metadata[name] for name in told}),
+        *_labelled(began=began, ended=ended, members=facts.members, attended=facts.attended),
+        *([say("archive.field.kept", **one), one["words"]] for one in metadata["retention"]),
+    ]
+
+
+def _document_rows(name: str, record: Record, pdf: bytes) -> Rows:
+    kind = record.name.partition("-")[0]
+    signed = ", ".join(one.name for one in record.signers[: record.signed])
+    return _labelled(
+        document=record.title,
+        number=format_document_number(kind, [(kind, record.number)]) if record.number else None,
+        version=record.version,
+        issued=record.issued_at.astimezone(VIETNAM).date(),
+        signed=signed or say("archive.unsigned"),
+        file=name,
+        sha256=hashlib.sha256(pdf).hexdigest(),
+    )
+
+
+def _checklist(records: Mapping[str, Record]) -> str:
+    waiting = ", ".join(name for name, record in records.items() if record.next_signer)
+    first = say("archive.sign_first", names=waiting) if waiting else say("archive.all_signed")
+    return say("archive.checklist", first=first, sheet=SHEET, names=", ".join(records))

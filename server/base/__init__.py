@@ -1,0 +1,1 @@
+"""Errors, times, names, texts, keys and thread pools: what every other package may import."""

@@ -1,0 +1,179 @@
+"""The installation's signing key and master key, stored in files.
+
+The files lie beside the database. The keys are never stored in it.
+"""
+
+import base64
+import hashlib
+import hmac
+import json
+import os
+import secrets
+from dataclasses import asdict, dataclass, field
+from pathlib import Path
+from typing import Self
+
+from cryptography.exceptions import InvalidTag
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+
+from server.base.texts import say
+from voting.errors import KeyUnusable
+from voting.signing import PrivateKey, PublicKey, to_base64url
+from voting.succession import Rotation
+
+SIGNING_KEY_FILE, NEXT_SIGNING_KEY_FILE, ROTATIONS = "seal.pem", "seal.next.pem", "rotations.json"
+FILES = (SIGNING_KEY_FILE, "master.key", "installation.id")
+NONCE = 12  # bytes, NIST SP 800-38D
+MASTER = 32  # bytes, AES-256
+
+
+class KeysUnusable(Exception):
+    """A key file is missing, damaged, or does not open what it should."""
+
+
+@dataclass(frozen=True, slots=True)
+class Keyring:
+    """Signs for the installation and encrypts second-factor secrets in the database."""
+
+    seal: PrivateKey
+    installation_id: str
+    _master: bytes = field(repr=False)
+    rotations: tuple[Rotation, ...] = ()  # of the seal, the oldest first
+
+    @property
+    def public_keys(self) -> list[PublicKey]:
+        """The current public signing key, then the former ones, newest first."""
+        former = [PublicKey.from_text(one.former) for one in self.rotations]
+        return [self.seal.public, *reversed(former)]
+
+    @classmethod
+    def open(cls, folder: Path) -> Self:
+        """Reads the key files, or creates them if there are none.
+
+        Raises KeysUnusable when only some exist: a new key would silently lose access to what
+        the old one protected.
+        """
+        there = [name for name in FILES if (folder / name).exists()]
+        if not there:
+            create_key_files(folder, new_id())
+        elif len(there) < len(FILES):
+            missing = ", ".join(sorted(set(FILES) - set(there)))
+            raise KeysUnusable(say("keys.some", folder=folder, missing=missing))
+        master, seal = read_master(folder / "master.key"), _seal(folder / SIGNING_KEY_FILE)
+        rotations = _rotations(folder)
+        if rotations and rotations[-1].spki != to_base64url(seal.public.spki):
+            raise KeysUnusable(say("keys.broken_off", folder=folder))
+        installation = (folder / "installation.id").read_text("ascii").strip()
+        return cls(seal, installation, master, rotations)
+
+    def encrypt(self, plain: bytes, context: str) -> bytes:
+        """AES-256-GCM, nonce first; `context` (e.g. "factor/<id>") must be given again to open."""
+        nonce = secrets.token_bytes(NONCE)
+        return nonce + AESGCM(self._derive("encrypt")).encrypt(nonce, plain, context.encode())
+
+    def decrypt(self, sealed: bytes, context: str) -> bytes:
+        cipher = AESGCM(self._derive("encrypt"))
+        try:
+            return cipher.decrypt(sealed[:NONCE], sealed[NONCE:], context.encode())
+        except (InvalidTag, ValueError):
+            raise KeysUnusable(say("keys.cannot_open", what=context)) from None
+
+    def mac(self, purpose: str, data: bytes) -> str:
+        """HMAC-SHA-256 in hex, under a key of its own for each purpose."""
+        return hmac.new(self._derive(f"mac/{purpose}"), data, hashlib.sha256).hexdigest()
+
+    @property
+    def worker_token(self) -> str:
+        """The bearer key of worker and scribe, which share the installation's key files."""
+        return self.mac("service", b"worker")
+
+    def token(self) -> str:
+        """A new bearer token: 256 random bits, 43 characters. Store only its hash."""
+        return secrets.token_urlsafe(32)
+
+    def _derive(self, purpose: str) -> bytes:
+        # One block of HKDF-Expand (RFC 5869) from a uniformly random key.
+        return hmac.new(self._master, purpose.encode() + b"\x01", hashlib.sha256).digest()
+
+
+def create_key_files(folder: Path, installation: str) -> None:
+    """New key files. Raises FileExistsError when one is there."""
+    folder.mkdir(parents=True, exist_ok=True, mode=0o700)
+    write_secret(folder / "master.key", base64.b64encode(secrets.token_bytes(MASTER)))
+    write_secret(folder / "installation.id", installation.encode())
+    write_secret(folder / SIGNING_KEY_FILE, PrivateKey.generate().to_pem())
+
+
+def rotate(folder: Path, time: str) -> Rotation:
+    """Replaces the signing key. The old key signs the change and is then deleted.
+
+    If interrupted at any point, another call resumes the rotation.
+    """
+    installation = (folder / "installation.id").read_text("ascii").strip()
+    rotations = _rotations(folder)
+    former = PrivateKey.from_pem((folder / SIGNING_KEY_FILE).read_bytes())
+    if not (folder / NEXT_SIGNING_KEY_FILE).exists():
+        write_secret(folder / NEXT_SIGNING_KEY_FILE, PrivateKey.generate().to_pem())
+    new = PrivateKey.from_pem((folder / NEXT_SIGNING_KEY_FILE).read_bytes())
+    if not rotations or rotations[-1].spki != to_base64url(new.public.spki):
+        rotations = (*rotations, Rotation.make(installation, former, new, time))
+        written = folder / f"{ROTATIONS}.new"
+        written.unlink(missing_ok=True)
+        write_secret(written, json.dumps([asdict(one) for one in rotations], indent=1).encode())
+        os.replace(written, folder / ROTATIONS)
+    os.replace(folder / NEXT_SIGNING_KEY_FILE, folder / SIGNING_KEY_FILE)
+    return rotations[-1]
+
+
+def read_master(file: Path) -> bytes:
+    try:
+        master = base64.b64decode(file.read_bytes())
+    except ValueError:
+        master = b""
+    if len(master) != MASTER:
+        raise KeysUnusable(say("keys.damaged", file=file))
+    return master
+
+
+def _seal(file: Path) -> PrivateKey:
+    try:
+        return PrivateKey.from_pem(file.read_bytes())
+    except KeyUnusable:
+        raise KeysUnusable(say("keys.damaged", file=file)) from None
+
+
+def _rotations(folder: Path) -> tuple[Rotation, ...]:
+    try:
+        rows = json.loads((folder / ROTATIONS).read_bytes())
+        return tuple(Rotation(**row) for row in rows)
+    except FileNotFoundError:
+        return ()
+    except (ValueError, TypeError):
+        raise KeysUnusable(say("keys.damaged", file=folder / ROTATIONS)) from None
+
+
+def new_id() -> str:
+    """20 characters of base32 in lower case: 100 random bits."""
+    return base64.b32encode(secrets.token_bytes(13)).decode("ascii")[:20].lower()
+
+
+def token_hash(token: str) -> str:
+    """What the database keeps of a random token; no salt is needed for 256 random bits."""
+    return hashlib.sha256(token.encode()).hexdigest()
+
+
+def write_secret(path: Path, data: bytes) -> None:
+    """Writes a new file readable by the owner only. Raises FileExistsError if it is there."""
+    descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
+    with os.fdopen(descriptor, "wb") as file:
+        file.write(data)
+        file.flush()
+        os.fsync(file.fileno())
+
+
+def ensure_secret(path: Path) -> str:
+    """The text of a secret file, made from 256 random bits at the first call."""
+    if not path.exists():
+        path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+        write_secret(path, secrets.token_urlsafe(32).encode())
+    return path.read_text("ascii").strip()

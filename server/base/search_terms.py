@@ -1,0 +1,96 @@
+"""Tokenisation and diacritic folding for the full-text index and its queries. Pure.
+
+A word typed without diacritics matches all its forms, with đ among those of d. Typed
+with diacritics it matches that form alone, wherever the tone mark was put (hoà, hòa)
+and with either i (kỷ, kỉ). A number is a token by itself, without leading zeros and
+thousands separators.
+
+Terms are ASCII letters and digits, so that every database tokenises them alike in any
+locale, and user input is never query syntax.
+"""
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from functools import lru_cache
+
+from server.base.names import canonical_spelling, normalized
+
+LONGEST = 40  # characters of a word that count
+_WORD = re.compile(r"[1-9]\d{0,2}(?:\.\d{3})+(?!\d)|\d+|(?:[^\W\d_][\u0300-\u036f]*)+")
+_EITHER_I = re.compile(r"^([hklmstv]|qu)y(?![a-z])")  # tay and tai, thúy and thúi are two words
+_QUOTES = re.compile('["“”]')
+
+Phrase = tuple[str, ...]  # terms that stand one after the other
+
+
+def strip_diacritics(text: str) -> str:
+    """Lower case without marks; of composed text, one character for one."""
+    return "".join(map(_letter, normalized("NFC", text)))
+
+
+def _letter(char: str) -> str:
+    base = unicodedata.normalize("NFD", char)[0].lower()[0]
+    return "d" if base in "đðɖ" else base
+
+
+@lru_cache(maxsize=20_000)  # the language has some seven thousand syllables
+def _terms(word: str) -> tuple[str, str]:
+    """Without its marks, and as it is written."""
+    if word[0].isdecimal():
+        word = word.replace(".", "").lstrip("0") or "0"
+    bare = "".join(char for char in strip_diacritics(word) if not unicodedata.combining(char))
+    return _ascii(bare), _ascii(canonical_spelling(word))
+
+
+def _ascii(word: str) -> str:
+    word = _EITHER_I.sub(r"\1i", word)
+    return "w" + "".join(c if c.isascii() and c.isalnum() else f"{ord(c):x}" for c in word)
+
+
+def _all_terms(text: str) -> list[tuple[str, str]]:
+    return [_terms(word[:LONGEST]) for word in _WORD.findall(text)]
+
+
+def index_terms(text: str) -> str:
+    """The bare words in their order, then once each the forms that bear marks."""
+    terms = _all_terms(text)
+    marked = dict.fromkeys(written for bare, written in terms if written != bare)
+    return " ".join([*(bare for bare, _ in terms), *marked])
+
+
+def parse_query(typed: str) -> list[Phrase]:
+    """The phrases that a passage must all contain: single words and quoted sequences."""
+    found: list[Phrase] = [(written,) for _, written in _all_terms(typed)]
+    for quoted in _QUOTES.split(typed)[1::2]:
+        found.append(tuple(bare for bare, _ in _all_terms(quoted)))
+    return [phrase for phrase in dict.fromkeys(found) if phrase]
+
+
+def matches(text: str, phrases: Sequence[Phrase]) -> bool:
+    """As the index would answer, for text that is in none."""
+    words = f" {index_terms(text)} "
+    return all(f" {' '.join(phrase)} " in words for phrase in phrases)
+
+
+def excerpt(text: str, phrases: Sequence[Phrase], most: int = 320) -> list[str]:
+    """The text around the first word found, in pieces of which every second one was looked for."""
+    terms = {phrase[0] for phrase in phrases if len(phrase) == 1}
+    spans = [m.span() for m in _WORD.finditer(text) if terms & {*_terms(m[0][:LONGEST])}]
+    first = spans[0][0] if spans else 0
+    begin = max(0, min(first - most // 4, len(text) - most))
+    if begin:
+        begin = max(begin, text.find(" ", begin, first) + 1)
+    end = begin + most
+    if end < len(text) and (space := text.rfind(" ", end - LONGEST, end)) > 0:
+        end = space
+    cuts = [begin]
+    for start, stop in (span for span in spans if span[1] <= end):
+        if len(cuts) > 1 and text[cuts[-1] : start] == " ":
+            cuts[-1] = stop
+        else:
+            cuts += [start, stop]
+    pieces = [text[a:b] for a, b in zip(cuts, [*cuts[1:], end], strict=True)]
+    pieces[0] = ("… " if begin else "") + pieces[0]
+    pieces[-1] += " …" if end < len(text) else ""
+    return pieces

@@ -1,0 +1,1 @@
+"""The settings of single areas; `server.config` reads and combines them."""

@@ -1,0 +1,130 @@
+"""SMTP server settings from the environment, and e-mail address validation."""
+
+import json
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from email.utils import parseaddr
+from typing import Self
+from urllib.parse import parse_qs, unquote, urlsplit
+
+from server.base.texts import say
+
+# RFC 5321 without quoted local parts, which nobody has.
+_LOCAL = re.compile(r"[\w!#$%&'*+/=?^`{|}~-]+(\.[\w!#$%&'*+/=?^`{|}~-]+)*", re.ASCII)
+_DOMAIN = re.compile(r"([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)+[a-z0-9][a-z0-9-]*[a-z0-9]")
+
+
+class BadMailServer(ValueError):
+    """The setting cannot be used; says why, and what to write."""
+
+
+@dataclass(frozen=True, slots=True)
+class MailServer:
+    """Where this installation hands in its mail."""
+
+    host: str
+    port: int
+    security: str  # tls: from the first byte; starttls: before anything is said; none
+    user: str
+    password: str = field(repr=False)
+    sender: str  # its address alone
+    sender_name: str
+
+    @property
+    def domain(self) -> str:
+        return self.sender.rpartition("@")[2]
+
+    @classmethod
+    def parse(cls, url: str, sender: str) -> Self:
+        """`smtps://user:password@host:port` or `smtp://…`, which asks for STARTTLS except of this
+        very machine; `?tls=no` is for a relay in one's own network. Raises BadMailServer."""
+        try:
+            parts = urlsplit(url.strip())
+            port, host = parts.port, parts.hostname
+        except ValueError:
+            parts, port, host = urlsplit(""), None, None
+        if parts.scheme not in ("smtp", "smtps") or not host or parts.path.strip("/"):
+            raise BadMailServer(say("config.mail_server"))
+        user = unquote(parts.username or "")
+        wanted = parse_qs(parts.query).get("tls", [""])[0]
+        if wanted not in ("", "no", "starttls"):
+            raise BadMailServer(say("config.mail_security"))
+        here = host in ("localhost", "127.0.0.1", "::1")
+        security = "starttls" if wanted == "starttls" or not (wanted or here) else "none"
+        if parts.scheme == "smtps":
+            security = "tls"
+        if user and security == "none" and not here:
+            raise BadMailServer(say("config.mail_in_clear"))
+        usual = 465 if security == "tls" else 587 if user else 25
+        name, address = _sender(sender or user)
+        password = unquote(parts.password or "")
+        return cls(host, port or usual, security, user, password, address, name)
+
+
+def _sender(text: str) -> tuple[str, str]:
+    name, address = parseaddr(text)
+    if not (clean := mail_address(address)) or not text.strip().isprintable():
+        raise BadMailServer(say("config.mail_sender"))
+    return name, clean
+
+
+def mail_address(text: str) -> str | None:
+    """The address as mail servers take it everywhere, its domain in ASCII; None: not one."""
+    local, _, domain = text.strip().rpartition("@")
+    try:
+        domain = domain.encode("idna").decode().lower()
+    except UnicodeError:
+        return None
+    fits = _LOCAL.fullmatch(local) and _DOMAIN.fullmatch(domain)
+    return f"{local}@{domain}" if fits and len(local) <= 64 and len(domain) <= 190 else None
+
+
+PLACEHOLDER = re.compile(r"\{(number84|number|text)\}")  # in the template of an SMS request
+
+
+class BadGateway(ValueError):
+    """The settings cannot be used; says why, and what to write."""
+
+
+@dataclass(frozen=True, slots=True)
+class Gateway:
+    """`url`, `headers` and `body` may hold the gateway's passwords, and {number} (0912…, +49…),
+    {number84} (84912…, 49…) and {text}."""
+
+    url: str = field(repr=False)
+    headers: Mapping[str, str] = field(repr=False)
+    body: str = field(repr=False)  # JSON or a form; without one the request is a GET
+    accepted: str  # stands in the answer, spaces aside, when the gateway took the message
+
+    @classmethod
+    def parse(cls, url: str, headers: str, body: str, accepted: str) -> Self:
+        """`headers` is a JSON object. Raises BadGateway."""
+        url, body = url.strip(), body.strip()
+        try:
+            parts = urlsplit(url)
+            named = parts.scheme in ("http", "https") and parts.hostname and parts.port != 0
+        except ValueError:
+            named = False
+        if not named or "{" in urlsplit(url).netloc:
+            raise BadGateway(say("config.sms_address"))
+        try:
+            known = json.loads(headers or "{}")
+            if not all(f"{name}{value}".isprintable() for name, value in known.items()):
+                raise ValueError
+        except (ValueError, AttributeError):
+            raise BadGateway(say("config.sms_headers")) from None
+        if is_json(body):
+            try:
+                json.loads(body)
+            except json.JSONDecodeError as error:
+                raise BadGateway(say("config.sms_body", line=error.lineno)) from None
+        used = set(PLACEHOLDER.findall(url + body))
+        if "text" not in used or len(used) < 2:
+            raise BadGateway(say("config.sms_places"))
+        headers_sent = {str(name): str(value) for name, value in known.items()}
+        return cls(url, headers_sent, body, "".join(accepted.split()))
+
+
+def is_json(body: str) -> bool:
+    return body.startswith(("{", "["))

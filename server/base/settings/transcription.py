@@ -1,0 +1,124 @@
+"""Settings that choose the speech recogniser and the language model, if any."""
+
+import ipaddress
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from importlib.util import find_spec
+from pathlib import Path
+from typing import Self
+from urllib.parse import urlsplit
+
+from server.base.texts import say
+
+# Named one by one: what libraries call private includes the link-local services of cloud hosts.
+_PRIVATE_NETWORKS = (
+    "127.0.0.0/8",
+    "10.0.0.0/8",
+    "172.16.0.0/12",
+    "192.168.0.0/16",
+    "::1/128",
+    "fc00::/7",
+)
+
+
+class ModelUnavailable(Exception):
+    """A recogniser or language model is failing. The message never contains speech."""
+
+
+@dataclass(frozen=True, slots=True)
+class ModelServer:
+    """An OpenAI-compatible one; `url` ends in /v1 or wherever its routes begin."""
+
+    url: str
+    model: str
+    key: str = field(default="", repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class TranscriptionSettings:
+    recognises: bool = False
+    captions: bool = False  # only the embedded model hears a sentence before it has ended
+    folder: Path | None = None
+    recogniser: ModelServer | None = None
+    language_model: ModelServer | None = None
+
+    @classmethod
+    def read(
+        cls, env: Mapping[str, str], secret: Callable[[str], str], problems: list[str]
+    ) -> Self:
+        """What is wrong is added to `problems`, a sentence each."""
+
+        def server(name: str, model: str, key: str) -> ModelServer | None:
+            url = env.get(name, "").strip().rstrip("/")
+            if not url:
+                return None
+            if not is_allowed_url(url):
+                problems.append(say("words.setting.address", name=name))
+                return None
+            if not env.get(model):
+                problems.append(say("words.setting.model", name=name, model=model))
+            whole = url if urlsplit(url).path else f"{url}/v1"
+            return ModelServer(whole, env.get(model, ""), secret(key))
+
+        switch, named = env.get("CHIBO_SCRIBE") or "on", env.get("CHIBO_SCRIBE_DIR")
+        if switch not in ("on", "off"):
+            problems.append(say("words.setting.switch", value=switch))
+        on = switch == "on" and env.get("CHIBO_KIND") != "committee"
+        remote = server("CHIBO_SCRIBE_URL", "CHIBO_SCRIBE_MODEL", "CHIBO_SCRIBE_TOKEN")
+        folder = Path(named).resolve() if named else None
+        if folder and remote:
+            problems.append(say("words.setting.both"))
+        elif on and folder:
+            problems += _of_folder(folder)
+        embedded = on and embedded_library() is not None
+        model = server("CHIBO_LLM_URL", "CHIBO_LLM_MODEL", "CHIBO_LLM_TOKEN")
+        return cls(on and bool(embedded or folder or remote), embedded, folder, remote, model)
+
+
+def is_private_address(address: str) -> bool:
+    """Whether it lies on this machine or a private network. Raises ValueError for a name."""
+    found = ipaddress.ip_address(address)
+    return any(found in ipaddress.ip_network(network) for network in _PRIVATE_NETWORKS)
+
+
+def is_allowed_url(url: str) -> bool:
+    """Check a model server's URL. A host name's addresses are checked on each request."""
+    try:
+        parts = urlsplit(url)
+        odd = parts.port == 0 or "@" in parts.netloc or parts.query or parts.fragment
+    except ValueError:
+        return False
+    if odd or parts.scheme not in ("http", "https") or not parts.hostname:
+        return False
+    try:
+        return is_private_address(parts.hostname)
+    except ValueError:
+        return True
+
+
+def embedded_library() -> Path | None:
+    """The file with the embedded model; None on machines for which there is no such wheel."""
+    package = find_spec("vietasr")
+    if package is None or package.origin is None:
+        return None
+    return Path(package.origin).parent / "_native" / "libvietasr.so"
+
+
+def find_transducer_files(folder: Path) -> dict[str, str]:
+    """The files of a sherpa-onnx model, int8 first. Raises ModelUnavailable if one is missing."""
+    patterns = {part: f"{part}*.onnx" for part in ("encoder", "decoder", "joiner")}
+    found = {}
+    for part, pattern in (patterns | {"tokens": "tokens.txt"}).items():
+        files = sorted(folder.glob(pattern), key=lambda file: ("int8" not in file.name, file))
+        if not files:
+            raise ModelUnavailable(pattern)
+        found[part] = str(files[0])
+    return found
+
+
+def _of_folder(folder: Path) -> list[str]:
+    try:
+        find_transducer_files(folder)
+    except ModelUnavailable as lacking:
+        return [say("words.setting.folder", folder=folder, file=lacking)]
+    return [] if find_spec("sherpa_onnx") else [say("words.setting.sherpa")]

@@ -1,0 +1,150 @@
+"""Log verification for headless members: hash chain, signed heads and signed acks.
+
+These are the same checks as a browser makes, with the keys received at sign-in.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+
+from server.base.fingerprints import fingerprint, normalise_typed_code
+from server.base.key_succession import KeyDescription, follow_key_changes
+from server.base.times import to_text
+from voting.signing import PublicKey, statement_hash
+
+COVERED = ("seq", "prev", "type", "time", "actor", "payload_hash")
+
+
+class HistoryChanged(Exception):
+    """The log is not what this device has seen, or not signed as it should be."""
+
+
+def _signed_time(text: str) -> str:
+    return to_text(datetime.fromisoformat(text))
+
+
+@dataclass(slots=True)
+class LogVerifier:
+    """Verifies one session's log on this device. Every check raises HistoryChanged."""
+
+    session: str
+    seal: PublicKey
+    witness: PublicKey | None  # the upper committee's key
+    former: tuple[PublicKey, ...] = ()  # those before it: what they signed stands
+    awaiting: tuple[PublicKey, ...] = ()  # after it, taken by the installation, not yet here
+    accepted: KeyDescription | None = None  # the installation's word for the last of these
+    headers: list[dict[str, Any]] = field(default_factory=list)  # consecutive, without repeats
+    answers: dict[int, str] = field(default_factory=dict)  # hashes promised for lines to come
+
+    @classmethod
+    def for_session(cls, session: str, installation: Mapping[str, Any]) -> "LogVerifier":
+        """A verifier that pins the keys of `installation`, as `/api/me` returns it."""
+        told = installation["witness"]
+        witness = PublicKey.from_text(told["spki"]) if told else None
+        seal = PublicKey.from_text(installation["seal"]["spki"])
+        watch = cls(session, seal, witness)
+        watch.update_keys(installation)
+        return watch
+
+    def knows_key(self, key_id: str) -> bool:
+        """Whether that is a key of the committee, confirmed on this device or not."""
+        keys = (self.witness, *self.former, *self.awaiting)
+        return any(key is not None and key.key_id == key_id for key in keys)
+
+    def update_keys(self, installation: Mapping[str, Any]) -> None:
+        """Follows the signed rotations of the committee's key.
+
+        A key that the installation only accepted waits for `confirm`. `installation` is as
+        `/api/installation` returns it.
+        """
+        told = installation["witness"]
+        if told is None or self.witness is None:
+            return
+        way = follow_key_changes(self.witness, told, [self.seal])
+        gone = dict.fromkeys((*self.former, *way.before, self.witness, *way.signed))
+        self.witness = (self.witness, *way.signed)[-1]
+        self.former = tuple(key for key in gone if key != self.witness)
+        self.awaiting, self.accepted = way.accepted, way.word
+
+    def confirm(self, typed: str) -> bool:
+        """Takes the accepted key if its fingerprint is what somebody heard from the committee."""
+        if not self.awaiting or not self.witness:
+            return False
+        if normalise_typed_code(typed) != normalise_typed_code(fingerprint(self.awaiting[-1].spki)):
+            return False
+        self.former = (*self.former, self.witness, *self.awaiting[:-1])
+        self.witness, self.awaiting, self.accepted = self.awaiting[-1], (), None
+        return True
+
+    def verify_update(
+        self,
+        headers: list[dict[str, Any]],
+        head: Mapping[str, Any],
+        witnessed: Mapping[str, Any] | None,
+    ) -> None:
+        """Verifies a snapshot or update: its entries, head and countersignature."""
+        for header in headers:
+            self._line(header)
+        self._head(head)
+        if witnessed and self.witness:
+            self._countersigned(witnessed, (self.witness, *self.former, *self.awaiting))
+
+    def verify_ack(self, ack: Mapping[str, Any], subject: str) -> None:
+        """Verifies the installation's signed acknowledgement that `subject` is in this log."""
+        said = {
+            "purpose": "ack",
+            "session": self.session,
+            "seq": ack["seq"],
+            "hash": ack["hash"],
+            "time": _signed_time(ack["time"]),
+            "subject": subject,
+        }
+        known = self._known(ack["seq"])
+        if ack["subject"] != subject or known not in (None, ack["hash"]):
+            raise HistoryChanged(f"the answer for line {ack['seq']} is about something else")
+        if not self.seal.verify(said, ack["signature"]):
+            raise HistoryChanged(f"the answer for line {ack['seq']} is not signed")
+        if known is None:
+            self.answers[ack["seq"]] = ack["hash"]
+
+    def _known(self, seq: int) -> str | None:
+        first = self.headers[0]["seq"] if self.headers else seq + 1
+        place = seq - first
+        return self.headers[place]["hash"] if 0 <= place < len(self.headers) else None
+
+    def _line(self, header: dict[str, Any]) -> None:
+        seq, last = header["seq"], self.headers[-1] if self.headers else None
+        if last and seq <= last["seq"]:
+            if self._known(seq) not in (None, header["hash"]):
+                raise HistoryChanged(f"line {seq} has changed")
+            return
+        if last and (seq != last["seq"] + 1 or header["prev"] != last["hash"]):
+            raise HistoryChanged(f"line {seq} does not follow line {last['seq']}")
+        covered = {"session": self.session} | {name: header[name] for name in COVERED}
+        if statement_hash(covered) != header["hash"]:
+            raise HistoryChanged(f"line {seq} has another hash")
+        if self.answers.pop(seq, header["hash"]) != header["hash"]:
+            raise HistoryChanged(f"line {seq} is not the one that was acknowledged")
+        self.headers.append(header)
+
+    def _head(self, head: Mapping[str, Any]) -> None:
+        said = {
+            "session": self.session,
+            "seq": head["seq"],
+            "hash": head["hash"],
+            "time": _signed_time(head["time"]),
+        }
+        if head["key_id"] != self.seal.key_id or not self.seal.verify(said, head["signature"]):
+            raise HistoryChanged(f"the head at line {head['seq']} is not signed by the known key")
+        if self._known(head["seq"]) != head["hash"]:
+            raise HistoryChanged(f"the head at line {head['seq']} is of another log")
+
+    def _countersigned(self, told: Mapping[str, Any], keys: tuple[PublicKey, ...]) -> None:
+        said = {"purpose": "countersignature", "session": self.session}
+        said |= {name: told[name] for name in ("seq", "head", "received_at")}
+        key = next((key for key in keys if key.key_id == told["key_id"]), None)
+        if key is None or not key.verify(said, told["signature"]):
+            raise HistoryChanged(f"the countersignature of line {told['seq']} is forged")
+        if self._known(told["seq"]) not in (None, told["head"]):
+            raise HistoryChanged(f"the committee has another line {told['seq']}")

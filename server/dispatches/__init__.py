@@ -1,1 +1,0 @@
-"""What the upper committee sends down to a cell and what the cell replies, each signed."""

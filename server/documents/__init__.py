@@ -1,0 +1,1 @@
+"""Minutes, reports and resolutions: rendering, issuing, digital signatures and search."""

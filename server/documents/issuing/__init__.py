@@ -1,0 +1,1 @@
+"""Documents that a cell issues: drafted from the log, numbered and signed."""

@@ -1,0 +1,175 @@
+"""HTTP handlers for a session's issued documents at the cell.
+
+Leaders, the chair and the session secretary write and read all of them; the other
+members read what was signed for them. Each version names its signers.
+"""
+
+from starlette.datastructures import UploadFile
+from starlette.exceptions import HTTPException
+from starlette.formparsers import MultiPartException
+from starlette.requests import Request
+from starlette.responses import Response
+
+from server.accounts.access import audit_log
+from server.accounts.identity import passwords
+from server.accounts.identity import throttling as slow
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound
+from server.base.threads import in_thread_pool
+from server.documents.issuing import files, listing, signing, writing
+from server.documents.issuing.drafting import draft_document
+from server.documents.issuing.kinds import FOR_MEMBERS, kind_of
+from server.documents.issuing.models import IssuedDocuments, SignBody, Way
+from server.documents.issuing.reminders import send_reminders
+from server.documents.issuing.session_documents import (
+    DocumentVersion,
+    SessionDocuments,
+    load_session_documents,
+)
+from server.documents.issuing.signature_status import SERVER_KEY
+from server.documents.render.html import render_html
+from server.documents.signatures import personal_keys
+from server.documents.signatures.messages import Pkcs11Token, Signer, SoftwareKey
+from server.http.authorise import leads
+from server.http.call import Call
+from server.store.accounts import accounts
+from server.store.accounts.rulings import rules_on
+
+
+async def list_issued(call: Call) -> IssuedDocuments:
+    return await _listed(call, await _folder(call))
+
+
+async def write_draft(call: Call) -> IssuedDocuments:
+    await writing.save_draft(call.services, await _to_write(call), call.path["name"], call.body)
+    return await list_issued(call)
+
+
+async def show_draft(call: Call) -> Response:
+    """The page that the draft would make now."""
+    folder = await _to_write(call)
+    issue = writing.next_version_input(folder, call.path["name"], call.now)
+    return files.issued_file_response(
+        issue.name, "html", render_html(await in_thread_pool(draft_document, folder.course, issue))
+    )
+
+
+async def fix_version(call: Call) -> IssuedDocuments:
+    folder = await _to_write(call)
+    await writing.freeze_version(call.services, call.actor, folder, call.path["name"], call.body)
+    return await _moved_on(call)
+
+
+async def read_issued(call: Call) -> Response:
+    folder, form = await _folder(call), call.path["form"]
+    version = folder.version(call.path["name"], call.path["version"])
+    if not _for_members(version) and not _writes(call, folder):
+        raise NotFound
+    data = await files.read_version_file(call.services, folder.course, version, form)
+    if not _for_members(version):
+        await audit_log.log_access_once(
+            call, "read", about=f"{kind_of(version.record.name)}.{form}"
+        )
+    return files.issued_file_response(files.download_title(version.record), form, data)
+
+
+async def sign_here(call: Call) -> IssuedDocuments:
+    """With the personal key on the server, or a token that is plugged in there."""
+    body: SignBody = call.body
+    services, (folder, version, signer) = call.services, await _turn(call)
+    if body.sha256 != version.record.sha256:
+        raise Conflict("issue_changed")
+    if body.way not in await _ways(call):
+        raise BadInput("sign_way")
+    tries = [slow.key(services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
+    await services.database.write(slow.count_attempt, tries, call.now)
+    key: SoftwareKey | Pkcs11Token = Pkcs11Token(services.config.signing.module, body.secret)
+    if body.way == "server":
+        account = await services.database.read(accounts.by_id, call.principal.account_id or "")
+        if account is None or not await passwords.verify_password(
+            account["password_hash"], body.secret
+        ):
+            raise Forbidden("sign_password")
+        key = await personal_keys.unlock_personal_key(
+            services, call.actor, signer.name, body.secret
+        )
+    await signing.sign_version(services, call.actor, folder, version, key)
+    await services.database.write(slow.record_success, tries, call.now)
+    return await _moved_on(call)
+
+
+async def take_signed(call: Call) -> IssuedDocuments:
+    """The file as the signer's own program has signed it."""
+    assert isinstance(call.request, Request)
+    try:
+        async with call.request.form(max_files=1, max_fields=0) as form:
+            file = form.get("file")
+            data = await file.read() if isinstance(file, UploadFile) else b""
+    except (MultiPartException, HTTPException):
+        data = b""
+    folder, version, _ = await _turn(call)
+    if not data.startswith(b"%PDF"):
+        raise BadInput("sign_file")
+    await signing.sign_version(call.services, call.actor, folder, version, data)
+    return await _moved_on(call)
+
+
+async def _folder(call: Call) -> SessionDocuments:
+    return await load_session_documents(call.services, call.path["session_id"])
+
+
+def _writes(call: Call, folder: SessionDocuments) -> bool:
+    state, person = folder.course.state, folder.person(call.principal.account_id)
+    in_office = bool(person) and person in (state.chair, state.secretary)
+    return in_office or leads(call.principal, state.convened.cell_id)
+
+
+def _for_members(version: DocumentVersion) -> bool:
+    return version.record.name in FOR_MEMBERS and version.record.next_signer is None
+
+
+async def _to_write(call: Call) -> SessionDocuments:
+    folder = await _folder(call)
+    if not _writes(call, folder):
+        raise Forbidden("issue_not_yours")
+    if not folder.may_be_written(call.path["name"]):
+        raise NotFound("report_not_ready" if folder.awaits_sealed_report else "not_found")
+    return folder
+
+
+async def _turn(call: Call) -> tuple[SessionDocuments, DocumentVersion, Signer]:
+    folder = await _folder(call)
+    version = folder.version(call.path["name"], call.path["version"])
+    person = folder.person(call.principal.account_id)
+    return folder, version, signing.require_turn(folder, version, person)
+
+
+async def _ways(call: Call) -> list[Way]:
+    rules = await call.services.database.read(rules_on, call.actor.today)
+    offered: dict[Way, bool] = {
+        "server": rules.flag(SERVER_KEY),
+        "token": bool(call.services.config.signing.module),
+        "outside": True,
+    }
+    return [way for way, there in offered.items() if there]
+
+
+async def _moved_on(call: Call) -> IssuedDocuments:
+    folder = await _folder(call)
+    await send_reminders(call.services, folder)
+    return await _listed(call, folder)
+
+
+async def _listed(call: Call, folder: SessionDocuments) -> IssuedDocuments:
+    writes, reader = _writes(call, folder), folder.person(call.principal.account_id)
+    base, documents = f"/api/sessions/{call.path['session_id']}", []
+    for name, versions in folder.versions.items():
+        seen = [one for one in versions if writes or _for_members(one)]
+        one = listing.document_listing(folder.course, name, seen, base, reader)
+        if writes and folder.may_be_written(name):
+            revision = folder.drafts[name]["revision"] if name in folder.drafts else 0
+            draft = {"places": writing.writing_places(folder, name), "revision": revision}
+            documents.append(one.model_copy(update=draft))
+        elif seen:
+            documents.append(one)
+    more = {"sealing": folder.awaits_sealed_report, "ways": await _ways(call)}
+    return listing.session_listing(folder.course, documents, call.now).model_copy(update=more)

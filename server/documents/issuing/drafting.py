@@ -1,0 +1,255 @@
+"""Builds each kind of issued document from the session log. Pure.
+
+What the session decided is fixed text. The secretary writes in the editable places
+between those passages.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from server.base.texts import say
+from server.documents.issuing import passages
+from server.documents.issuing.kinds import ANNEXES, SessionHistory, decisions, kind_of, title_of
+from server.documents.issuing.passages import text
+from server.documents.reports.report import session_blocks, vote_blocks
+from server.documents.signatures.messages import Signer
+from server.session.minutes.course import on_behalf, review_table, score_blocks
+from server.session.minutes.document import (
+    Block,
+    Document,
+    Heading,
+    Signature,
+    date_vi,
+    paragraph,
+    place_date,
+    sentence,
+    superior_of,
+    time_vi,
+)
+from server.session.minutes.minutes import group_hex_digits, manner_of, quoted, vote_paragraphs
+from server.session.minutes.numbers import format_document_number
+from server.session.minutes.paper_ballots import paper_table
+from voting.decision import DecisionKind
+
+# The upper committee decides on these; the cell's vote asks it to.
+_ONLY_PROPOSED = (
+    DecisionKind.ADMIT_MEMBER,
+    DecisionKind.RECOGNISE_OFFICIAL,
+    DecisionKind.STRIKE_PROBATIONARY,
+    DecisionKind.EXPULSION,
+)
+ROMAN = ("I", "II", "III", "IV", "V", "VI", "VII", "VIII")
+
+
+@dataclass(frozen=True, slots=True)
+class EditableText:
+    """A place for the secretary's words, and what is proposed for it."""
+
+    key: str
+    proposed: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    """A heading that is numbered, and left out when nothing stands under it."""
+
+    key: str
+    parts: Sequence[Block | EditableText]
+
+
+Part = Block | EditableText | Section
+
+
+@dataclass(frozen=True, slots=True)
+class VersionInput:
+    """All that a version is made of beside the log."""
+
+    name: str
+    version: int
+    number: int | None
+    at: datetime
+    signers: tuple[Signer, ...]
+    texts: Mapping[str, str]
+    reason: str = ""  # why the version before it was corrected
+
+
+def editable_texts(course: SessionHistory, name: str) -> list[EditableText]:
+    """Where the secretary writes, in the order of the page."""
+    kind, convened = kind_of(name), course.state.convened
+    found = [EditableText("subject", _subject(course, name))]
+    for part in _KINDS[kind](course, name):
+        within = part.parts if isinstance(part, Section) else [part]
+        found += [one for one in within if isinstance(one, EditableText)]
+    if kind not in ANNEXES:
+        found.append(EditableText("recipients", text("recipients", committee=convened.committee)))
+    return found
+
+
+def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
+    kind, state, convened = kind_of(issue.name), course.state, course.state.convened
+    texts = {
+        one.key: issue.texts.get(one.key, one.proposed)
+        for one in editable_texts(course, issue.name)
+    }
+    blocks = list(_filled(list(_KINDS[kind](course, issue.name)), texts))
+    if issue.version > 1:
+        told = {"version": issue.version, "former": issue.version - 1}
+        blocks.append(paragraph(text("corrected", **told, reason=sentence(issue.reason))))
+    *scribes, last = issue.signers
+    annex, behalf = kind in ANNEXES, on_behalf(convened.kind)
+    seq, head = source_log_head(course)
+    return Document(
+        kind=kind,
+        superior=superior_of(convened.committee),
+        issuer=convened.cell_name.upper(),
+        number=""
+        if annex
+        else format_document_number(kind, [(kind, issue.number)] if issue.number else []),
+        place_date="" if annex else place_date(convened.committee, issue.at),
+        title=title_of(kind).upper(),
+        subject=" ".join(texts["subject"].split()) or _subject(course, issue.name),
+        addressee=text("summons.to", cell=convened.cell_name) if kind == "summons" else "",
+        blocks=tuple(blocks),
+        left=next((Signature((one.line,), one.name) for one in scribes), None),
+        recipients=() if annex else _recipients(texts["recipients"]),
+        right=Signature(
+            (last.line,) if annex or last.line == behalf else (behalf, last.line), last.name
+        ),
+        footer=say(
+            "reports.footer",
+            cell=convened.cell_name,
+            session=state.session,
+            seq=seq,
+            head=group_hex_digits(head[:12]),
+        ),
+    )
+
+
+def source_log_head(course: SessionHistory) -> tuple[int, str]:
+    """The line of the log from which documents are drafted: the end, once there is one."""
+    facts, state = course.facts, course.state
+    return (facts.head_seq, facts.head) if facts else (state.seq, state.head)
+
+
+def _subject(course: SessionHistory, name: str) -> str:
+    about = course.state.convened.title
+    if kind_of(name) == "decision":
+        vote = decisions(course.ended)[name]
+        about = next(item.title for item in course.ended.items if vote in item.votes)
+    return text(f"{kind_of(name)}.subject", title=quoted(about[:1].lower() + about[1:]))
+
+
+def _recipients(written: str) -> tuple[str, ...]:
+    named = filter(None, (line.strip(" -;.,") for line in written.splitlines()))
+    first, last = say("reports.report.recipients"), say("reports.report.recipient_keep")
+    return (first, *(f"- {one};" for one in named), last)
+
+
+def _filled(parts: Sequence[Part], texts: Mapping[str, str]) -> Iterator[Block]:
+    numerals = iter(ROMAN)
+    for part in parts:
+        if isinstance(part, EditableText):
+            yield from (paragraph(line) for line in texts[part.key].splitlines() if line)
+        elif not isinstance(part, Section):
+            yield part
+        elif under := list(_filled(part.parts, texts)):
+            yield Heading(f"{next(numerals)}. {text(f'section.{part.key}')}")
+            yield from under
+
+
+# Each ends with a short paragraph of the log's, which stays on one page with the signatures.
+
+
+def _resolution(course: SessionHistory, _name: str) -> Iterator[Part]:
+    facts = course.ended
+    yield from session_blocks(facts)
+    yield EditableText("opening")
+    yield Section("review", [EditableText("review"), *review_table(facts)])
+    yield Section(
+        "resolved",
+        [*passages.passed_motion_blocks(facts, DecisionKind.RESOLUTION), EditableText("plan")],
+    )
+    yield Section("tasks", [*passages.task_blocks(facts), EditableText("carrying_out")])
+    yield Section("score", list(score_blocks(facts)))
+    yield passages.according_to_minutes(facts, "resolution.end")
+
+
+def _conclusion(course: SessionHistory, _name: str) -> Iterator[Part]:
+    facts = course.ended
+    yield from session_blocks(facts)
+    yield Section("concluded", [*passages.conclusion_blocks(facts), EditableText("more")])
+    yield Section("tasks", [*passages.task_blocks(facts), EditableText("carrying_out")])
+    yield passages.according_to_minutes(facts, "conclusion.end")
+
+
+def _decision(course: SessionHistory, name: str) -> Iterator[Part]:
+    facts, vote = course.ended, decisions(course.ended)[name]
+    yield EditableText("grounds", text("decision.grounds"))
+    yield passages.according_to_minutes(
+        facts, "decision.voted", result=passages.approval_share(vote)
+    )
+    proposes = vote.matter.proposes if vote.matter else vote.decision in _ONLY_PROPOSED
+    yield Heading(
+        text("decision.proposes" if proposes else "decision.decides", cell=facts.cell_name.upper())
+    )
+    yield paragraph(sentence(vote.text), text("decision.article", n=1))
+    if vote.paper and vote.paper.form != "question":
+        yield paper_table(vote.paper)
+    if proposes:
+        yield paragraph(say("ballots.effect.proposed"))
+    yield EditableText("more")
+    yield paragraph(text("decision.end"), text("decision.article", n=2))
+
+
+def _notice(course: SessionHistory, _name: str) -> Iterator[Part]:
+    facts = course.ended
+    yield from session_blocks(facts)
+    general = (DecisionKind.RESOLUTION, DecisionKind.ORDINARY)  # nothing that is about a person
+    yield Section("passed", list(passages.passed_motion_blocks(facts, *general)))
+    yield Section("tasks", list(passages.task_blocks(facts)))
+    yield Section("other", [EditableText("more")])
+    yield paragraph(text("notice.end"))
+
+
+def _summons(course: SessionHistory, _name: str) -> Iterator[Part]:
+    state, convened = course.state, course.state.convened
+    yield paragraph(text("summons.begin", cell=convened.cell_name, title=quoted(convened.title)))
+    yield paragraph(f"{time_vi(state.starts_at)}, {date_vi(state.starts_at)}.", text("summons.at"))
+    manner = manner_of(convened.mode, state.place)
+    yield paragraph(sentence(manner), text("summons.where"))
+    if state.items:
+        yield Heading(text("summons.agenda"))
+    for item in state.items.values():
+        yield paragraph(f"{item.line.number}. {sentence(item.line.title)}")
+    yield EditableText("prepare")
+    if state.rules.flag("words.recognised") and not convened.one_room:
+        yield paragraph(say("words.summons"))
+    yield paragraph(text("summons.end"))
+
+
+def _attendance(course: SessionHistory, _name: str) -> Iterator[Part]:
+    yield from session_blocks(course.ended)
+    yield passages.attendance_table(course.state)
+    yield EditableText("more")
+    yield passages.according_to_minutes(course.ended, "annex")
+
+
+def _tally(course: SessionHistory, _name: str) -> Iterator[Part]:
+    facts = course.ended
+    yield from session_blocks(facts)
+    yield Section("sum", list(vote_blocks(facts)))
+    yield Section("each", [block for vote in facts.votes for block in vote_paragraphs(vote)])
+    yield EditableText("more")
+    yield passages.according_to_minutes(facts, "annex")
+
+
+_KINDS: dict[str, Callable[[SessionHistory, str], Iterator[Part]]] = {
+    "resolution": _resolution,
+    "conclusion": _conclusion,
+    "decision": _decision,
+    "notice": _notice,
+    "summons": _summons,
+    "attendance": _attendance,
+    "tally": _tally,
+}

@@ -1,0 +1,95 @@
+"""Reads the files of issued documents: one for download, or all for a dossier."""
+
+from contextlib import nullcontext, suppress
+
+from starlette.responses import Response
+
+from server.base.errors import Conflict, NotFound, Unavailable
+from server.base.names import fold_for_matching
+from server.base.texts import former_wording
+from server.base.threads import in_thread_pool
+from server.documents.issuing.kinds import SessionHistory
+from server.documents.issuing.record import Record
+from server.documents.issuing.session_documents import DocumentVersion
+from server.documents.render.html import render_html
+from server.documents.reports.addendum import addendum_document, correction_facts
+from server.documents.reports.report import report_document
+from server.session.minutes.minutes import minutes_document
+from server.store.blobs import BlobMissing
+from server.store.core import CoreServices
+from server.store.documents import issuing as store
+from server.store.federation import peers
+
+TYPES = {
+    "pdf": "application/pdf",
+    "html": "text/html; charset=utf-8",
+    "docx": "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+}
+
+
+async def read_issued_blob(services: CoreServices, blob: str) -> bytes:
+    try:
+        return await services.blobs.get(blob)
+    except BlobMissing:
+        raise Unavailable("issued_missing") from None
+
+
+async def read_version_file(
+    services: CoreServices, course: SessionHistory, version: DocumentVersion, form: str
+) -> bytes:
+    """Raises NotFound, Conflict, Unavailable."""
+    if form not in TYPES:
+        raise NotFound
+    if form != "docx":
+        return await read_issued_blob(services, version.blobs[form])
+    with suppress(BlobMissing):
+        return await services.blobs.get(version.record.blob_name(form))
+    page = await read_issued_blob(services, version.blobs["html"])
+    return await in_thread_pool(_sealed_in_word, course, version.record, page)
+
+
+def _sealed_in_word(course: SessionHistory, record: Record, page: bytes) -> bytes:
+    """In the words in which it was sealed, which may be those of the release before."""
+    from server.documents.render.docx import render_docx
+
+    made = correction_facts(course.state)[: record.version - 1]
+    for words in (nullcontext(), former_wording()):
+        with words:
+            if record.name == "addendum":
+                document = addendum_document(course.ended, made)
+            elif record.name == "minutes":
+                document = minutes_document(course.ended, course.read)
+            else:
+                document = report_document(course.ended)
+            if render_html(document) == page:
+                return render_docx(document, record.issued_at)
+    raise Conflict("issue_other_words")
+
+
+def issued_file_response(title: str, form: str, data: bytes) -> Response:
+    """Under a name that people find again in their downloads: bien-ban-05-ban-1.pdf."""
+    name = "-".join(fold_for_matching(title).encode("ascii", "ignore").decode().split())
+    shown = f'inline; filename="{name}.{form}"'
+    return Response(
+        data, 200, {"Content-Disposition": shown, "Cache-Control": "no-store"}, TYPES[form]
+    )
+
+
+def download_title(record: Record) -> str:
+    return f"{record.title} {record.number or ''} v{record.version}"
+
+
+async def issued_files(services: CoreServices, session_id: str) -> dict[str, bytes]:
+    """Every version that lies here, at the cell or at the committee, with its sealed record.
+
+    A file that is lost is left out; its record still names it.
+    """
+    sent = await services.database.read(peers.received, session_id)
+    sender, files = sent["peer_id"] if sent else store.OURS, {}
+    for row in await services.database.read(store.versions, sender, session_id):
+        record = Record.from_row(row)
+        files[record.file_name("json")] = row["sealed"].encode()
+        for form in ("pdf",) if sent else ("pdf", "docx"):
+            with suppress(BlobMissing):
+                files[record.file_name(form)] = await services.blobs.get(record.blob_name(form))
+    return files

@@ -1,0 +1,125 @@
+"""The kinds of document that a session issues, and who signs each. Pure."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+
+from server.base.texts import say
+from server.documents.signatures.messages import Signer
+from server.session.log.chain import Entry
+from server.session.log.fold import fold
+from server.session.log.stages import ENDED
+from server.session.log.state import State
+from server.session.minutes.course import on_behalf
+from server.session.minutes.facts import NotEnded, SessionFacts, fold_ended_log
+from server.session.minutes.vote_facts import VoteFacts
+from voting.decision import DecisionKind
+
+IN_SEALED_REPORT = ("minutes", "report", "addendum")  # signed as they stand in the sealed report
+REQUIRED_DOCUMENTS = (
+    *IN_SEALED_REPORT,
+    "resolution",
+)  # the others are issued if the cell has use for them
+ANNEXES = ("attendance", "tally")  # of the minutes: without a number, signed like them
+DISPOSABLE_DOCUMENTS = (
+    "conclusion",
+    "notice",
+    "summons",
+    *ANNEXES,
+)  # may be destroyed when their term is over
+FOR_MEMBERS = ("resolution", "conclusion", "notice", "summons")  # read by all, once signed
+OFFICES = ("Bí thư", "Phó Bí thư")  # who may sign for the cell, as rosters name them
+_NO_DECISION = (DecisionKind.RESOLUTION, DecisionKind.ELECT_PRESIDIUM, DecisionKind.ELECT_COMMITTEE)
+
+
+@dataclass(frozen=True, slots=True)
+class SessionHistory:
+    """A session's folded log; `facts` is set once the session was held and has ended."""
+
+    state: State
+    facts: SessionFacts | None = None
+    read: SessionFacts | None = None  # when the minutes were read
+    summoned_seq: int = 1  # the line that last set hour and place
+
+    @property
+    def ended(self) -> SessionFacts:
+        if self.facts is None:
+            raise NotEnded
+        return self.facts
+
+
+def fold_history(entries: Sequence[Entry]) -> SessionHistory:
+    session, log = entries[0].session, [entry.logged() for entry in entries]
+    summoned = max((one.seq for one in entries if one.type == "rescheduled"), default=1)
+    try:
+        told = fold_ended_log(session, log)
+    except NotEnded:
+        state = fold(session, log)
+        assert state is not None
+        return SessionHistory(state, summoned_seq=summoned)
+    return SessionHistory(told.whole, told.ended, told.read, summoned)
+
+
+def kind_of(name: str) -> str:
+    """A session has one document of a kind, but a decision for each motion: `decision-m2`."""
+    return name.partition("-")[0]
+
+
+def decisions(facts: SessionFacts) -> dict[str, VoteFacts]:
+    passed = (vote for vote in facts.votes if vote.passed and vote.decision not in _NO_DECISION)
+    return {f"decision-{vote.motion}": vote for vote in passed}
+
+
+def issuable_names(course: SessionHistory) -> list[str]:
+    """The names of the documents that can be issued now, required ones first."""
+    facts, state = course.facts, course.state
+    if facts is None:
+        return ["summons"] if state.opened_at is None and state.stage not in ENDED else []
+    possible = {
+        "minutes": True,
+        "resolution": facts.resolved,
+        "report": True,
+        "addendum": bool(state.corrections),
+        **dict.fromkeys(decisions(facts), True),
+        "conclusion": bool(facts.conclusion) or any(item.conclusion for item in facts.items),
+        "notice": True,
+        "attendance": facts.roll_called,
+        "tally": bool(facts.votes),
+    }
+    return [name for name, can in possible.items() if can]
+
+
+def needs_cell_leader(course: SessionHistory, name: str) -> bool:
+    """Whether the secretary or deputy must sign. In a congress or group the chair does."""
+    own_chair = course.state.convened.kind in ("congress", "group")
+    return name not in (*IN_SEALED_REPORT, *ANNEXES) and not own_chair
+
+
+def signers_of(course: SessionHistory, name: str, leaders: Collection[str]) -> tuple[Signer, ...]:
+    """The signers in signing order; empty if nobody is entitled.
+
+    For the cell signs one of `leaders` who also holds office on the roster: the one who
+    presided, else the secretary, else the deputy.
+    """
+    state = course.state
+
+    def signer(person: str, line: str, left: bool = False) -> Signer:
+        return Signer(person, state.name(person), line, left)
+
+    presiding = signer(state.chair, say("reports.minutes.presiding"))
+    if name == "addendum":
+        return signer(state.corrections[-1].person, say("reports.addendum.writer"), True), presiding
+    if name == "minutes" or name in ANNEXES:
+        if not state.secretary:
+            return (presiding,)
+        return signer(state.secretary, say("reports.minutes.scribe"), True), presiding
+    titles = {person: member.line.title for person, member in state.members.items()}
+    if not needs_cell_leader(course, name):
+        line = titles[state.chair].upper() or on_behalf(state.convened.kind)
+        return (signer(state.chair, line),)
+    entitled = [person for person in titles if person in leaders and titles[person] in OFFICES]
+    entitled.sort(key=lambda person: (person != state.chair, OFFICES.index(titles[person])))
+    return tuple(signer(person, titles[person].upper()) for person in entitled[:1])
+
+
+def title_of(name: str) -> str:
+    return say(f"issuing.{kind_of(name)}.name")

@@ -1,0 +1,65 @@
+"""Builds the API listing of document versions, at the cell and the committee. Pure."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from server.documents.issuing.kinds import (
+    REQUIRED_DOCUMENTS,
+    SessionHistory,
+    decisions,
+    kind_of,
+    title_of,
+)
+from server.documents.issuing.models import IssuedDocument, IssuedDocuments, IssuedVersion
+from server.documents.issuing.session_documents import DocumentVersion, due_at
+from server.session.minutes.numbers import SYMBOLS, format_document_number
+
+
+def document_listing(
+    course: SessionHistory,
+    name: str,
+    versions: Sequence[DocumentVersion],
+    base: str,
+    reader: str = "",
+) -> IssuedDocument:
+    kind, last = kind_of(name), versions[-1].record if versions else None
+    number = last.number if last else dict(course.state.numbers).get(name)
+    vote = decisions(course.facts).get(name) if course.facts else None
+    return IssuedDocument(
+        name=name,
+        title=title_of(name),
+        about=vote.text if vote else "",
+        number=format_document_number(kind, [(kind, number)]) if number and kind in SYMBOLS else "",
+        owed=name in REQUIRED_DOCUMENTS,
+        outdated=last is not None and last.seq < course.summoned_seq,
+        versions=[
+            _version(one, base, reader if one.record is last else "") for one in reversed(versions)
+        ],
+    )
+
+
+def _version(version: DocumentVersion, base: str, reader: str) -> IssuedVersion:
+    record, row, signer = version.record, version.row, version.record.next_signer
+    return IssuedVersion(
+        version=record.version,
+        issued_at=record.issued_at,
+        reason=record.reason,
+        sha256=record.sha256,
+        url=f"{base}/issued/{record.name}/{record.version}",
+        waits_for=signer.name if signer else "",
+        mine=signer is not None and signer.person == reader,
+        findings=row["findings"] if row else [],
+        received_at=row["received_at"] if row else None,
+        error=row["error"] if row else "",
+    )
+
+
+def session_listing(
+    course: SessionHistory, documents: list[IssuedDocument], now: datetime
+) -> IssuedDocuments:
+    """The listing of all documents, with the deadline while a required one is unsigned."""
+    owed = [one for one in documents if one.owed and all(v.waits_for for v in one.versions)]
+    due, title = due_at(course) if owed else None, course.state.convened.title
+    return IssuedDocuments(
+        title=title, due_at=due, overdue=bool(due and due < now), documents=documents
+    )

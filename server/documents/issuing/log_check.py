@@ -1,0 +1,158 @@
+"""Verifies a signed document against the session log: its signers and its text."""
+
+import json
+from collections.abc import Sequence
+from contextlib import nullcontext
+from datetime import datetime
+from pathlib import Path
+
+from server.base.texts import former_wording, say
+from server.documents.issuing import offline_check
+from server.documents.issuing.drafting import VersionInput, draft_document, editable_texts
+from server.documents.issuing.kinds import (
+    IN_SEALED_REPORT,
+    SessionHistory,
+    fold_history,
+    issuable_names,
+    kind_of,
+    signers_of,
+    title_of,
+)
+from server.documents.issuing.record import Record
+from server.documents.issuing.text_check import first_difference, lacks_words
+from server.documents.reports.addendum import addendum_document, correction_facts
+from server.documents.reports.report import report_document
+from server.documents.signatures import isolation
+from server.documents.signatures.messages import SignatureFault, VisibleText
+from server.session.log.chain import Entry
+from server.session.log.fold import BrokenLog
+from server.session.minutes.document import Document
+from server.session.minutes.facts import NotEnded
+from server.session.minutes.minutes import minutes_document
+from server.verify.documents import quoted
+from server.verify.findings import Finding, Level
+from voting.errors import VotingError
+
+MAX_QUOTED = 200  # characters of each passage that was added
+_ODD = (ValueError, LookupError, TypeError, AttributeError, RuntimeError, NotEnded, BrokenLog)
+
+
+def parse_log_entries(log: bytes) -> list[Entry]:
+    return [Entry(**json.loads(raw)) for raw in log.split(b"\n")[:-1]]
+
+
+def verify_dossier_document(
+    sealed: bytes, file: bytes, log: bytes, now: datetime, trust_dir: Path | None = None
+) -> list[Finding]:
+    """Signatures and wording; `log` is empty where some of it was destroyed.
+
+    That minutes, report and addendum are the sealed ones is the caller's to check.
+    """
+    found = offline_check.verify_signed_document(sealed, file, now, trust_dir)
+    if not log or any(one.level == "broken" for one in found):
+        return found
+    record = Record.from_row({"sealed": sealed})
+    one = compare_with_log(record, file, log)
+    of = {"title": record.title, "version": record.version}
+    return [*found, Finding(one.level, say("issuing.found.of", **of, sentence=one.sentence))]
+
+
+def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "") -> Finding:
+    """Checks that the text and the signers of a document are those that the log gives.
+
+    `as_sealed` is its hash in a report whose text is checked separately. Blocks on the
+    subprocess that reads the PDF.
+    """
+    try:
+        found = _against(record, file, parse_log_entries(log), as_sealed)
+    except SignatureFault as fault:
+        return Finding("unchecked", fault.sentence)
+    except (*_ODD, VotingError):
+        return _found("unchecked", "not_drafted")
+    mislabelled = found.level == "ok" and record.title != title_of(record.name)
+    return _found("unchecked", "not_drafted") if mislabelled else found
+
+
+def _against(record: Record, file: bytes, entries: Sequence[Entry], as_sealed: str) -> Finding:
+    name = record.name
+    if record.seq > len(entries) or entries[record.seq - 1].hash != record.head:
+        return _found("broken", "other_log")
+    if name in ("summons", "addendum"):
+        entries = entries[: record.seq]
+    course = fold_history(entries)
+    numbered = dict(course.state.numbers).get(name, record.number)
+    if name not in issuable_names(course) or numbered != record.number:
+        return _found("broken", "other_log")
+    if record.signers != signers_of(course, name, [one.person for one in record.signers]):
+        return _found("broken", "other_signers")
+    if name in IN_SEALED_REPORT and as_sealed:
+        same = as_sealed == record.unsigned_sha256
+        return _found("ok", "sealed") if same else _found("broken", "not_sealed")
+    return _worded(record, entries, course, isolation.read_visible_text(file))
+
+
+def pdf_matches_log(name: str, file: bytes, log: bytes) -> bool:
+    """Whether an unsigned PDF of a sealed report matches the log. Blocks on a subprocess."""
+    try:
+        entries, printed = parse_log_entries(log), isolation.read_visible_text(file, bare=True)
+    except SignatureFault:
+        return False
+    for words in (nullcontext(), former_wording()):
+        with words:
+            if first_difference(_sealed(name, fold_history(entries)), printed) is None:
+                return True
+    return False
+
+
+def _sealed(name: str, course: SessionHistory) -> Document:
+    if name == "addendum":
+        return addendum_document(course.ended, correction_facts(course.state))
+    return (
+        minutes_document(course.ended, course.read)
+        if name == "minutes"
+        else report_document(course.ended)
+    )
+
+
+def document_of(record: Record, course: SessionHistory) -> Document:
+    if record.name in IN_SEALED_REPORT:
+        return _sealed(record.name, course)
+    at, written = record.issued_at, (record.texts, record.reason)
+    issue = VersionInput(record.name, record.version, record.number, at, record.signers, *written)
+    return draft_document(course, issue)
+
+
+def _worded(
+    record: Record, entries: Sequence[Entry], course: SessionHistory, printed: VisibleText
+) -> Finding:
+    document = document_of(record, course)
+    passage = first_difference(document, printed)
+    if passage is None or _in_former_words(record, entries, printed):
+        if record.name in IN_SEALED_REPORT:
+            return _found("ok", "worded")
+        return _found("ok", "drafted", *_added(record, course))
+    # Another version may word the rest otherwise; what was voted, every version quotes.
+    for vote in course.ended.votes if kind_of(record.name) in ("resolution", "decision") else ():
+        if lacks_words(document, printed, vote.text):
+            return Finding("broken", say("issuing.found.not_voted", words=quoted(vote.text)))
+    return _found("unchecked", "not_drafted", say("issuing.found.from", words=quoted(passage)))
+
+
+def _in_former_words(record: Record, entries: Sequence[Entry], printed: VisibleText) -> bool:
+    with former_wording():
+        return first_difference(document_of(record, fold_history(entries)), printed) is None
+
+
+def _added(record: Record, course: SessionHistory) -> list[str]:
+    """On the page nothing tells the secretary's words from those that were voted."""
+    written = (
+        " ".join(record.texts[one.key].split())
+        for one in editable_texts(course, record.name)
+        if record.texts.get(one.key, one.proposed) != one.proposed
+    )
+    cut = (words[:MAX_QUOTED] + "…" * (len(words) > MAX_QUOTED) for words in written if words)
+    return [say("issuing.found.added", words=words) for words in cut]
+
+
+def _found(level: Level, key: str, *more: str) -> Finding:
+    return Finding(level, " ".join((say(f"issuing.found.{key}"), *more)))

@@ -1,0 +1,74 @@
+"""Request and response models for issued documents."""
+
+from datetime import datetime
+from typing import Literal
+
+from pydantic import Field
+
+from server.base.model import Model
+from server.verify.findings import Level
+
+Way = Literal["server", "token", "outside"]
+
+
+class IssuedFinding(Model):
+    level: Level
+    sentence: str
+
+
+class IssuedVersion(Model):
+    version: int
+    issued_at: datetime
+    reason: str
+    sha256: str
+    url: str  # of its files, without .pdf, .docx or .html
+    waits_for: str  # who signs next; empty when all have
+    mine: bool  # it is the reader's turn
+    findings: list[IssuedFinding]
+    received_at: datetime | None  # by the upper committee
+    error: str  # why it has not gone there yet
+
+
+class WritingPlace(Model):
+    key: str
+    label: str
+    text: str
+    most: int  # characters
+
+
+class IssuedDocument(Model):
+    name: str
+    title: str
+    about: str = ""  # the motion, of a decision
+    number: str
+    owed: bool  # the upper committee waits for it
+    outdated: bool = False  # a summons to an hour that was moved since
+    places: list[WritingPlace] = Field(default_factory=list)  # none: the reader cannot write it
+    revision: int = 0
+    versions: list[IssuedVersion]  # the newest first
+
+
+class IssuedDocuments(Model):
+    title: str  # of the session
+    due_at: datetime | None
+    overdue: bool
+    sealing: bool = False  # the report is being made; ask again
+    ways: list[Way] = Field(default_factory=list)
+    documents: list[IssuedDocument]
+
+
+class WritingBody(Model):
+    revision: int = Field(ge=0, le=1_000_000)  # that was read
+    texts: dict[str, str] = Field(max_length=20)
+
+
+class IssueBody(Model):
+    revision: int = Field(ge=0, le=1_000_000)
+    version: int = Field(ge=1, le=1000)  # that this makes
+    reason: str = Field("", max_length=500)
+
+
+class SignBody(Model):
+    sha256: str = Field(max_length=64)  # of the file that was shown
+    way: Literal["server", "token"]
+    secret: str = Field(min_length=1, max_length=400, repr=False)  # password or PIN

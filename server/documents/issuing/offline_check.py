@@ -1,0 +1,68 @@
+"""Verifies a signed document against its record, without installation or network."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from pathlib import Path
+
+from server.base.texts import say
+from server.base.times import stamp_vi
+from server.documents.issuing.record import Record, signature_findings
+from server.documents.signatures import isolation
+from server.documents.signatures.messages import INCONCLUSIVE_CODES, SignatureFault, ValidSignature
+from server.verify.enclosed import CLOCKS_DIFFER
+from server.verify.findings import Finding
+from voting.errors import VotingError
+
+
+def verify_signatures(
+    record: Record, pdf: bytes, now: datetime, trust_dir: Path | None, server_key: bool = True
+) -> list[Finding]:
+    """Verifies the signatures against the record. Blocks about a second on a subprocess."""
+    if not record.matches_pdf(pdf):
+        return [Finding("broken", say("issuing.found.other_file"))]
+    try:
+        valid = (
+            isolation.verify_pdf(pdf, record.signature_expectations(now, trust_dir)).signatures
+            if record.signed
+            else ()
+        )
+    except SignatureFault as fault:
+        return [
+            Finding("unchecked" if fault.code in INCONCLUSIVE_CODES else "broken", fault.sentence)
+        ]
+    missing = [
+        Finding(
+            "broken" if turn < record.signed else "note", say("issuing.found.waits", name=one.name)
+        )
+        for turn, one in enumerate(record.signers)
+        if turn >= len(valid)
+    ]
+    return (_back_dated(record, valid) or signature_findings(valid, server_key)) + missing
+
+
+def _back_dated(record: Record, valid: Sequence[ValidSignature]) -> list[Finding]:
+    """An earlier date would make a revoked certificate good again. The cell's own stamps come from
+    the clock that dated the document; against an authority's, that clock may be the wrong one."""
+    before, one_clock = record.issued_at, not any(one.stamp_independent for one in valid)
+    for one in valid:
+        at = datetime.fromisoformat(one.at)
+        if at < before - CLOCKS_DIFFER:
+            words = say("issuing.found.stamp_early", name=one.name, at=stamp_vi(at))
+            return [Finding("broken" if one_clock else "unchecked", words)]
+        before = max(before, at)
+    return []
+
+
+def verify_signed_document(
+    sealed: bytes, pdf: bytes, now: datetime, trust_dir: Path | None = None
+) -> list[Finding]:
+    """Findings that each name the document. The caller verifies the record's signature."""
+    try:
+        record = Record.from_row({"sealed": sealed})
+        found = verify_signatures(record, pdf, now, trust_dir)
+    except (ValueError, VotingError):
+        return [Finding("broken", SignatureFault("unreadable").sentence)]
+    of = {"title": record.title, "version": record.version}
+    return [
+        Finding(one.level, say("issuing.found.of", **of, sentence=one.sentence)) for one in found
+    ]

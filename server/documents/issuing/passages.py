@@ -1,0 +1,95 @@
+"""The fixed paragraphs and tables that issued documents take from the log. Pure."""
+
+from collections.abc import Iterator
+
+from server.base.texts import say
+from server.session.log.attendance import count_attendance
+from server.session.log.state import Attendance, Member, State
+from server.session.minutes.course import task_table
+from server.session.minutes.document import (
+    Block,
+    Paragraph,
+    Table,
+    date_vi,
+    paragraph,
+    percent_vi,
+    sentence,
+    time_vi,
+)
+from server.session.minutes.facts import SessionFacts
+from server.session.minutes.minutes import remark_text
+from server.session.minutes.numbers import format_document_number
+from server.session.minutes.vote_facts import VoteFacts
+
+
+def text(key: str, **params: object) -> str:
+    return say(f"issuing.{key}", **params)
+
+
+def according_to_minutes(facts: SessionFacts, key: str, **params: object) -> Paragraph:
+    number = format_document_number("minutes", facts.numbers).removeprefix("Số ")
+    return paragraph(text(key, minutes=number, date=date_vi(facts.opened_at), **params))
+
+
+def approval_share(vote: VoteFacts) -> str:
+    if vote.approve is None or vote.base is None:
+        return vote.sentence.rstrip(".")
+    percent = percent_vi(vote.approve, vote.base)
+    return text("share", approve=vote.approve, base=vote.base, percent=percent)
+
+
+def passed_motion_blocks(facts: SessionFacts, *kinds: str) -> Iterator[Block]:
+    for vote in facts.votes:
+        if vote.passed and vote.decision in kinds and vote.matter is None:
+            yield from (paragraph(line) for line in sentence(vote.text).splitlines() if line)
+            yield paragraph(text("passed", share=approval_share(vote)))
+
+
+def conclusion_blocks(facts: SessionFacts) -> Iterator[Block]:
+    for item in facts.items:
+        said = [one.text for one in item.said if one.kind == "conclusion"]
+        if words := " ".join(map(sentence, filter(None, (*said, item.conclusion)))):
+            yield paragraph(words, sentence(item.title))
+    said = [one.text for one in facts.said if one.kind == "conclusion"]
+    yield from (paragraph(sentence(words)) for words in (*said, facts.conclusion) if words)
+
+
+def task_blocks(facts: SessionFacts) -> Iterator[Block]:
+    yield from task_table(facts)
+    every = (*(one for item in facts.items for one in item.said), *facts.said)
+    yield from (paragraph(remark_text(one)) for one in every if one.kind == "task")
+
+
+def attendance_table(state: State) -> Table:
+    """Everybody on the roster, each as the minutes count them."""
+    sums = count_attendance(state)
+    away = {
+        person: key
+        for key in ("absent", "absent_with_reason", "uncalled", "turned_away")
+        for person in getattr(sums, key)
+    }
+    rows = []
+    for number, (person, member) in enumerate(state.members.items(), 1):
+        line, place = member.line, member.place.value if member.place else "remote"
+        how = text(f"roll.{place if member.attended else away.get(person, 'not_counted')}")
+        standing = text("roll.official" if line.official else "roll.probationary")
+        rows.append((str(number), line.name, standing, how, "; ".join(_remarks(state, member))))
+    head = tuple(text(f"roll.{key}") for key in ("n", "name", "standing", "presence", "remarks"))
+    return Table((2, 11, 5, 7, 8), head, tuple(rows))
+
+
+def _remarks(state: State, member: Member) -> Iterator[str]:
+    line = member.line
+    gone = member.attendance in (Attendance.LEFT, Attendance.REMOVED)
+    if line.title:
+        yield line.title
+    if line.exempt:
+        yield text("roll.exempt")
+    if line.temporary != "none":
+        yield text(f"roll.{line.temporary}")
+    if member.attended and state.came_late(member):
+        yield text("roll.came", time=time_vi(member.intervals[0].start))
+    if member.attended and gone and member.since:
+        yield text("roll.left", time=time_vi(member.since))
+    if member.reason and (gone or not member.attended):
+        yield member.reason

@@ -1,0 +1,113 @@
+"""The signed metadata record that accompanies each version of an issued document.
+
+It states how the version was derived from the log. The cell's installation signs it.
+"""
+
+import hashlib
+from collections.abc import Iterable, Mapping
+from datetime import datetime
+from pathlib import Path
+from typing import Annotated, Any, Literal, Self
+
+from pydantic import AwareDatetime, Field
+
+from server.base.model import Model
+from server.base.texts import say
+from server.base.times import stamp_vi
+from server.documents.signatures.messages import SignatureExpectations, Signer, ValidSignature
+from server.verify.findings import Finding
+from voting.signing import PrivateKey, from_base64url
+
+MAX_VERSIONS = 50
+Digest = Annotated[str, Field(pattern=r"^[0-9a-f]{64}$")]
+
+
+class Record(Model):
+    purpose: Literal["issued-document"] = "issued-document"
+    session: str = Field(pattern=r"^[A-Za-z0-9]{1,40}$")
+    name: str = Field(pattern=r"^[a-z]{1,20}(-[a-z0-9]{1,12})?$")
+    version: int = Field(ge=1, le=1000)
+    title: str = Field(max_length=100)
+    number: int | None = Field(ge=1, le=1_000_000)
+    issued_at: AwareDatetime
+    seq: int = Field(ge=1)  # the line of the log that it was drafted from, and its hash
+    head: Digest
+    texts: dict[str, str]
+    reason: str = Field(max_length=2000)
+    signers: tuple[Signer, ...] = Field(min_length=1, max_length=2)
+    signed: int = Field(default=0, ge=0, le=2)  # how many of them have
+    unsigned_size: int = Field(ge=1)  # the file's first bytes are the document without signatures
+    unsigned_sha256: Digest
+    sha256: Digest
+    authorities: tuple[str, ...] = Field(default=(), max_length=10)  # its own, base64url
+
+    @classmethod
+    def from_row(cls, row: Mapping[Any, Any]) -> Self:
+        return cls.model_validate(Sealed.model_validate_json(row["sealed"]).record, extra="ignore")
+
+    @property
+    def next_signer(self) -> Signer | None:
+        return self.signers[self.signed] if self.signed < len(self.signers) else None
+
+    def file_name(self, form: str) -> str:
+        return f"{self.name}-v{self.version}.{form}"
+
+    def blob_name(self, form: str = "pdf") -> str:
+        """The content-addressed blob name, so nothing is ever overwritten."""
+        digest = self.sha256 if form == "pdf" else self.unsigned_sha256
+        return f"issued/{self.session}-{digest}.{form}"
+
+    def matches_pdf(self, pdf: bytes) -> bool:
+        unsigned = pdf[: self.unsigned_size]
+        return (sha256_of(pdf), sha256_of(unsigned)) == (self.sha256, self.unsigned_sha256)
+
+    def signature_expectations(
+        self, now: datetime, trust_dir: Path | None
+    ) -> SignatureExpectations:
+        own = tuple(map(from_base64url, self.authorities))
+        return SignatureExpectations(self.unsigned_size, self.signers, now, trust_dir, own)
+
+    def signed_json(self, key: PrivateKey) -> str:
+        said = self.model_dump(mode="json")
+        return Sealed(record=said, key_id=key.key_id, signature=key.sign(said)).model_dump_json()
+
+    def columns(self, peer_id: str, sealed: str) -> dict[str, Any]:
+        named = {"session_id": self.session, "name": self.name, "version": self.version}
+        return {"peer_id": peer_id, **named, "sha256": self.sha256, "sealed": sealed}
+
+
+class Sealed(Model):
+    record: dict[str, Any]
+    key_id: str
+    signature: str
+
+
+def sha256_of(data: bytes) -> str:
+    return hashlib.sha256(data).hexdigest()
+
+
+def unsigned_file_fields(pdf: bytes) -> dict[str, Any]:
+    """The fields of a record that tell of a file which nobody has signed yet."""
+    digest = sha256_of(pdf)
+    return {"unsigned_size": len(pdf), "unsigned_sha256": digest, "sha256": digest}
+
+
+def signature_findings(
+    signatures: Iterable[ValidSignature], server_key: bool = True
+) -> list[Finding]:
+    """A finding for each signature; only a note if it relies on the cell's own server.
+
+    If the rules allow no `server_key`, a signature made with one does not prove who signed.
+    """
+    found = []
+    for one in signatures:
+        words = (
+            say("signatures.valid", name=one.name, at=stamp_vi(datetime.fromisoformat(one.at))),
+            say(f"signatures.{'' if one.independent else 'own_'}issuer", issuer=one.issuer),
+            say(f"signatures.{'' if one.stamp_independent else 'own_'}stamp", by=one.stamped_by),
+        )
+        independent = one.independent and one.stamp_independent
+        found.append(Finding("ok" if independent else "note", " ".join(words)))
+        if not (one.independent or server_key):
+            found.append(Finding("unchecked", say("portal.verdict.server_key", name=one.name)))
+    return found

@@ -1,0 +1,94 @@
+"""Reminders to write or sign a document.
+
+A person is notified when their turn comes, and again at intervals until it is done.
+"""
+
+from collections import defaultdict
+from datetime import timedelta
+
+from server.base.times import VIETNAM, stamp_vi
+from server.documents.issuing.kinds import REQUIRED_DOCUMENTS, title_of
+from server.documents.issuing.record import sha256_of
+from server.documents.issuing.session_documents import (
+    SessionDocuments,
+    due_at,
+    load_session_documents,
+)
+from server.store.accounts import messages
+from server.store.accounts.rulings import rules_on
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.documents import issuing as store
+
+REMINDER_PERIOD = timedelta(
+    days=14
+)  # after the end; from then on the officer's telephone does more
+
+
+def pending_titles(folder: SessionDocuments) -> dict[str, list[str]]:
+    """Titles, by the person who has to write or sign them."""
+    found, state = defaultdict(list), folder.course.state
+    for name, versions in folder.versions.items():
+        if versions and (signer := versions[-1].record.next_signer):
+            found[signer.person].append(title_of(name))
+        elif not versions and name in REQUIRED_DOCUMENTS:
+            found[state.secretary or state.chair].append(title_of(name))
+    return found
+
+
+async def send_reminders(services: CoreServices, folder: SessionDocuments) -> None:
+    """Replaces each person's reminder, and removes it if they have nothing left to do."""
+    state, now, due = folder.course.state, services.clock(), due_at(folder.course)
+    ids = {one: sha256_of(f"sign/{state.session}/{one}".encode())[:40] for one in folder.accounts}
+    params = {"session": state.convened.title, "link": f"/phien/{state.session}/van-ban"}
+    params["due"] = stamp_vi(due) if due else ""
+    notices = [
+        {
+            "id": ids[person],
+            "account_id": folder.accounts[person],
+            "code": "turn_to_sign" if due is None else "to_sign_late" if due < now else "to_sign",
+            "params": params | {"documents": ", ".join(dict.fromkeys(titles)).lower()},
+            "created_at": now,
+        }
+        for person, titles in pending_titles(folder).items()
+        if person in ids
+    ]
+    await services.database.write(store.replace_notices, list(ids.values()), notices)
+    await services.database.write(store.drop_messages, state.session, _members(folder))
+
+
+def _members(folder: SessionDocuments) -> list[str]:
+    members = folder.course.state.members
+    return [members[one].line.member_id for one in pending_titles(folder) if one in folder.accounts]
+
+
+def _write_to(conn: Connection, services: CoreServices, folder: SessionDocuments) -> None:
+    """By e-mail and text message, until the deadline: a notice waits for who opens the page."""
+    config, now, due = services.config, services.clock(), due_at(folder.course)
+    if due is None or due <= now:
+        return
+    session_id = folder.course.state.session
+    told = {"session_id": session_id, "kind": "sign", "starts_at": due, "state": "waiting"}
+    told |= {"due_at": now, "next_try_at": now}
+    ways = [
+        way for way, used in (("email", config.mail), ("sms", config.sms)) if used or config.demo
+    ]
+    store.drop_messages(conn, session_id, ())
+    for member_id in _members(folder):
+        messages.put(
+            conn,
+            [{"id": services.new_id(), "member_id": member_id, "way": way, **told} for way in ways],
+        )
+
+
+async def send_due_reminders(services: CoreServices) -> None:
+    database, now = services.database, services.clock()
+    rules = await database.read(rules_on, now.astimezone(VIETNAM).date())
+    every = timedelta(hours=rules.number("signature.remind_hours"))
+    for session_id in await database.read(store.to_remind, now - REMINDER_PERIOD, now - every):
+        await database.write(
+            store.mark_reminded, session_id, now
+        )  # first: one odd log stops no others
+        folder = await load_session_documents(services, session_id)
+        await send_reminders(services, folder)
+        await database.write(_write_to, services, folder)

@@ -1,0 +1,140 @@
+"""Loads a session's issued documents at the cell: log, drafts, versions and people."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from server.base.errors import NotFound
+from server.base.threads import in_thread_pool
+from server.documents.issuing.drafting import source_log_head
+from server.documents.issuing.kinds import (
+    DISPOSABLE_DOCUMENTS,
+    IN_SEALED_REPORT,
+    SessionHistory,
+    fold_history,
+    issuable_names,
+    signers_of,
+    title_of,
+)
+from server.documents.issuing.record import Record
+from server.store.accounts import accounts
+from server.store.archive import disposals
+from server.store.core import CoreServices
+from server.store.database import Connection, RowMapping
+from server.store.documents import issuing as store
+from server.store.documents import reports
+from server.store.meeting import events
+
+MAX_CACHED_SESSIONS = 8
+_courses: dict[
+    tuple[int, str], SessionHistory
+] = {}  # by head: each press would fold the whole log again
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentVersion:
+    record: Record
+    row: RowMapping | None  # None: it lies in the sealed report, and nobody has signed it
+    blobs: Mapping[str, str]  # by form
+
+    @classmethod
+    def from_row(cls, row: RowMapping) -> "DocumentVersion":
+        record = Record.from_row(row)
+        return cls(record, row, {form: record.blob_name(form) for form in ("pdf", "html", "docx")})
+
+
+@dataclass(frozen=True, slots=True)
+class SessionDocuments:
+    course: SessionHistory
+    drafts: Mapping[str, RowMapping]
+    versions: Mapping[
+        str, list[DocumentVersion]
+    ]  # of all that is or can be issued, the oldest first
+    accounts: Mapping[str, str]  # by pseudonym
+    leaders: frozenset[str]  # pseudonyms of those who lead the cell today
+
+    @property
+    def awaits_sealed_report(self) -> bool:
+        return any(self.versions.get(name) == [] for name in IN_SEALED_REPORT)
+
+    def may_be_written(self, name: str) -> bool:
+        possible = name in self.versions and name in issuable_names(self.course)
+        return possible and name not in IN_SEALED_REPORT and not self.awaits_sealed_report
+
+    def person(self, account_id: str | None) -> str:
+        return next((person for person, one in self.accounts.items() if one == account_id), "")
+
+    def version(self, name: str, number: str) -> DocumentVersion:
+        """Raises NotFound."""
+        for one in self.versions.get(name, ()):
+            if str(one.record.version) == number:
+                return one
+        raise NotFound
+
+
+def due_at(course: SessionHistory) -> datetime | None:
+    days = timedelta(days=course.state.rules.number("report.deadline_days"))
+    return course.facts.ended_at + days if course.facts else None
+
+
+async def load_session_documents(services: CoreServices, session_id: str) -> SessionDocuments:
+    """Raises NotFound for a session that was never convened."""
+    read = services.database.read
+    head = await read(events.head, session_id)
+    if head is None or head[0] == 0:
+        raise NotFound
+    if (course := _courses.get(head)) is None:
+        course = await in_thread_pool(fold_history, await read(events.entries_after, session_id, 0))
+        _courses[course.state.seq, course.state.head] = course
+        for old in list(_courses)[:-MAX_CACHED_SESSIONS]:
+            del _courses[old]
+    return await read(_folder, course)
+
+
+def _folder(conn: Connection, course: SessionHistory) -> SessionDocuments:
+    session_id = course.state.session
+    gone = DISPOSABLE_DOCUMENTS if disposals.destroyed(conn, session_id, "documents") else ()
+    versions: dict[str, list[DocumentVersion]] = {
+        name: [] for name in issuable_names(course) if name not in gone
+    }
+    for row in store.versions(conn, store.OURS, session_id):
+        versions.setdefault(row["name"], []).append(DocumentVersion.from_row(row))
+    for name in versions.keys() & IN_SEALED_REPORT:
+        signed = {one.record.version for one in versions[name]}
+        if (sealed := _sealed(conn, course, name)) and sealed.record.version not in signed:
+            versions[name].append(sealed)
+    people = store.accounts_of(conn, session_id)
+    leading = accounts.leaders_of(conn, course.state.convened.cell_id)
+    leaders = frozenset(person for person, account in people.items() if account in leading)
+    return SessionDocuments(course, store.drafts(conn, session_id), versions, people, leaders)
+
+
+def _sealed(conn: Connection, course: SessionHistory, name: str) -> DocumentVersion | None:
+    """None until the worker has made it."""
+    state = course.state
+    pdf, page = (reports.file_row(conn, state.session, name, form) for form in ("pdf", "html"))
+    if pdf is None or page is None or not (state.report_sealed or state.corrections):
+        return None
+    version, at, (seq, head) = 1, course.ended.ended_at, source_log_head(course)
+    if name == "addendum":
+        last = state.corrections[-1]
+        if state.report_sealed in ("", None, last.corrects):
+            return None
+        version, at, seq, head = last.version, last.at, last.seq, last.head
+    record = Record(
+        session=state.session,
+        name=name,
+        version=version,
+        title=title_of(name),
+        number=dict(state.numbers).get(name),
+        issued_at=at,
+        seq=seq,
+        head=head,
+        texts={},
+        reason="",
+        signers=signers_of(course, name, ()),
+        unsigned_size=pdf["size"],
+        unsigned_sha256=pdf["sha256"],
+        sha256=pdf["sha256"],
+    )
+    return DocumentVersion(record, None, {"pdf": pdf["blob"], "html": page["blob"]})

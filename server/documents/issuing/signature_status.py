@@ -1,0 +1,75 @@
+"""The signing status of a reported session: missing, overdue or faulty documents.
+
+The officer's verdict and board show it.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from server.base.texts import say
+from server.base.times import stamp_vi
+from server.documents.issuing.kinds import (
+    REQUIRED_DOCUMENTS,
+    SessionHistory,
+    issuable_names,
+    title_of,
+)
+from server.documents.issuing.session_documents import due_at
+from server.store.database import Connection
+from server.store.documents import issuing as store
+from server.verify.findings import Finding
+
+SERVER_KEY = "signature.server_key"
+Rows = Sequence[Mapping[Any, Any]]  # of issued documents, the oldest version first
+
+
+@dataclass(frozen=True, slots=True)
+class RequiredDocuments:
+    versions: Mapping[str, int]  # by name, the least that will do
+    due: datetime
+
+
+def required_documents(course: SessionHistory) -> RequiredDocuments | None:
+    """The documents that must be signed; none if the session's release could not sign."""
+    due, state = due_at(course), course.state
+    if due is None:
+        return None
+    signs = any(rule["key"] == SERVER_KEY for rule in state.convened.rules["rules"])
+    versions = {name: 1 for name in issuable_names(course) if signs and name in REQUIRED_DOCUMENTS}
+    if "addendum" in versions:
+        versions["addendum"] = state.corrections[-1].version
+    return RequiredDocuments(versions, due)
+
+
+def missing_documents(owed: RequiredDocuments, rows: Rows) -> list[str]:
+    here = {row["name"]: row["version"] for row in rows}
+    return [name for name, version in owed.versions.items() if here.get(name, 0) < version]
+
+
+def overdue_findings(owed: RequiredDocuments | None, rows: Rows, now: datetime) -> list[Finding]:
+    """A note on overdue documents. It is no fault: what has arrived is still intact."""
+    if owed is None or now <= owed.due or not (names := missing_documents(owed, rows)):
+        return []
+    titles = ", ".join(map(title_of, names)).lower()
+    return [Finding("note", say("portal.verdict.unsigned", titles=titles, due=stamp_vi(owed.due)))]
+
+
+def document_faults(rows: Rows) -> Iterator[Finding]:
+    """The faults of each document's newest version, which supersedes the earlier ones."""
+    for name, row in {row["name"]: row for row in rows}.items():
+        for one in row["findings"]:
+            if one["level"] in ("broken", "unchecked"):
+                of = {"title": title_of(name), "version": row["version"]}
+                yield Finding(one["level"], say("issuing.found.of", **of, sentence=one["sentence"]))
+
+
+def update_signature_summary(conn: Connection, peer_id: str, session_id: str) -> None:
+    """Stores a one-word status for the board, which is read too often to compute it."""
+    if kept := store.owed(conn, session_id):
+        rows = store.versions(conn, peer_id, session_id)
+        levels = {one.level for one in document_faults(rows)}
+        lacking = missing_documents(RequiredDocuments(kept["owed"], kept["sign_by"]), rows)
+        worst = (level for level in ("broken", "unchecked") if level in levels)
+        store.set_signature_status(conn, session_id, next(worst, "missing" if lacking else ""))

@@ -1,0 +1,145 @@
+"""Adds a signature or a time stamp to a document version, and checks signing order."""
+
+from contextlib import suppress
+from dataclasses import asdict
+from datetime import datetime, timedelta
+from typing import Any
+
+from server.base.errors import BadInput, Conflict, Forbidden, Refused, Unavailable
+from server.base.texts import catalogue
+from server.documents.issuing.files import read_issued_blob, read_version_file
+from server.documents.issuing.kinds import needs_cell_leader
+from server.documents.issuing.record import Record, sha256_of, signature_findings
+from server.documents.issuing.search_passages import index_issued
+from server.documents.issuing.session_documents import DocumentVersion, SessionDocuments
+from server.documents.signatures import isolation
+from server.documents.signatures.authority import CertificateAuthority
+from server.documents.signatures.messages import (
+    Pkcs11Token,
+    SignatureExpectations,
+    SignatureFault,
+    Signer,
+    SoftwareKey,
+    TimestampSource,
+    ValidatedPdf,
+)
+from server.store.caller import Actor
+from server.store.core import CoreServices
+from server.store.database import Connection, RowMapping
+from server.store.documents import issuing as store
+from voting.signing import to_base64url
+
+RENEW_BEFORE, A_WEEK = timedelta(days=180), timedelta(days=7)
+
+
+def as_http_refusal(fault: SignatureFault) -> Refused:
+    kinds: dict[str, type[Refused]] = {
+        "no_authority": Forbidden,
+        "order": Conflict,
+        "stamp_away": Unavailable,
+    }
+    code = f"sign_{fault.code}"
+    refused = kinds.get(fault.code, BadInput)(code, fault=fault.sentence)
+    return refused if f"refused.{code}" in catalogue() else refused.with_message("sign_otherwise")
+
+
+def require_turn(folder: SessionDocuments, version: DocumentVersion, person: str) -> Signer:
+    """Raises Refused unless that person signs this version next."""
+    record, name = version.record, folder.course.state.name(person)
+    people = [one.person for one in record.signers]
+    out_of_office = needs_cell_leader(folder.course, record.name) and person not in folder.leaders
+    if person not in people or out_of_office:
+        raise as_http_refusal(SignatureFault("no_authority", name=name))
+    if version is not folder.versions[record.name][-1]:
+        raise Conflict("issue_changed")
+    wanted = record.next_signer
+    if wanted is None or person not in people[record.signed :]:
+        raise Conflict("sign_done")
+    if wanted.person != person:
+        raise as_http_refusal(SignatureFault("order", name=name, wanted=wanted.name))
+    return wanted
+
+
+async def sign_version(
+    services: CoreServices,
+    actor: Actor,
+    folder: SessionDocuments,
+    version: DocumentVersion,
+    by: SoftwareKey | Pkcs11Token | bytes,
+) -> None:
+    """Signs with a key, or accepts a file that was signed elsewhere. Raises Refused."""
+    record, pdf = version.record, await read_issued_blob(services, version.blobs["pdf"])
+    if not record.matches_pdf(pdf):
+        raise Unavailable("issued_missing")
+    record, expected, stamping = _prepared(services, record, actor.now)
+    try:
+        if not isinstance(by, bytes):
+            done = await isolation.signing_queue(
+                isolation.sign_pdf, pdf, expected, stamping, record.signed, by
+            )
+        elif by.startswith(pdf):
+            done = await isolation.signing_queue(
+                isolation.timestamp_pdf, by, expected, stamping, record.signed
+            )
+        else:
+            raise SignatureFault("other_file")
+    except SignatureFault as fault:
+        raise as_http_refusal(fault) from None
+    for form in () if version.row else ("html", "docx"):
+        with suppress(Conflict):  # sealed in words that can no longer be made
+            data = await read_version_file(services, folder.course, version, form)
+            await services.blobs.put(record.blob_name(form), data)
+    values = await _grown(services, record, done, actor.now)
+
+    def keep(conn: Connection) -> None:
+        if not store.put(conn, version.row, values):
+            raise Conflict("issue_changed")
+        index_issued(conn, store.OURS, record.session)
+        actor.audit(conn, "issued.sign", f"{record.title}: {folder.course.state.convened.title}")
+
+    await services.database.write(keep)
+
+
+async def renew_timestamp(services: CoreServices, row: RowMapping) -> bool:
+    """Adds a time stamp to a file whose last one is about to expire.
+
+    Returns False if no longer-lived time stamp is available.
+    """
+    now = services.clock()
+    record, expected, stamping = _prepared(services, Record.from_row(row), now)
+    if not stamping.url:
+        return False  # our own stamp prolongs no independent one
+    pdf = await read_issued_blob(services, record.blob_name())
+    try:
+        done = await isolation.signing_queue(isolation.timestamp_pdf, pdf, expected, stamping, None)
+    except SignatureFault:
+        return False
+    if done.good_until - RENEW_BEFORE <= now:
+        return False
+    await services.database.write(store.put, row, await _grown(services, record, done, now))
+    return True
+
+
+def _prepared(
+    services: CoreServices, record: Record, now: datetime
+) -> tuple[Record, SignatureExpectations, TimestampSource]:
+    authority, settings = CertificateAuthority(services.keys), services.config.signing
+    own = tuple(dict.fromkeys((*record.authorities, to_base64url(authority.certificate))))
+    record = record.model_copy(update={"authorities": own})
+    expected = record.signature_expectations(now, settings.trust_dir)
+    return record, expected, authority.timestamp_source(settings.stamp_url, now)
+
+
+async def _grown(
+    services: CoreServices, record: Record, done: ValidatedPdf, now: datetime
+) -> dict[str, Any]:
+    """Stores the file; the columns that then tell of it."""
+    record = record.model_copy(
+        update={"sha256": sha256_of(done.pdf), "signed": len(done.signatures)}
+    )
+    await services.blobs.put(record.blob_name(), done.pdf)
+    return record.columns(store.OURS, record.signed_json(services.keys.seal)) | {
+        "findings": [asdict(one) for one in signature_findings(done.signatures)],
+        "look_at": max(done.good_until - RENEW_BEFORE, now + A_WEEK),
+        "send_at": None if record.next_signer else now,
+    }

@@ -1,0 +1,146 @@
+"""Compares the visible text of PDF pages with a document, ignoring layout. Pure.
+
+A document is treated as rows from top to bottom, each with cells from left to right; a
+paragraph is a row of one cell. Sizes, margins, spaces, line breaks and page breaks are
+ignored.
+"""
+
+import math
+import re
+import unicodedata
+from collections import deque
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from server.base.texts import say
+from server.documents.render.glyphs import printable
+from server.documents.signatures.messages import TextSpan, VisibleText
+from server.session.minutes.document import Document, Heading, Paragraph, Signature, Table, plain
+
+LINE, KERNING = 7, 2  # points: lines are further apart, and neighbours overlap less
+Cells = tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    cells: Cells
+    head: Cells = ()  # of its table, which stands again on each page
+    signed_on: bool = False  # a signature may lie over it
+
+
+class Page:
+    """What is still unread of it."""
+
+    def __init__(self, stretches: Sequence[TextSpan]) -> None:
+        self.unread, self.floor = deque(stretches), math.inf
+        self.columns: list[list[TextSpan]] = []  # the cells of the last row that had no head
+
+    def take(self, wanted: Sequence[str], row: Row) -> list[str]:
+        """Reads as much of a row as stands here, and gives the rest of each cell."""
+        rest, cells, edge = list(wanted), list[list[TextSpan]](), -math.inf
+        for n in range(len(rest)):
+            cell: list[TextSpan] = []
+            while self.unread and rest[n].startswith((one := self.unread[0]).text):
+                placed = edge < one.left and one.y < self.floor - LINE and _follows(cell, one)
+                hidden = one.covered and not row.signed_on
+                if hidden or not placed or (row.head and not self._in_column(one, n)):
+                    break
+                cell.append(self.unread.popleft())
+                rest[n] = rest[n][len(one.text) :]
+            cells.append(cell)
+            edge = max((one.right for one in cell), default=edge)
+        self.floor = min((one.y for cell in cells for one in cell), default=self.floor)
+        if not row.head:
+            self.columns = cells
+        return rest
+
+    def _in_column(self, one: TextSpan, n: int) -> bool:
+        """Or a number could move into an empty cell beside it."""
+        after = all(head.right < one.left for cell in self.columns[:n] for head in cell)
+        return after and all(
+            one.right < head.left for cell in self.columns[n + 1 :] for head in cell
+        )
+
+
+def first_difference(document: Document, printed: VisibleText) -> str | None:
+    """The first passage that is not printed as and where it must be; None if there is none."""
+    bodies = _bodies(document, printed)
+    if not bodies:
+        return document.footer
+    pages = deque(map(Page, bodies))
+    for row in _rows(document):
+        rest = [_letters(cell) for cell in row.cells]
+        while any(rest := pages[0].take(rest, row)):
+            if pages.popleft().unread or not pages:
+                return next(cell for cell, left in zip(row.cells, rest, strict=True) if left)
+            if any(pages[0].take([_letters(cell) for cell in row.head], Row(row.head))):
+                return " ".join(row.head)
+    return document.right.name if len(pages) > 1 or pages[0].unread else None
+
+
+def lacks_words(document: Document, printed: VisibleText, words: str) -> bool:
+    """Whether a paragraph of the document has these words, and the pages surely have not."""
+    wanted, bodies = _latin(_letters(words)), _bodies(document, printed)
+    paragraphs = (plain(one) for one in document.blocks if isinstance(one, Paragraph))
+    if not bodies or wanted in _latin("".join(one.text for body in bodies for one in body)):
+        return False
+    return any(wanted in _latin(_letters(one)) for one in paragraphs)
+
+
+def _latin(words: str) -> str:
+    """Letters, their marks and digits: other signs pdfium may give in another form or order."""
+    return re.sub(r"[^0-9A-Za-zĐđ\u0300-\u0323]", "", unicodedata.normalize("NFKD", words))
+
+
+def _follows(cell: Sequence[TextSpan], one: TextSpan) -> bool:
+    if not cell or one.y < cell[-1].y - LINE:
+        return True
+    return abs(one.y - cell[-1].y) < 0.1 and one.left > cell[-1].right - KERNING
+
+
+def _bodies(document: Document, printed: VisibleText) -> list[list[TextSpan]]:
+    """The pages without their numbers and footers; none if a footer is not the document's."""
+    footers = {_letters(document.footer + more) for more in ("", say("reports.unprintable"))}
+    bodies = []
+    for number, page in enumerate(printed, 1):
+        body = [one._replace(text=_plain(one.text)) for one in page]
+        downwards, footer = sorted(body, key=lambda one: (-one.y, one.left)), ""
+        while downwards and footer not in footers:
+            footer = downwards.pop().text + footer
+        if not downwards:
+            return []
+        top, *below = downwards
+        numbered = top.text == str(number) and all(one.y < top.y - LINE for one in below)
+        kept = set(below if numbered else downwards)
+        bodies.append([one for one in body if one in kept])
+    return bodies
+
+
+def _rows(document: Document) -> Iterator[Row]:
+    """In the order that the Party's form prescribes."""
+    issuer = f"{document.superior} {document.issuer} * {document.number}"
+    yield Row((issuer, f"{say('reports.party')} {document.place_date}"))
+    yield Row((f"{document.title} {document.subject}" + " -----" * bool(document.place_date),))
+    yield Row((document.addressee,))
+    for block in document.blocks:
+        if isinstance(block, Table):
+            yield Row(block.head)
+            yield from (Row(cells, block.head) for cells in block.rows)
+        else:
+            yield Row((block.text if isinstance(block, Heading) else plain(block),))
+    left = " ".join(document.recipients) or _signed(document.left)
+    yield Row((left, _signed(document.right)), signed_on=True)
+
+
+def _signed(signature: Signature | None) -> str:
+    return " ".join((*signature.lines, signature.name)) if signature else ""
+
+
+def _letters(words: str) -> str:
+    return _plain(printable(words))
+
+
+def _plain(words: str) -> str:
+    """One spelling of what looks alike, without what takes no ink."""
+    words = unicodedata.normalize("NFD", words).replace("\ufb01", "fi").replace("\ufb02", "fl")
+    return "".join(one for one in "".join(words.split()) if unicodedata.category(one) != "Cf")

@@ -1,0 +1,155 @@
+"""Saves the secretary's draft of a document and freezes it as an immutable version."""
+
+from dataclasses import replace
+from datetime import datetime
+
+from server.base.errors import BadInput, Conflict
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.base.user_text import one_line, paragraphs
+from server.documents.issuing.drafting import (
+    VersionInput,
+    draft_document,
+    editable_texts,
+    source_log_head,
+)
+from server.documents.issuing.kinds import ANNEXES, SessionHistory, kind_of, signers_of, title_of
+from server.documents.issuing.models import IssueBody, WritingBody, WritingPlace
+from server.documents.issuing.record import MAX_VERSIONS, Record, unsigned_file_fields
+from server.documents.issuing.search_passages import index_issued
+from server.documents.issuing.session_documents import SessionDocuments
+from server.documents.render.html import render_html
+from server.documents.render.pdf import render_pdf
+from server.session.minutes.numbers import register_years
+from server.store.accounts.rulings import rules_on
+from server.store.caller import Actor
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.documents import issuing as store
+
+# Characters and lines. Recipients stand beside the signature, on one page with it.
+MOST, MOST_OF = (20_000, 400), {"subject": (400, 4), "recipients": (600, 12)}
+
+
+def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
+    texts = folder.drafts[name]["texts"] if name in folder.drafts else {}
+    return [
+        WritingPlace(
+            key=one.key,
+            label=say(f"issuing.place.{one.key}"),
+            text=texts.get(one.key, one.proposed),
+            most=MOST_OF.get(one.key, MOST)[0],
+        )
+        for one in editable_texts(folder.course, name)
+    ]
+
+
+def within_limits(key: str, words: str) -> bool:
+    most, lines = MOST_OF.get(key, MOST)
+    return len(words) <= most and len(words.splitlines()) <= lines
+
+
+async def save_draft(
+    services: CoreServices, folder: SessionDocuments, name: str, body: WritingBody
+) -> None:
+    """Raises BadInput; Conflict when somebody else has written since it was read."""
+    texts = {one.key: one.text for one in writing_places(folder, name)}
+    for key, words in body.texts.items():
+        if key not in texts:
+            raise BadInput("issue_place")
+        if not within_limits(key, words):
+            most, lines = MOST_OF.get(key, MOST)
+            raise BadInput("issue_long", place=say(f"issuing.place.{key}"), most=most, lines=lines)
+        texts[key] = paragraphs(words)
+    if name in folder.drafts and folder.drafts[name]["texts"] == texts:
+        return  # sent again, because the answer was lost
+    session_id = folder.course.state.session
+    if not await services.database.write(store.put_draft, session_id, name, body.revision, texts):
+        raise Conflict("issue_changed")
+
+
+def next_version_input(
+    folder: SessionDocuments, name: str, now: datetime, reason: str = "…"
+) -> VersionInput:
+    """The version that the draft would make now. Raises Conflict if nobody could sign it."""
+    signers = signers_of(folder.course, name, folder.leaders)
+    if not signers:
+        raise Conflict("issue_nobody")
+    taken = folder.drafts[name]["number"] if name in folder.drafts else None
+    number = dict(folder.course.state.numbers).get(name) or taken
+    texts = {one.key: one.text for one in writing_places(folder, name)}
+    version, at = len(folder.versions[name]) + 1, now.replace(microsecond=0)
+    return VersionInput(name, version, number, at, signers, texts, reason if version > 1 else "")
+
+
+async def freeze_version(
+    services: CoreServices, actor: Actor, folder: SessionDocuments, name: str, body: IssueBody
+) -> None:
+    """Numbers the draft and makes its files. Raises BadInput, Conflict."""
+    issue, course = (
+        next_version_input(folder, name, actor.now, one_line(body.reason)),
+        folder.course,
+    )
+    if issue.version != body.version:
+        raise Conflict("issue_changed")
+    if issue.version > MAX_VERSIONS:
+        raise Conflict("issue_versions", most=MAX_VERSIONS)
+    if issue.version > 1 and not issue.reason:
+        raise BadInput("issue_reason")
+    issue = await services.database.write(_numbered, actor, course, issue, body.revision)
+    files, (seq, head) = await in_thread_pool(_forms, course, issue), source_log_head(course)
+    record = Record(
+        session=course.state.session,
+        name=name,
+        version=issue.version,
+        title=title_of(name),
+        number=issue.number,
+        issued_at=issue.at,
+        seq=seq,
+        head=head,
+        texts=dict(issue.texts),
+        reason=issue.reason,
+        signers=issue.signers,
+        **unsigned_file_fields(files["pdf"]),
+    )
+    for form, data in files.items():
+        await services.blobs.put(record.blob_name(form), data)
+    values = record.columns(store.OURS, record.signed_json(services.keys.seal)) | {"findings": []}
+
+    def keep(conn: Connection) -> None:
+        if not store.put(conn, None, values):
+            raise Conflict("issue_changed")
+        index_issued(conn, store.OURS, record.session)
+        actor.audit(conn, "issued.fix", f"{record.title}: {course.state.convened.title}")
+
+    await services.database.write(keep)
+
+
+def _numbered(
+    conn: Connection, actor: Actor, course: SessionHistory, issue: VersionInput, read: int
+) -> VersionInput:
+    """The number stays with the draft: a failure after this leaves no gap in the register."""
+    session_id, cell_id = course.state.session, course.state.convened.cell_id
+    draft = store.drafts(conn, session_id).get(issue.name)
+    if read != (draft["revision"] if draft else 0):
+        raise Conflict("issue_changed")
+    if draft is None:
+        store.put_draft(conn, session_id, issue.name, 0, issue.texts)
+    if issue.number or issue.name in ANNEXES:
+        return issue
+    years = register_years(rules_on(conn, actor.today), actor.now)
+    kind = "notice" if issue.name == "summons" else kind_of(issue.name)
+    return replace(
+        issue, number=store.number_of(conn, session_id, issue.name, cell_id, years, kind)
+    )
+
+
+def _forms(course: SessionHistory, issue: VersionInput) -> dict[str, bytes]:
+    from server.documents.render.docx import render_docx
+
+    document = draft_document(course, issue)
+    return {
+        "pdf": render_pdf(document, issue.at),
+        "html": render_html(document),
+        "docx": render_docx(document, issue.at),
+    }

@@ -1,0 +1,1 @@
+"""Renders a document as PDF, DOCX or HTML."""

@@ -1,0 +1,72 @@
+"""Renders a document as PDF/A with typst and the bundled fonts."""
+
+from dataclasses import asdict
+from datetime import datetime
+from functools import cache
+from pathlib import Path
+
+import pypdfium2
+import typst
+
+from server.base.texts import say
+from server.documents.render.glyphs import FONTS, UNKNOWN, printable
+from server.session.minutes.document import Block, Document, Heading, Paragraph, Table
+from voting.signing import canonical_bytes
+
+HERE = Path(__file__).parent
+
+
+@cache
+def _fonts() -> "typst.Fonts":
+    # Only ours: a machine's own fonts would give other bytes for the same document.
+    return typst.Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=[FONTS])
+
+
+def render_pdf(document: Document, at: datetime) -> bytes:
+    """The file, dated `at`; the same document and time always give the same bytes."""
+    data = printable(_data(document) | {"footer": footer_of(document)})
+    return typeset((HERE / "page.typ").read_bytes(), data, at)
+
+
+def footer_of(document: Document) -> str:
+    """It says so where a character could not be printed."""
+    lacking = UNKNOWN in canonical_bytes(printable(_data(document))).decode()
+    return f"{document.footer} {say('reports.unprintable')}" if lacking else document.footer
+
+
+def typeset(source: bytes, data: object, at: datetime) -> bytes:
+    """`source` is ours and reads `data` as JSON: people's words are never markup."""
+    compiler = typst.Compiler(input=source, root=HERE, font_paths=_fonts())
+    made = compiler.compile(
+        format="pdf",
+        sys_inputs={"document": canonical_bytes(data).decode()},
+        pdf_standards="a-2b",  # PDF/A-2b: what an archive can still open
+        timestamp=int(at.timestamp()),
+    )
+    assert isinstance(made, bytes)
+    return made
+
+
+def page_count(data: bytes) -> int:
+    document = pypdfium2.PdfDocument(data)
+    try:
+        return len(document)
+    finally:
+        document.close()
+
+
+def _data(document: Document) -> dict[str, object]:
+    plain = asdict(document)
+    plain["blocks"] = [_block(block) for block in document.blocks]
+    plain["party"] = say("reports.party")
+    return plain
+
+
+def _block(block: Block) -> dict[str, object]:
+    match block:
+        case Paragraph(runs):
+            return {"type": "paragraph", "runs": [asdict(run) for run in runs]}
+        case Heading(words):
+            return {"type": "heading", "text": words}
+        case Table():
+            return {"type": "table", **asdict(block)}

@@ -1,0 +1,1 @@
+"""The report to the upper committee: its text and its signed package."""

@@ -1,0 +1,99 @@
+"""Builds the addendum (phần bổ sung) to a report that the upper committee returned.
+
+The addendum accompanies the sealed report and changes nothing in it. Each correction
+names the version that it creates and the SHA-256 of the version that it corrects.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from server.base.texts import say, uses_former_wording
+from server.session.log.state import State
+from server.session.minutes.document import (
+    Block,
+    Document,
+    Heading,
+    Signature,
+    date_vi,
+    paragraph,
+    place_date,
+    superior_of,
+    time_vi,
+)
+from server.session.minutes.facts import SessionFacts
+from server.session.minutes.minutes import comrade, footer, group_hex_digits, sentence
+
+
+@dataclass(frozen=True, slots=True)
+class CorrectionFacts:
+    """An addendum as the log has it; `seq` and `head` are its line's."""
+
+    version: int
+    corrects: str
+    reason: str
+    text: str
+    by: str
+    at: datetime
+    seq: int
+    head: str
+
+
+def correction_facts(state: State) -> tuple[CorrectionFacts, ...]:
+    return tuple(
+        CorrectionFacts(
+            c.version, c.corrects, c.reason, c.text, state.name(c.person), c.at, c.seq, c.head
+        )
+        for c in state.corrections
+    )
+
+
+def text(key: str, **params: object) -> str:
+    return say(f"reports.addendum.{key}", **params)
+
+
+def addendum_document(facts: SessionFacts, made: Sequence[CorrectionFacts]) -> Document:
+    """All corrections so far, the oldest first. `made` must not be empty."""
+    last = made[-1]
+    return Document(
+        kind="addendum",
+        superior=superior_of(facts.committee),
+        issuer=facts.cell_name.upper(),
+        number=text("number", version=last.version),
+        place_date=place_date(facts.committee, last.at),
+        title=text("title"),
+        subject=text("subject", title=facts.title[:1].lower() + facts.title[1:]),
+        addressee=say("reports.report.to", committee=facts.committee),
+        blocks=tuple(_blocks(facts, made)),
+        left=Signature((text("writer"),), last.by),
+        recipients=(),
+        right=Signature((say("reports.minutes.presiding"),), facts.chair),
+        footer=footer(replace(facts, head_seq=last.seq, head=last.head)),
+    )
+
+
+def _blocks(facts: SessionFacts, made: Sequence[CorrectionFacts]) -> Iterable[Block]:
+    yield paragraph(text("unchanged", seq=facts.head_seq, head=group_hex_digits(facts.head[:16])))
+    for one in made:
+        yield Heading(text("heading", number=one.version - 1, version=one.version))
+        reason, *more = [one.reason] if uses_former_wording() else _lines(one.reason) or [""]
+        yield paragraph(
+            text("returned", committee=facts.committee, reason=sentence(reason)), text("why")
+        )
+        yield from (paragraph(sentence(line)) for line in more)
+        for turn, line in enumerate(_lines(one.text)):
+            yield paragraph(sentence(line), "" if turn or uses_former_wording() else text("answer"))
+        yield paragraph(
+            text(
+                "by",
+                who=comrade(one.by),
+                time=time_vi(one.at),
+                date=date_vi(one.at),
+                line=one.seq,
+                sha256=group_hex_digits(one.corrects[:16]),
+            )
+        )
+
+
+def _lines(words: str) -> list[str]:
+    return [line.strip() for line in words.split("\n") if line.strip()]

@@ -1,0 +1,257 @@
+"""Builds the report (báo cáo) to the upper committee; it has no official form."""
+
+from collections.abc import Iterable
+
+from server.base.texts import say
+from server.base.times import from_text
+from server.session.minutes import course
+from server.session.minutes.document import (
+    Block,
+    Document,
+    Heading,
+    Signature,
+    Table,
+    date_vi,
+    moment_vi,
+    paragraph,
+    place_date,
+    superior_of,
+    time_vi,
+)
+from server.session.minutes.facts import SessionFacts, VoteFacts
+from server.session.minutes.minutes import (
+    comrade,
+    footer,
+    group_hex_digits,
+    guests_text,
+    leaderless_text,
+    manner,
+    names,
+    override_paragraphs,
+    own_attendance,
+    paper_vote_paragraph,
+    remark_text,
+    sentence,
+    standing_sentences,
+    voided_vote_text,
+)
+from server.session.minutes.numbers import format_document_number
+from server.session.minutes.paper_ballots import paper_outcome, paper_table, slip_count_paragraph
+from voting.kinds import ONE_ROOM
+
+WEIGHTS = (2, 9, 3, 3, 3, 3, 2, 4)
+
+
+def text(key: str, **params: object) -> str:
+    return say(f"reports.report.{key}", **params)
+
+
+def report_document(facts: SessionFacts) -> Document:
+    signs = (
+        (course.on_behalf(facts.course.kind), facts.chair_title.upper())
+        if facts.chair_title
+        else ()
+    )
+    return Document(
+        kind="report",
+        superior=superior_of(facts.committee),
+        issuer=facts.cell_name.upper(),
+        number=format_document_number("report", facts.numbers),
+        place_date=place_date(facts.committee, facts.ended_at),
+        title=text("title"),
+        subject=text("subject", title=facts.title[:1].lower() + facts.title[1:]),
+        addressee=text("to", committee=facts.committee),
+        blocks=tuple(_blocks(facts)),
+        left=None,
+        recipients=(
+            text("recipients"),
+            text("recipient_committee", committee=facts.committee),
+            text("recipient_keep"),
+        ),
+        right=Signature(signs or (course.on_behalf(facts.course.kind),), facts.chair),
+        footer=footer(facts),
+    )
+
+
+def _capital(words: str) -> str:
+    return words[:1].upper() + words[1:]
+
+
+def _blocks(facts: SessionFacts) -> Iterable[Block]:
+    yield Heading(text("section_session"))
+    yield from session_blocks(facts)
+    yield Heading(text("section_votes"))
+    yield from vote_blocks(facts)
+    yield Heading(text("section_tasks"))
+    yield from _tasks(facts)
+    yield from course.review_table(facts)
+    yield from course.task_table(facts)
+    yield from course.score_blocks(facts)
+    yield Heading(text("section_opinions"))
+    yield from _opinions(facts)
+    yield Heading(text("section_evidence"))
+    yield from _evidence(facts)
+    if facts.course.petitions:
+        yield Heading(text("section_petitions"))
+        yield from course.petitions_listed(facts)
+
+
+def session_blocks(facts: SessionFacts) -> Iterable[Block]:
+    begun, ended = date_vi(facts.opened_at), date_vi(facts.ended_at)
+    yield paragraph(
+        text(
+            "held" if begun == ended else "held_two_days",
+            cell=facts.cell_name,
+            manner=manner(facts),
+            begin=time_vi(facts.opened_at),
+            begin_date=begun,
+            end=time_vi(facts.ended_at),
+            date=ended,
+            chair=comrade(facts.chair, facts.chair_title),
+            secretary=comrade(facts.secretary) if facts.secretary else say("reports.none"),
+        )
+    )
+    yield from course.kind_paragraphs(facts)
+    yield paragraph(" ".join(_attendance(facts)))
+    yield from map(paragraph, standing_sentences(facts))
+    done = sum(item.state == "done" for item in facts.items)
+    count = len(facts.items)
+    yield paragraph(text("items", count=count, done=done, left=count - done))
+    if facts.stage == "adjourned":
+        until = from_text(facts.adjourned_until)
+        when = f"{time_vi(until)}, {date_vi(until)}"
+        yield paragraph(text("adjourned", until=when, reason=sentence(facts.end_reason)))
+    if facts.stage == "abandoned":
+        key = "abandoned_resolved" if facts.resolved else "abandoned"
+        told = text(key, reason=sentence(facts.end_reason))
+        yield paragraph(" ".join(filter(None, (told, leaderless_text(facts)))))
+
+
+def _attendance(facts: SessionFacts) -> Iterable[str]:
+    own = own_attendance(facts)
+    if facts.roll_called:
+        yield text(
+            "attended",
+            attended=own.attended,
+            members=own.members,
+            official=own.official,
+            probationary=own.probationary,
+            guests=guests_text(facts),
+            excused=own.absent_with_reason,
+            absent=own.absent,
+        )
+        if facts.uncalled:
+            yield text("uncalled", count=len(facts.uncalled))
+    else:
+        yield text("no_roll", members=own.members)
+    if facts.turned_away:
+        yield text("turned_away", count=len(facts.turned_away))
+
+
+def vote_blocks(facts: SessionFacts) -> Iterable[Block]:
+    rows = [_row(str(item.number), vote) for item in facts.items for vote in item.votes]
+    if not rows:
+        yield paragraph(text("no_votes"))
+        return
+    columns = ("number", "motion", "approve", "disapprove", "abstain", "not_voted", "needed")
+    head = tuple(text(f"column_{name}") for name in (*columns, "result"))
+    yield Table(WEIGHTS, head, tuple(rows))
+    for vote in facts.votes:
+        if vote.base is None:
+            yield paragraph(voided_vote_text(vote))
+        yield from override_paragraphs(vote)
+        if paper := vote.paper:
+            yield from (paper_vote_paragraph(vote), slip_count_paragraph(paper), paper_table(paper))
+            yield from paper_outcome(paper)
+    if "resolution" in dict(facts.numbers):
+        number = format_document_number("resolution", facts.numbers)
+        yield paragraph(say("reports.resolution_numbered", number=number.removeprefix("Số ")))
+
+
+def _row(number: str, vote: VoteFacts) -> tuple[str, ...]:
+    motion = vote.text + (text("attempt", n=vote.attempt) if vote.attempt > 1 else "")
+    if vote.base is None:
+        return (number, motion, "", "", "", "", "", text("void"))
+    if vote.paper:
+        return (number, motion, "", "", "", "", str(vote.needed), say("ballots.minutes.below"))
+    counts = (vote.disapprove, vote.abstain, vote.not_voted, vote.needed)
+    return (
+        number,
+        motion,
+        f"{vote.approve}/{vote.base}",
+        *map(str, counts),
+        text("passed" if vote.passed else "failed"),
+    )
+
+
+def _tasks(facts: SessionFacts) -> Iterable[Block]:
+    found = bool(facts.course.tasks or facts.course.reviewed)
+    for item in facts.items:
+        said = [s for s in item.said if s.kind in ("task", "conclusion")]
+        for one in said:
+            who = f"{comrade(one.name)}: " if one.name else ""
+            yield paragraph(_capital(who + sentence(one.text)))
+        if item.conclusion:
+            yield paragraph(
+                sentence(item.conclusion),
+                say("reports.minutes.item", number=item.number, title=item.title.rstrip(".")),
+            )
+        found = found or bool(said) or bool(item.conclusion)
+    for one in facts.said:
+        if one.kind in ("task", "conclusion"):
+            who = f"{comrade(one.name)}: " if one.name else ""
+            yield paragraph(_capital(who + sentence(one.text)))
+            found = True
+    if facts.conclusion:
+        yield paragraph(sentence(facts.conclusion))
+    elif not found:
+        yield paragraph(text("no_tasks"))
+
+
+def _opinions(facts: SessionFacts) -> Iterable[Block]:
+    every = [*(s for item in facts.items for s in item.said), *facts.said]
+    lines = [remark_text(said) for said in every if said.kind == "reserved"]
+    lines += [
+        say("reports.minutes.objection", name=name, text=sentence(words))
+        for vote in facts.votes
+        for name, words in vote.objections
+    ]
+    if not lines:
+        yield paragraph(text("no_opinions"))
+    for line in lines:
+        yield paragraph(line)
+
+
+def _evidence(facts: SessionFacts) -> Iterable[Block]:
+    recording = facts.recording
+    if recording.checkpoints:
+        yield paragraph(
+            text(
+                "recorded",
+                segments=recording.segments,
+                checkpoints=recording.checkpoints,
+                checkpoint=group_hex_digits(recording.last_checkpoint[:16]),
+            )
+        )
+    elif facts.mode == ONE_ROOM:
+        yield paragraph(course.text("unrecorded"))
+    else:
+        yield paragraph(text("not_recorded"))
+    if recording.gaps:
+        spans = (
+            text("gap", begin=moment_vi(g.start), end=moment_vi(g.end or facts.ended_at))
+            for g in recording.gaps
+        )
+        yield paragraph(text("gaps", count=len(recording.gaps), list=names(spans)))
+    elif recording.checkpoints:
+        yield paragraph(text("no_gaps"))
+    if facts.minutes_agreed_at:
+        yield paragraph(text("minutes", hash=group_hex_digits(facts.minutes_hash[:16])))
+    yield paragraph(
+        text(
+            "sealed",
+            seq=facts.head_seq,
+            head=group_hex_digits(facts.head[:16]),
+            rules=facts.rule_version,
+        )
+    )

@@ -1,0 +1,63 @@
+"""HTTP handler of the full-text search, for officers and for a cell's own members."""
+
+from server.accounts.access import audit_log
+from server.base.errors import BadInput
+from server.base.search_terms import excerpt, parse_query
+from server.documents.search.models import SearchBody, SearchHit, SearchHits
+from server.http.call import Call
+from server.store.accounts import assignments, permissions
+from server.store.database import Connection, RowMapping
+from server.store.documents import search_index
+
+PAGE = 20
+
+
+async def search(call: Call) -> SearchHits:
+    """Searches, and writes an audit entry for each session shown before it responds."""
+    body: SearchBody = call.body
+    phrases = parse_query(body.text)
+    if not phrases:
+        raise BadInput("search_empty")
+
+    def read(conn: Connection) -> list[SearchHit]:
+        reach = search_scope(conn, call)
+        return [
+            SearchHit(
+                **{key: row[key] for key in SearchHit.model_fields if key in row},
+                pieces=excerpt(row["text"], phrases),
+                link=_link(row, reach),
+            )
+            for row in search_index.find(conn, phrases, reach, body.kind, body.skip, PAGE + 1)
+        ]
+
+    hits = await call.services.database.read(read)
+    shown = {hit.session_id for hit in hits[:PAGE]}
+    await audit_log.log_cross_session_access(call, "searched", body.text, shown)
+    return SearchHits(hits=hits[:PAGE], more=len(hits) > PAGE)
+
+
+def search_scope(conn: Connection, call: Call) -> search_index.SearchScope:
+    me, roles = call.principal.account_id or "", call.principal.roles
+    officer = any(role == "officer" for role, _ in roles)
+    summoned = search_index.summoned_to(conn, me)
+    return search_index.SearchScope(
+        sight=assignments.access_scope(conn, me, call.actor.today) if officer else None,
+        leads={cell for role, cell in roles if role in permissions.LEADERS and cell},
+        summoned=set(summoned),
+        shut_out={
+            one
+            for one, person in summoned.items()
+            if permissions.exclusion_reason(conn, one, person)
+        },
+    )
+
+
+def _link(row: RowMapping, reach: search_index.SearchScope) -> str:
+    session_id, moment = row["session_id"], f"?luc={round(row['at'].timestamp() * 1000)}"
+    if row["kind"] == "document":
+        return f"/ho-so/{session_id}" if row["peer_id"] else f"/phien/{session_id}/van-ban"
+    if row["peer_id"]:
+        return f"/ho-so/{session_id}{moment}"
+    if row["cell_id"] in reach.leads and row["figures"]["recorded"]:
+        return f"/phien/{session_id}/ban-ghi{moment}"
+    return f"/phien/{session_id}"

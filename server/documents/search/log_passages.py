@@ -1,0 +1,58 @@
+"""Extracts the searchable passages from an ended session's log. Pure."""
+
+from collections.abc import Iterator, Sequence
+
+from server.base.search_passage import Kind, Passage
+from server.base.user_text import one_line
+from server.session.log import events as e
+from server.session.log.state import State
+from voting.decision import DecisionKind
+
+_NOTES: dict[str, Kind] = {"task": "task", "conclusion": "conclusion"}
+DISTINCT = 12  # characters, from which a text in the minutes is that passage and no chance
+
+
+def passages_of(state: State, log: Sequence[e.LoggedEvent]) -> list[Passage]:
+    """The minutes repeat the rest; what is found with its own moment is not found again there."""
+    found = [one for one in (*_entered(state), *_work(state, log)) if one.text]
+    told = {line.rstrip(".") for one in found for line in one.text.splitlines()}
+    repeated = [line for line in told if len(line) >= DISTINCT]
+    return found + [
+        Passage("minutes", line, state.opened_at or state.time)
+        for line in state.minutes_text.splitlines()
+        if line.strip() and not any(text in line for text in repeated)
+    ]
+
+
+def _entered(state: State) -> Iterator[Passage]:
+    end = state.ended_at or state.time
+    read = one_line(state.minutes_text).casefold()
+    for item in state.items.values():
+        yield Passage("minutes", item.line.title, item.started_at or end)
+        yield Passage("conclusion", item.conclusion, item.ended_at or end)
+    for note in state.notes:
+        kind = _NOTES.get(note.kind, "opinion")
+        told = one_line(note.text).rstrip(".").casefold() in read
+        yield Passage(kind, note.text, note.at, state.name(note.person), told)
+    for motion in state.motions.values():
+        if motion.opened_at is None:
+            continue
+        resolved = motion.kind is DecisionKind.RESOLUTION and motion.result and motion.result.passed
+        yield Passage("resolution" if resolved else "motion", motion.text, motion.opened_at)
+        for person, text in motion.objections:
+            yield Passage("opinion", text, motion.closed_at or end, state.name(person))
+    yield Passage("conclusion", state.conclusion, end)
+    for correction in state.corrections:
+        yield Passage("minutes", correction.text, end, state.name(correction.person))
+
+
+def _work(state: State, log: Sequence[e.LoggedEvent]) -> Iterator[Passage]:
+    """What was withdrawn is not found."""
+    for line in log:
+        match line.event:
+            case e.TaskGiven(task, person, text) if task in state.work.tasks:
+                yield Passage("task", text, line.time, state.name(person))
+            case e.PetitionMade(petition, by, text) if petition in state.work.petitions:
+                yield Passage("petition", text, line.time, state.name(by))
+            case _:
+                pass

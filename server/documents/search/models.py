@@ -1,0 +1,33 @@
+"""Request and response models of the search."""
+
+from datetime import datetime
+
+from pydantic import Field
+
+from server.base.model import Model
+from server.base.search_passage import Kind
+from server.base.user_text import OneLine
+
+
+class SearchBody(Model):
+    """In a body, because addresses stand in proxies' logs and browsers' histories."""
+
+    text: OneLine = Field(max_length=200)
+    kind: Kind | None = None
+    skip: int = Field(default=0, ge=0, le=10_000)
+
+
+class SearchHit(Model):
+    session_id: str
+    cell_name: str
+    title: str
+    kind: Kind
+    name: str
+    at: datetime
+    pieces: list[str]  # of the text; every second one was looked for
+    link: str  # the page on which this reader goes on
+
+
+class SearchHits(Model):
+    hits: list[SearchHit]  # the newest first
+    more: bool

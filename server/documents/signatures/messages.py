@@ -1,0 +1,107 @@
+"""Request and result types of the signing subprocess. Certificates and keys are DER."""
+
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+from typing import NamedTuple
+
+from server.base.texts import say
+
+MAX_SIGNED_BYTES = 16 << 20  # of a signed file, with the revocation lists in it
+# These say nothing against a signature: who checks lacks something.
+INCONCLUSIVE_CODES = (
+    "untrusted",
+    "no_list",
+    "no_stamp",
+    "stamp_lapsed",
+    "trust_unreadable",
+    "failed",
+    "beyond_page",
+)
+
+
+class SignatureFault(Exception):
+    """Why signing or validation failed; the message is `signatures.fault.<code>`."""
+
+    def __init__(self, code: str, **params: str) -> None:
+        super().__init__(code)
+        self.code, self.params = code, {key: value[:200] for key, value in params.items()}
+
+    @property
+    def sentence(self) -> str:
+        return say(f"signatures.fault.{self.code}", **self.params)
+
+
+@dataclass(frozen=True, slots=True)
+class Signer:
+    person: str
+    name: str
+    line: str  # under which they sign
+    left: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class SignatureExpectations:
+    """What a file is validated against.
+
+    Its first `unsigned_size` bytes are the document as issued.
+    """
+
+    unsigned_size: int
+    signers: tuple[Signer, ...]
+    now: datetime
+    trust_dir: Path | None
+    authorities: tuple[bytes, ...]  # the cell's own, which are not independent of its operator
+
+
+@dataclass(frozen=True, slots=True)
+class SoftwareKey:
+    certificate: bytes
+    private: bytes = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class Pkcs11Token:
+    module: str
+    pin: str = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class TimestampSource:
+    """The source of time stamps: the authority at `url`, or else our own key."""
+
+    url: str = field(repr=False)
+    key: SoftwareKey
+    revocations: bytes  # our own authority's list
+
+
+@dataclass(frozen=True, slots=True)
+class ValidSignature:
+    """One signature that was found valid."""
+
+    name: str
+    issuer: str
+    independent: bool
+    at: str  # ISO, by the time stamp
+    stamped_by: str
+    stamp_independent: bool
+
+
+@dataclass(frozen=True, slots=True)
+class ValidatedPdf:
+    pdf: bytes
+    signatures: tuple[ValidSignature, ...]
+    good_until: datetime  # when the certificate of the last time stamp ends
+
+
+class TextSpan(NamedTuple):
+    """Letters on one line, without their spaces; points from the lower left of the page."""
+
+    text: str
+    left: float
+    right: float
+    y: float
+    covered: bool  # by an annotation, such as the box of a signature
+
+
+VisibleText = tuple[tuple[TextSpan, ...], ...]  # page by page, in the order of the file

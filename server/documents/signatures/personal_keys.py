@@ -1,0 +1,60 @@
+"""A person's signing key on the server, encrypted with their password."""
+
+import secrets
+from contextlib import suppress
+from datetime import datetime
+
+from argon2.low_level import Type, hash_secret_raw
+from cryptography import x509
+from cryptography.exceptions import InvalidTag
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+
+from server.accounts.identity.passwords import normalise_password
+from server.base.keys import KeysUnusable
+from server.documents.signatures.authority import SLACK, CertificateAuthority
+from server.documents.signatures.isolation import signing_queue
+from server.documents.signatures.messages import SoftwareKey
+from server.store.caller import Actor
+from server.store.core import CoreServices
+from server.store.documents import issuing as store
+
+SALT = 16  # bytes; it makes each wrapping key a new one, which is used once
+NONCE = bytes(12)
+
+
+async def unlock_personal_key(
+    services: CoreServices, actor: Actor, name: str, password: str
+) -> SoftwareKey:
+    """Decrypts the person's key, or creates one. The caller has verified `password`.
+
+    The key is replaced if the password does not decrypt it (after a change or reset), if it
+    is about to expire, or if it bears another name.
+    """
+    account_id, keys = actor.account_id or "", services.keys
+    row, context = await services.database.read(store.key_of, account_id), f"signing/{account_id}"
+    if row is not None and _serves(row["certificate"], name, actor.now):
+        with suppress(KeysUnusable, InvalidTag):
+            locked = keys.decrypt(row["locked"], context)
+            cipher = await signing_queue(_cipher, password, locked[:SALT])
+            return SoftwareKey(row["certificate"], cipher.decrypt(NONCE, locked[SALT:], None))
+    key, salt = (
+        CertificateAuthority(keys).issue_personal_key(name, actor.now),
+        secrets.token_bytes(SALT),
+    )
+    cipher = await signing_queue(_cipher, password, salt)
+    locked = keys.encrypt(salt + cipher.encrypt(NONCE, key.private, None), context)
+    await services.database.write(store.put_key, account_id, key.certificate, locked)
+    return key
+
+
+def _serves(certificate: bytes, name: str, now: datetime) -> bool:
+    found = x509.load_der_x509_certificate(certificate)
+    lives = found.not_valid_before_utc <= now < found.not_valid_after_utc - SLACK
+    return lives and [part.value for part in found.subject] == [name]
+
+
+def _cipher(password: str, salt: bytes) -> AESGCM:
+    """argon2id as for the password's hash (RFC 9106, second recommended option)."""
+    return AESGCM(
+        hash_secret_raw(normalise_password(password).encode(), salt, 3, 65536, 4, 32, Type.ID)
+    )

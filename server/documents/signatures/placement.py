@@ -1,0 +1,46 @@
+"""The position and appearance of each visible signature on a PDF's last page."""
+
+from datetime import datetime
+
+import pypdfium2
+
+from server.base.texts import say
+from server.base.times import stamp_vi
+from server.documents.signatures.messages import SignatureFault, Signer
+
+Box = tuple[float, float, float, float]  # left, bottom, right, top; points from the lower left
+WIDTH, HEIGHT, GAP = 190, 46, 8
+MIDDLE = 319  # between the two columns of signatures in reports/page.typ
+_MARK = f"""
+#set page(width: {WIDTH}pt, height: {HEIGHT}pt, margin: 1pt, fill: none)
+#set text(font: "Tinos", size: 9pt, lang: "vi", fill: rgb("123c8c"), fallback: false)
+#set par(leading: 0.45em)
+#rect(width: 100%, height: 100%, radius: 3pt, stroke: 0.6pt + rgb("123c8c"),
+  align(center + horizon, json(bytes(sys.inputs.document)).join(linebreak())))
+"""
+
+
+def signature_box(unsigned: bytes, signer: Signer) -> Box:
+    """Under the lowest of their lines in their column. It is looked for on the page, so that
+    minutes sealed by an earlier version are signed as they are. Raises SignatureFault."""
+    with pypdfium2.PdfDocument(unsigned) as document:
+        words = document[len(document) - 1].get_textpage()
+        search, found = words.search(signer.line, match_case=True), []
+        while match := search.get_next():
+            left, bottom, _, _ = words.get_charbox(match[0])
+            right = words.get_charbox(match[0] + match[1] - 1)[2]
+            if (left < MIDDLE) == signer.left:
+                found.append((bottom, (left + right) / 2))
+    if not found:
+        raise SignatureFault("unreadable")
+    bottom, centre = min(found)
+    return centre - WIDTH / 2, bottom - GAP - HEIGHT, centre + WIDTH / 2, bottom - GAP
+
+
+def signature_appearance(name: str, at: datetime) -> bytes:
+    """A PDF of the box's size with its face embedded, as PDF/A asks."""
+    from server.documents.render.glyphs import printable  # only who signs needs the typesetter
+    from server.documents.render.pdf import typeset
+
+    lines = [say("signatures.mark"), printable(name), stamp_vi(at)]
+    return typeset(_MARK.encode(), lines, at)

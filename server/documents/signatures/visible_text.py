@@ -1,0 +1,172 @@
+"""Extracts the visible text of a PDF, with its positions.
+
+A PDF's text layer proves nothing: letters may be white, covered, or set in a font whose
+3 looks like an 8, and words may be an image. So each letter is rendered again at its
+position in our own font, and the page must match that rendering.
+"""
+
+import ctypes
+import unicodedata
+from collections.abc import Iterator
+from dataclasses import dataclass
+from itertools import groupby, pairwise
+from pathlib import Path
+from typing import Any
+
+import pypdfium2
+from pypdfium2 import raw
+
+from server.documents.signatures.messages import SignatureFault, TextSpan, VisibleText
+from server.documents.signatures.placement import Box
+
+FONTS = Path(__file__).parents[1] / "render/fonts"
+MAX_PAGES, LONGEST_SIDE = 200, 1200  # A3 has 1191 points
+SMALLEST, LARGEST, THICKEST_RULE = 7, 24, 2.5  # points; pdfium doubles the width of a stroke
+SCALE = 3  # pixels a point: the dot under a letter has several
+# Shades of 255: where one picture is darker than the first of a pair, the other must be darker
+# than the second, within a pixel.
+FADED, ADDED = (60, 170), (235, 255)
+_LIGATURES = {"fi": "\ufb01", "fl": "\ufb02"}
+
+
+@dataclass(slots=True)
+class Letter:
+    text: str
+    x: float
+    y: float
+    left: float
+    right: float
+
+
+@dataclass(frozen=True, slots=True)
+class Run:
+    """Letters that the file sets in one go."""
+
+    face: str
+    size: float
+    letters: list[Letter]
+
+    def stretch(self, boxes: list[Box]) -> TextSpan:
+        left, right, y = self.letters[0].left, self.letters[-1].right, self.letters[0].y
+        covered = any(_meet(box, (left, y, right, y + self.size)) for box in boxes)
+        return TextSpan("".join(one.text for one in self.letters), left, right, y, covered)
+
+
+def extract_visible_text(pdf: bytes, bare: bool = False) -> VisibleText:
+    """The text outside signature boxes; `bare` if it may have none. Raises SignatureFault."""
+    with pypdfium2.PdfDocument(pdf) as document, pypdfium2.PdfDocument.new() as copy:
+        if len(document) > MAX_PAGES or (bare and raw.FPDF_GetFormType(document)):
+            raise SignatureFault("unreadable")
+        faces = {
+            path.stem.removesuffix("-Regular"): _face(copy, path.read_bytes())
+            for path in FONTS.glob("*.ttf")
+        }
+        try:
+            return tuple(_page(document, n, copy, faces) for n in range(len(document)))
+        finally:
+            for face in faces.values():
+                raw.FPDFFont_Close(face)
+
+
+def _face(copy: Any, data: bytes) -> Any:
+    held = (ctypes.c_uint8 * len(data)).from_buffer_copy(data)
+    return raw.FPDFText_LoadFont(copy, held, len(data), raw.FPDF_FONT_TRUETYPE, True)
+
+
+def _page(document: Any, index: int, copy: Any, faces: dict[str, Any]) -> tuple[TextSpan, ...]:
+    page, disguised = document[index], SignatureFault("disguised", page=str(index + 1))
+    (width, height), runs = page.get_size(), list(_runs(page))
+    legible = all(one.face in faces and _legible(one, width, height) for one in runs)
+    if not legible or max(width, height) > LONGEST_SIDE:
+        raise disguised
+    boxes = list(_annotated(page))
+    stretches = tuple(one.stretch(boxes) for one in runs)
+    for path in page.get_objects([raw.FPDF_PAGEOBJ_PATH], max_depth=1):
+        if _is_rule(path, stretches):
+            raw.FPDFPageObj_SetIsActive(path, False)
+    again = copy.new_page(width, height)
+    for run in runs:
+        _draw(run, faces[run.face], again)
+    unsigned = raw.FPDF_GetSignatureCount(document) == 0
+    shown, ours = _picture(page, unsigned), _picture(again, False)
+    if _has_more(shown, ours, ADDED) or _has_more(ours, shown, FADED):
+        raise disguised
+    page.close()
+    again.close()
+    return stretches
+
+
+def _runs(page: Any) -> Iterator[Run]:
+    text = page.get_textpage()
+    x, y, name = ctypes.c_double(), ctypes.c_double(), ctypes.create_string_buffer(100)
+    signs = [chr(raw.FPDFText_GetUnicode(text, n)) for n in range(text.count_chars())]
+    inked = (n for n, sign in enumerate(signs) if not sign.isspace())
+    for _, group in groupby(inked, lambda n: bytes(raw.FPDFText_GetTextObject(text, n))):
+        letters: list[Letter] = []
+        for n in group:
+            sign = signs[n].replace("\x02", "-")  # as pdfium gives a hyphen at the end of a line
+            raw.FPDFText_GetCharOrigin(text, n, x, y)
+            if letters and (letters[-1].x, letters[-1].y) == (x.value, y.value):
+                letters[-1].text = unicodedata.normalize("NFC", letters[-1].text + sign)
+            else:
+                letters.append(Letter(sign, x.value, y.value, *text.get_charbox(n)[::2]))
+        raw.FPDFText_GetFontInfo(text, n, name, len(name), None)
+        face = name.value.decode("latin-1").rpartition("+")[2].removesuffix("-Regular")
+        yield Run(face, raw.FPDFText_GetFontSize(text, n), letters)
+
+
+def _legible(run: Run, width: float, height: float) -> bool:
+    """On the page, on one line, and each letter after the one before it."""
+    first, last = run.letters[0], run.letters[-1]
+    inside = first.x >= 0 and last.right <= width and 0 <= first.y <= height - run.size
+    in_order = all(
+        one.y == after.y and max(one.x, (one.left + one.right) / 2) < after.x
+        for one, after in pairwise(run.letters)
+    )
+    return inside and in_order and SMALLEST <= run.size <= LARGEST
+
+
+def _is_rule(path: Any, stretches: tuple[TextSpan, ...]) -> bool:
+    """A thin line of a table or under a word, which strikes nothing out."""
+    left, bottom, right, top = box = path.get_bounds()
+    return min(right - left, top - bottom) <= THICKEST_RULE and not any(
+        _meet(box, (one.left, one.y + 1, one.right, one.y + SMALLEST)) for one in stretches
+    )
+
+
+def _annotated(page: Any) -> Iterator[Box]:
+    for n in range(raw.FPDFPage_GetAnnotCount(page)):
+        one, box = raw.FPDFPage_GetAnnot(page, n), raw.FS_RECTF()
+        raw.FPDFAnnot_GetRect(one, box)
+        raw.FPDFPage_CloseAnnot(one)
+        across, up = (box.left, box.right), (box.bottom, box.top)
+        yield min(across), min(up), max(across), max(up)
+
+
+def _meet(one: Box, other: Box) -> bool:
+    return all(max(one[n], other[n]) < min(one[n + 2], other[n + 2]) for n in (0, 1))
+
+
+def _draw(run: Run, face: Any, page: Any) -> None:
+    for letter in run.letters:
+        made = raw.FPDFPageObj_CreateTextObj(page.pdf, face, run.size)
+        wide = (_LIGATURES.get(letter.text, letter.text) + "\0").encode("utf-16-le")
+        raw.FPDFText_SetText(made, ctypes.cast(ctypes.c_char_p(wide), raw.FPDF_WIDESTRING))
+        raw.FPDFPageObj_Transform(made, 1, 0, 0, 1, letter.x, letter.y)
+        raw.FPDFPage_InsertObject(page, made)
+
+
+def _picture(page: Any, annotated: bool) -> Any:
+    return page.render(SCALE, grayscale=True, draw_annots=annotated)
+
+
+def _has_more(one: Any, other: Any, shades: tuple[int, int]) -> bool:
+    ink, near = _darker(one, shades[0]), _darker(other, shades[1])
+    for step in (1, other.stride):
+        near |= near << step | near >> step
+    return bool(ink & ~near)
+
+
+def _darker(picture: Any, shade: int) -> int:
+    """A bit for each pixel."""
+    return int(bytes(picture.buffer).translate(b"1" * shade + b"0" * (256 - shade)), 2)

@@ -1,0 +1,1 @@
+"""Traffic between installations: `cell` sends and polls, `committee` receives and answers."""

@@ -1,0 +1,1 @@
+"""The cell's half: what it sends to its upper committee and fetches from it."""

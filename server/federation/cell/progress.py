@@ -1,0 +1,88 @@
+"""Builds the live status message sent to the upper committee while a session runs.
+
+It carries the log's head, the stage, counts and results, but no names.
+"""
+
+import json
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from server.federation.protocol.models import EVENTS_WITH_PAYLOAD, KeyPayload, RunningBody
+from server.session.log.attendance import needed_now, quorum_now
+from server.session.log.chain import Entry
+from server.session.log.state import MotionStage, State
+
+BATCH = 1500  # headers in one message; about 600 kB
+MAX_MESSAGE_BYTES = (
+    800_000  # of headers and keys in one message, of which the route takes a megabyte
+)
+
+
+def header_of(entry: Entry) -> dict[str, Any]:
+    """The header with its hash, without the payload."""
+    return {**entry.header(), "hash": entry.hash}
+
+
+def event_payloads(entries: Iterable[Entry]) -> list[KeyPayload]:
+    """The payloads that go beside their headers: device keys, and the end of the recording."""
+    return [
+        KeyPayload(seq=entry.seq, salt=entry.salt, body=entry.body)
+        for entry in entries
+        if entry.type in EVENTS_WITH_PAYLOAD
+    ]
+
+
+def _batch(headers: Sequence[dict[str, Any]], keys: Sequence[KeyPayload]) -> list[dict[str, Any]]:
+    """As many of these as one message may hold: a member could have very many keys certified, and
+    a message that is too large would never be taken."""
+    payloads = {key.seq: len(key.model_dump_json().encode()) for key in keys}
+    told: list[dict[str, Any]] = []
+    size = 0
+    for header in headers:
+        size += len(json.dumps(header)) + payloads.get(header["seq"], 0)
+        if told and size > MAX_MESSAGE_BYTES:
+            break
+        told.append(header)
+    return told
+
+
+def build_live_status(
+    state: State,
+    headers: Sequence[dict[str, Any]],
+    keys: Sequence[KeyPayload],
+    after: int,
+    until: int | None = None,
+) -> RunningBody:
+    """Build the message with at most one batch of the headers after entry `after`.
+
+    `headers` and `keys` cover the whole log from entry 1. The message's `seq` and `head`
+    are those of the last header included.
+    """
+    told = _batch(headers[after : min(until or len(headers), after + BATCH)], keys)
+    last = told[-1] if told else headers[after - 1]
+    quorum = quorum_now(state)
+    item = state.items.get(state.current or "")
+    return RunningBody(
+        session_id=state.session,
+        cell_id=state.convened.cell_id,
+        cell_name=state.convened.cell_name,
+        title=state.convened.title,
+        starts_at=state.starts_at,
+        opened_at=state.opened_at,
+        stage=state.stage.value,
+        item=f"{item.line.number}. {item.line.title}" if item else "",
+        present=quorum.present,
+        base=quorum.base,
+        needed=needed_now(state),
+        results=[
+            {"title": m.text, "arithmetic": m.result.sentence_vi, "passed": m.result.passed}
+            for m in state.motions.values()
+            if m.stage is MotionStage.ANNOUNCED and m.result
+        ],
+        recorder=state.recorder.stage.value,
+        seq=last["seq"],
+        head=last["hash"],
+        prev_seq=after,
+        headers=told,
+        keys=[key for key in keys if after < key.seq <= last["seq"]],
+    )

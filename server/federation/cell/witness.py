@@ -1,0 +1,169 @@
+"""Sends a running session's log head to the upper committee for countersigning."""
+
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import Any
+
+import structlog
+
+from server.base.times import to_text
+from server.federation.cell.app_client import AppClient
+from server.federation.cell.progress import build_live_status, event_payloads, header_of
+from server.federation.protocol import statements
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused
+from server.federation.protocol.models import Countersignature, KeyPayload
+from server.session.log.events import HeadWitnessed, RecordingFinished
+from server.session.log.fold import apply, initial_state
+from server.session.log.stages import ENDED
+from server.session.log.state import State
+from server.store.core import CoreServices
+from server.store.federation import peers as store
+from server.store.meeting import events as event_store
+from voting.signing import PublicKey, from_base64url
+
+SEND_INTERVAL = timedelta(seconds=10)
+FIRST_RETRY_DELAY = timedelta(seconds=1)  # after a failure; twice as long after each further one
+log = structlog.get_logger()
+
+
+class BadCountersignature(Exception):
+    """The answer is not that peer's signature over the head we sent."""
+
+
+@dataclass(slots=True)
+class WitnessProgress:
+    """How far a session's log has been read, and how much of it the committee has."""
+
+    session: str
+    state: State | None = None
+    headers: list[dict[str, Any]] = field(default_factory=list)
+    keys: list[KeyPayload] = field(default_factory=list)
+    end: int = 0  # seq of the event that ended the session, then of that which ended its recording
+    told: int = 0  # last line that the committee answered for, now or before
+    due_at: datetime | None = None  # when to tell the committee again; None: now
+    failures: int = 0  # in a row
+    differs: bool = False  # the committee holds other lines of it
+    finished: bool = False  # ended, and countersigned at or after both; nothing is kept then
+
+    def schedule_next(self, now: datetime, failed: bool) -> None:
+        """Schedule the next send. Retries start quickly, since a restart is soon over."""
+        self.failures = self.failures + 1 if failed else 0
+        pause = (
+            min(SEND_INTERVAL, FIRST_RETRY_DELAY * 2 ** min(self.failures - 1, 8))
+            if failed
+            else SEND_INTERVAL
+        )
+        self.due_at = now + pause
+
+    async def read_new_entries(self, services: CoreServices) -> None:
+        after = len(self.headers)
+        entries = await services.database.read(event_store.entries_after, self.session, after)
+        self.keys += event_payloads(entries)
+        for entry in entries:
+            logged = entry.logged()
+            self.state = (
+                initial_state(self.session, logged) if not self.state else apply(self.state, logged)
+            )
+            self.headers.append(header_of(entry))
+            ended = self.state.stage in ENDED and not self.end
+            if ended or isinstance(logged.event, RecordingFinished):
+                self.end = entry.seq
+        if self.state:
+            self.told = max(self.told, self.state.witnessed_seq)
+            recorded = self.state.recording_finished or self.state.recorder.checkpoint_at is None
+            if self.end and self.state.witnessed_seq >= self.end and recorded:
+                self.finished, self.state, self.headers, self.keys = True, None, [], []
+
+    @property
+    def awaits_recording_end(self) -> bool:
+        """The session has ended and that is countersigned; only its recording is still to end."""
+        state = self.state
+        return bool(
+            self.end and state and state.witnessed_seq >= self.end and not state.unwitnessed
+        )
+
+
+class LogHeadSender:
+    """Sends log headers for countersigning, with one WitnessProgress per session."""
+
+    def __init__(self, services: CoreServices, app: AppClient, client: PeerClient) -> None:
+        self.services, self.app, self.client = services, app, client
+        self.followers: dict[str, WitnessProgress] = {}
+
+    async def send(self, session_id: str) -> None:
+        """Tells the committee what is new, in as many messages as it takes.
+
+        Raises PeerUnavailable, PeerRefused, BadCountersignature or AppUnavailable; the next call
+        resumes.
+        """
+        committee = await self.services.database.read(store.committee)
+        if committee is None:
+            return
+        follower = self.followers.setdefault(session_id, WitnessProgress(session_id))
+        await follower.read_new_entries(self.services)
+        if follower.state is None or follower.finished or follower.awaits_recording_end:
+            return
+        while True:
+            answer = await self._post_status(
+                follower, PeerAddress(committee["id"], committee["url"])
+            )
+            if answer is None:
+                continue  # it lacks earlier lines, and `told` has gone back to where it stands
+            follower.told = answer.seq
+            if answer.seq >= len(follower.headers):
+                break
+        await self._log_countersignature(follower, answer, from_base64url(committee["spki"]))
+
+    async def expedite_recording_end(self, session_id: str) -> None:
+        """Make the end of an ended session's recording due at once, ahead of the interval.
+
+        Without it the officer, who has the report by then, cannot verify the last minute.
+        """
+        follower = self.followers.get(session_id)
+        state = follower.state if follower else None
+        if follower and state and state.recorder.checkpoint_at and not state.recording_finished:
+            await follower.read_new_entries(self.services)
+            if follower.state and follower.state.recording_finished:
+                follower.due_at = None
+
+    async def _post_status(
+        self, follower: WitnessProgress, to: PeerAddress
+    ) -> Countersignature | None:
+        assert follower.state is not None
+        body = build_live_status(follower.state, follower.headers, follower.keys, follower.told)
+        try:
+            return await self.client.post_model(to, "/api/peer/running", body, Countersignature)
+        except PeerRefused as refusal:
+            seq = refusal.params.get("seq")
+            back = refusal.code == "headers_missing" and isinstance(seq, int)
+            if not back or not 0 <= seq < follower.told:  # type: ignore[operator]
+                raise
+            log.warning("committee_lost_lines", session=follower.session, seq=seq)
+            follower.told = seq  # type: ignore[assignment]
+            return None
+
+    async def _log_countersignature(
+        self, follower: WitnessProgress, answer: Countersignature, spki: bytes
+    ) -> None:
+        """Checks the countersignature; the application enters as many as the log needs."""
+        key = PublicKey.from_spki(spki)
+        head = follower.headers[-1]
+        said = statements.countersignature(
+            follower.session, head["seq"], head["hash"], answer.received_at
+        )
+        if (
+            answer.seq != head["seq"]
+            or answer.key_id != key.key_id
+            or not key.verify(said, answer.signature)
+        ):
+            raise BadCountersignature(follower.session)
+        await self.app.append_event(
+            follower.session,
+            HeadWitnessed(
+                answer.seq,
+                answer.head,
+                to_text(answer.received_at),
+                answer.key_id,
+                answer.signature,
+            ),
+        )

@@ -1,0 +1,1 @@
+"""The committee's half: checks, stores and signs for what cells send."""

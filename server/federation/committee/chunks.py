@@ -1,0 +1,56 @@
+"""Receiving side of resumable, chunked uploads between installations.
+
+Chunks are stored in the database, so any instance can accept the next one.
+"""
+
+import hashlib
+import re
+
+from starlette.requests import Request
+
+from server.base.errors import Conflict, NotFound
+from server.base.model import Done
+from server.federation.protocol.models import PiecesHeld
+from server.http.call import Call
+from server.store.federation import chunks as store
+
+# Of a file, 50 MB as of a paper; twice as many are kept for one sender, the newest.
+MAX_CHUNKS = 800
+
+
+def _parcel(call: Call, digest: str) -> tuple[str, str]:
+    if not re.fullmatch(r"[0-9a-f]{64}", digest):
+        raise NotFound
+    return call.principal.peer_id or "", digest
+
+
+async def list_chunks(call: Call) -> PiecesHeld:
+    parcel = _parcel(call, call.path["sha256"])
+    return PiecesHeld(places=await call.services.database.read(store.chunk_indexes, *parcel))
+
+
+async def receive_chunk(call: Call) -> Done:
+    assert isinstance(call.request, Request)
+    (peer_id, digest), place = _parcel(call, call.path["sha256"]), call.path["place"]
+    if not re.fullmatch(r"[0-9]{1,3}", place) or int(place) >= MAX_CHUNKS:
+        raise NotFound
+    write, data = call.services.database.write, await call.request.body()
+    await write(store.put, peer_id, digest, int(place), data, call.now, 2 * MAX_CHUNKS)
+    return Done()
+
+
+async def read_upload(call: Call) -> bytes:
+    """Return the request body, or the joined chunks of the upload named by `?parcel=`.
+
+    The chunks are kept, because the file may be refused only temporarily. Raises Conflict
+    if they do not make up the file; they must then be sent again.
+    """
+    assert isinstance(call.request, Request)
+    digest, database = call.request.query_params.get("parcel"), call.services.database
+    if digest is None:
+        return await call.request.body()
+    data = await database.read(store.assemble, *_parcel(call, digest))
+    if hashlib.sha256(data).hexdigest() != digest or len(data) > call.route.max_body:
+        await database.write(store.drop, *_parcel(call, digest))
+        raise Conflict("parcel_broken")
+    return data

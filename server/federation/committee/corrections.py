@@ -1,0 +1,74 @@
+"""Validation and diff of a corrected report against the version that was returned."""
+
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from server.base.errors import Conflict
+from server.base.texts import say
+from server.documents.reports.bundle import LOG, ReportPackage
+from server.federation.protocol.models import Correction
+
+MAX_VERSIONS, MAX_PAGES = 1000, 100_000  # of numbers that are only shown
+
+
+def version_of(manifest: Mapping[str, Any]) -> int:
+    return int(manifest.get("version", 1))
+
+
+def require_displayable(package: ReportPackage) -> None:
+    """Check that officers will be able to open the report once it is accepted for storage.
+
+    Raises ValueError, KeyError, TypeError or RecursionError for a malformed package.
+    """
+    if not 1 <= version_of(package.manifest) <= MAX_VERSIONS:
+        raise ValueError("version")
+    for file in package.manifest["files"]:
+        if not 0 <= int(file.get("pages", 0)) < MAX_PAGES or not isinstance(file["sha256"], str):
+            raise ValueError("files")
+    if not isinstance(json.loads(package.files.get("report.json", b"{}")), dict):
+        raise ValueError("report.json")
+    corrections_of(package)
+
+
+def corrections_of(package: ReportPackage) -> list[Correction]:
+    """The cell's addenda, the oldest first. Raises as above."""
+    names = Correction.model_fields
+    made = json.loads(package.files.get("addendum.json", b"[]"))
+    return [Correction.model_validate({name: one[name] for name in names}) for one in made]
+
+
+def require_correction(old: ReportPackage, new: ReportPackage) -> None:
+    """Check that `new` is the next version of `old` and that its log extends the old one.
+
+    Raises Conflict: a correction may not rewrite the session's history.
+    """
+    manifest = new.manifest
+    follows = version_of(manifest) == version_of(old.manifest) + 1
+    if not follows or manifest.get("corrects") != old.sha256:
+        raise Conflict("report_differs")
+    if not new.files.get(LOG, b"").startswith(old.files.get(LOG, b"-")):
+        raise Conflict("report_log_differs")
+
+
+def describe_differences(old: ReportPackage, new: ReportPackage) -> list[str]:
+    """Each difference between two versions, as a sentence."""
+    before, after = (
+        {file["name"]: file["sha256"] for file in one.manifest["files"]} for one in (old, new)
+    )
+    lines = [len(one.files.get(LOG, b"").splitlines()) for one in (old, new)]
+    found = [_say("added", name=name) for name in sorted(after.keys() - before.keys())]
+    found += [_say("gone", name=name) for name in sorted(before.keys() - after.keys())]
+    found += [
+        _say("changed", name=name)
+        for name in sorted(before.keys() & after.keys())
+        if before[name] != after[name] and name != LOG
+    ]
+    if lines[0] != lines[1]:
+        found.append(_say("log", old=lines[0], new=lines[1]))
+    same = [name for name in sorted(before) if before[name] == after.get(name)]
+    return [*found, _say("same", names=", ".join(same))] if same else found
+
+
+def _say(key: str, /, **params: object) -> str:
+    return say(f"submission.difference.{key}", **params)

@@ -1,0 +1,90 @@
+"""Committee side of dispatch synchronisation: cells list, fetch and reply."""
+
+import hashlib
+from contextlib import suppress
+from dataclasses import replace
+
+from starlette.responses import Response
+
+from server.accounts.access import audit_log
+from server.base.errors import BadInput, NotFound, Unavailable
+from server.base.model import Done
+from server.federation.protocol.replies import require_reply_quota
+from server.http.call import Call
+from server.http.files import file_response
+from server.store.blobs import BlobMissing
+from server.store.database import Connection
+from server.store.federation import dispatch_envelopes, peer_keys
+from server.store.federation import dispatches as store
+from server.store.federation.dispatch_envelopes import REPLIES
+from server.store.federation.dispatch_models import DispatchesThere
+
+
+async def compare_dispatches(call: Call) -> DispatchesThere:
+    """List the dispatches and replies we hold for the caller, if its digest differs.
+
+    There is no queue cursor, so a cell restored from a backup gets everything again.
+    """
+    database, peer_id = call.services.database, call.principal.peer_id or ""
+    if await database.read(store.reported_cells, peer_id) != call.body.cells:
+        await database.write(store.put_cells, peer_id, call.body.cells)
+    kinds = await database.read(store.kinds, peer_id)
+    if dispatch_envelopes.digest(kinds) == call.body.digest:
+        return DispatchesThere(same=True)
+    return DispatchesThere(
+        same=False,
+        sent=[one for one in kinds if kinds[one] not in REPLIES],
+        replies=[one for one in kinds if kinds[one] in REPLIES],
+    )
+
+
+async def download(call: Call) -> Response:
+    """The envelope as `json` or its enclosure as `pdf`: of the cell in the path, or of the
+    installation that asks."""
+    name, form = call.path["dispatch_id"], call.path["form"]
+    whose = {key: call.path[key] for key in ("peer_id", "cell_id") if key in call.path}
+    whose = whose or {"peer_id": call.principal.peer_id or ""}
+    found = await call.services.database.read(store.find, id=name, **whose)
+    if not found:
+        raise NotFound
+    one = dispatch_envelopes.parse_dispatch(found[0])
+    if one.session_id and "peer_id" in call.path:  # an officer, at a part of that dossier
+        await audit_log.log_access_once(
+            replace(call, path={"session_id": one.session_id}), "looked"
+        )
+    if form == "json":
+        return file_response(f"{name}.json", found[0].model_dump_json().encode())
+    if form != "pdf" or not one.file:
+        raise NotFound
+    with suppress(BlobMissing):
+        data = await call.services.blobs.get(dispatch_envelopes.enclosure_blob(one.file))
+        if hashlib.sha256(data).hexdigest() == one.file:
+            return file_response(f"{name}.pdf", data)
+    raise Unavailable("dispatch_file_damaged")
+
+
+async def receive_reply(call: Call) -> Done:
+    """Only to something that we sent to that very cell."""
+    peer_id, ours = call.principal.peer_id or "", call.services.keys.installation_id
+
+    def write(conn: Connection) -> None:
+        try:
+            one = dispatch_envelopes.verify_dispatch(
+                call.body, peer_id, peer_keys.keys_of(conn, peer_id), ours
+            )
+        except dispatch_envelopes.InvalidDispatch:
+            raise BadInput("dispatch_unsigned") from None
+        same = {"peer_id": peer_id, "cell_id": one.cell_id, "session_id": one.session_id}
+        sent = store.find(conn, id=one.about, **same)
+        if (
+            one.kind not in REPLIES
+            or one.file
+            or not sent
+            or dispatch_envelopes.parse_dispatch(sent[0]).kind in REPLIES
+        ):
+            raise NotFound
+        require_reply_quota(conn, one.about, one.kind)
+        store.put(conn, peer_id, call.body, call.now)
+
+    await call.services.database.write(write)
+    return Done()

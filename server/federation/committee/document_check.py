@@ -1,0 +1,74 @@
+"""The upper committee's own verification of each signed document that it receives.
+
+It checks the document against its own copy of the log and its own trust folder.
+"""
+
+from dataclasses import asdict
+from datetime import timedelta
+
+from server.base.texts import say
+from server.base.times import VIETNAM
+from server.documents.issuing import offline_check
+from server.documents.issuing.log_check import compare_with_log, parse_log_entries
+from server.documents.issuing.record import Record, sha256_of
+from server.documents.issuing.signature_status import SERVER_KEY, update_signature_summary
+from server.documents.reports.bundle import LOG, ReportPackage
+from server.documents.signatures.isolation import signing_queue
+from server.federation.committee.corrections import version_of
+from server.federation.committee.inbox import load_received_package
+from server.session.log.chain import Entry
+from server.store.accounts.rulings import rules_on
+from server.store.blobs import BlobMissing
+from server.store.core import CoreServices
+from server.store.database import RowMapping
+from server.store.documents import issuing as store
+from server.store.federation import peers
+from server.verify.findings import Finding
+
+RECHECK_INTERVAL = timedelta(days=30)  # revocations become known, stamps end, disks rot
+
+
+async def verify_received_document(services: CoreServices, row: RowMapping) -> None:
+    """Verifies a document and stores the findings. Raises Unavailable without its report."""
+    record, now = Record.from_row(row), services.clock()
+    try:
+        data = await services.blobs.get(record.blob_name())
+    except BlobMissing:
+        found = [Finding("unchecked", say("refused.issued_missing"))]
+    else:
+        trust_dir = services.config.signing.trust_dir
+        # By the day it came here: the hour of signing may be the word of the cell's own server.
+        rules = await services.database.read(
+            rules_on, row["received_at"].astimezone(VIETNAM).date()
+        )
+        found = await signing_queue(
+            offline_check.verify_signatures, record, data, now, trust_dir, rules.flag(SERVER_KEY)
+        )
+        if not any(one.level == "broken" for one in found):
+            found.append(
+                await signing_queue(check_content, record, data, await _report(services, row))
+            )
+    values = {"findings": [asdict(one) for one in found], "look_at": now + RECHECK_INTERVAL}
+    await services.database.write(store.put, row, values)
+    await services.database.write(update_signature_summary, row["peer_id"], row["session_id"])
+
+
+async def _report(services: CoreServices, row: RowMapping) -> ReportPackage:
+    """The newest; of an addendum the version that it came with."""
+    read, of = services.database.read, (row["peer_id"], row["session_id"])
+    for one in await read(peers.returned_reports, *of) if row["name"] == "addendum" else ():
+        package = await load_received_package(services, one["blob"])
+        if version_of(package.manifest) == row["version"]:
+            return package
+    newest = await read(peers.inbox_row, *of)
+    assert newest is not None  # no document is taken before it
+    return await load_received_package(services, newest["blob"])
+
+
+def entries_of(package: ReportPackage) -> list[Entry]:
+    return parse_log_entries(package.files[LOG])
+
+
+def check_content(record: Record, file: bytes, report: ReportPackage) -> Finding:
+    as_sealed = sha256_of(report.files.get(f"{record.name}.pdf", b""))
+    return compare_with_log(record, file, report.files.get(LOG, b""), as_sealed)

@@ -1,0 +1,116 @@
+"""Loads a session's dossier at the upper committee, with its review state."""
+
+import json
+from typing import Any
+
+from server.accounts.access.audit_log import build_access_log as access_record
+from server.accounts.access.audit_log import log_access_once
+from server.base.errors import NotFound
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.base.times import from_text
+from server.documents.reports.bundle import ReportPackage
+from server.federation.committee.corrections import corrections_of, describe_differences, version_of
+from server.federation.committee.inbox import load_received_package
+from server.federation.protocol.models import Dossier, DossierDocument, FormerReport, ReportReceipt
+from server.http.call import Call
+from server.http.services import Services
+from server.store.accounts import audit_log
+from server.store.database import RowMapping
+from server.store.federation import peers as store
+
+
+async def access_dossier(call: Call) -> RowMapping:
+    """Return the inbox row of the session in the path, and log the access.
+
+    Raises NotFound.
+    """
+    row = await call.services.database.read(store.received, call.path["session_id"])
+    if row is None:
+        raise NotFound
+    await log_access_once(call, "looked")
+    return row
+
+
+async def load_dossier(services: Services, row: RowMapping) -> Dossier:
+    """The dossier with every version of its report. Raises Unavailable when a file is gone."""
+    new = await load_received_package(services, row["blob"])
+    whole, shown = await in_thread_pool(build_dossier, row, new), list[FormerReport]()
+    rows = await services.database.read(store.returned_reports, row["peer_id"], row["session_id"])
+    for one in reversed(rows):  # from the newest on, so that two packages at most are in memory
+        old = await load_received_package(services, one["blob"])
+        shown.append(await in_thread_pool(_former, row, one, old, new))
+        new = old
+    read = services.database.read
+    by = await read(audit_log.name_of, row["reviewed_by"]) if row["reviewed_by"] else ""
+    record = access_record(await read(audit_log.list_entries, row["session_id"]))
+    more = {"former": shown[::-1], "reviewed_by": by, "reviewed_at": row["reviewed_at"]}
+    return whole.model_copy(update={**more, "access": record})
+
+
+def _former(
+    row: RowMapping, one: RowMapping, old: ReportPackage, new: ReportPackage
+) -> FormerReport:
+    version = version_of(old.manifest)
+    base = f"/api/officer/sessions/{one['session_id']}/versions/{version}"
+    return FormerReport(
+        version=version,
+        sha256=one["sha256"],
+        receipt_number=ReportReceipt.model_validate_json(one["receipt"]).number,
+        received_at=one["received_at"],
+        returned_at=one["reviewed_at"],
+        review_note=one["review_note"],
+        documents=[_document(row, old, file, base) for file in old.manifest["files"]],
+        differences=describe_differences(old, new),
+    )
+
+
+async def load_report_version(call: Call) -> ReportPackage:
+    """The package of the version in the path. Raises NotFound."""
+    row, services = await access_dossier(call), call.services
+    rows = await services.database.read(store.returned_reports, row["peer_id"], row["session_id"])
+    for one in (row, *rows):
+        package = await load_received_package(services, one["blob"])
+        if str(version_of(package.manifest)) == call.path["version"]:
+            return package
+    raise NotFound
+
+
+def build_dossier(row: RowMapping, package: ReportPackage) -> Dossier:
+    manifest = package.manifest
+    receipt = ReportReceipt.model_validate_json(row["receipt"])
+    base = f"/api/officer/sessions/{row['session_id']}/documents"
+    return Dossier(
+        session_id=row["session_id"],
+        peer_id=row["peer_id"],
+        cell_name=manifest["cell_name"],
+        title=manifest["title"],
+        started_at=from_text(manifest["opened_at"]),
+        closed_at=from_text(manifest["ended_at"]),
+        received_at=row["received_at"],
+        receipt_number=receipt.number,
+        sha256=row["sha256"],
+        documents=[_document(row, package, file, base) for file in manifest["files"]],
+        report=json.loads(package.files["report.json"]) if "report.json" in package.files else {},
+        recording_url=f"/api/officer/sessions/{row['session_id']}/recording",
+        state=row["state"],
+        review_note=row["review_note"],
+        version=version_of(manifest),
+        corrections=corrections_of(package),
+        former=[],
+    )
+
+
+def _document(
+    row: RowMapping, package: ReportPackage, file: dict[str, Any], base: str
+) -> DossierDocument:
+    kind = file["name"].partition(".")[0]
+    return DossierDocument(
+        kind=kind,
+        name=file["name"],
+        url=f"{base}/{file['name']}",
+        pages=int(file.get("pages", 0)),
+        sha256=file["sha256"],
+        number=package.number(kind),
+        signed_by=[say("portal.sealed_by", name=row["peer_name"], key=package.key_id)],
+    )

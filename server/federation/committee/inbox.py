@@ -1,0 +1,404 @@
+"""The upper committee's inbox: validates, stores and signs for what cells send."""
+
+import json
+from collections import Counter
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from typing import Any
+
+from server.base.errors import BadInput, Conflict, NotFound, Unavailable
+from server.base.threads import in_thread_pool
+from server.base.times import from_text, to_millisecond, to_text
+from server.documents.reports.bundle import (
+    PackageUnusable,
+    ReportPackage,
+    unpack_report,
+    verify_report_package,
+)
+from server.federation.committee.chain_check import BadHeaders, check_hash_chain
+from server.federation.committee.corrections import require_correction, require_displayable
+from server.federation.committee.key_directory import (
+    BadKeys,
+    DeviceKeyEvent,
+    key_event_row,
+    reported_keys,
+    reported_recording_head,
+)
+from server.federation.protocol import statements
+from server.federation.protocol.models import (
+    Countersignature,
+    ReportReceipt,
+    ReportStatus,
+    RunningBody,
+    ScheduleBody,
+)
+from server.store.blobs import BlobMissing
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.federation import key_directory as directory
+from server.store.federation import peer_keys, receipts
+from server.store.federation import peers as store
+from voting.signing import PublicKey
+
+ENDED = ("closed", "adjourned", "abandoned")
+MAX_SCHEDULE_AHEAD = timedelta(
+    days=400
+)  # a session further away than this is a mistake of the sender
+
+
+async def store_schedule(
+    services: CoreServices, peer_id: str, body: ScheduleBody, now: datetime
+) -> None:
+    """A session to come, or its new time, or that it is not held.
+
+    What is already known from the running session, or from a later line of its log, stays.
+    """
+    _require_sensible(body.starts_at, now)
+
+    def write(conn: Connection) -> None:
+        old = store.followed_row(conn, peer_id, body.session_id)
+        if old is None:
+            _require_own(conn, peer_id, body.session_id)
+        status = old["status"] if old else {}
+        known = max(old["seq"], status.get("scheduled_at_seq", 0)) if old else 0
+        if not status.get("opened") and body.seq >= known:
+            status = {**status, "scheduled_at_seq": body.seq}
+            store.put_followed(conn, _followed(peer_id, body, status, now))
+
+    await services.database.write(write)
+
+
+def _require_sensible(starts_at: datetime, now: datetime) -> None:
+    """Reject a naive or far-off time, which would break the board for all cells.
+
+    Raises BadInput.
+    """
+    if starts_at.tzinfo is None or starts_at > now + MAX_SCHEDULE_AHEAD:
+        raise BadInput("peer_schedule")
+
+
+def _require_own(conn: Connection, peer_id: str, session_id: str) -> None:
+    """Check that no other installation reported this session id first.
+
+    Our signatures and the officers' dossiers identify a session by its id alone. Raises
+    Conflict.
+    """
+    if store.claimed_by_other_peer(conn, peer_id, session_id):
+        raise Conflict("session_of_another")
+
+
+def _followed(
+    peer_id: str, body: ScheduleBody | RunningBody, status: dict[str, Any], now: datetime
+) -> dict[str, Any]:
+    return {
+        "peer_id": peer_id,
+        "session_id": body.session_id,
+        "cell_id": body.cell_id,
+        "cell_name": body.cell_name,
+        "title": body.title,
+        "starts_at": body.starts_at,
+        "stage": body.stage,
+        "status": status,
+        "heard_at": now,
+    }
+
+
+async def countersign_head(
+    services: CoreServices, peer_id: str, body: RunningBody, now: datetime
+) -> Countersignature:
+    """Countersigns a head that extends what we have witnessed.
+
+    Raises Conflict `history_differs` when it contradicts a line we know, and `headers_missing`
+    with the seq to continue from when there is a hole; BadInput for headers that are none.
+    """
+    try:
+        await in_thread_pool(check_hash_chain, body.session_id, body.headers)
+    except BadHeaders as error:
+        raise BadInput("peer_headers", seq=error.seq) from None
+    if not body.headers and body.seq == 0:
+        raise BadInput("peer_headers", seq=0)
+    _require_sensible(body.starts_at, now)
+    now = to_millisecond(now)
+    try:
+        keys = await in_thread_pool(reported_keys, body)
+        recorded = await in_thread_pool(reported_recording_head, body)
+    except BadKeys as error:
+        raise BadInput("peer_keys", seq=error.seq) from None
+    try:
+        await services.database.write(_extend, peer_id, body, keys, recorded, now)
+    except store.WriteConflict:
+        raise Unavailable("peer_busy") from None  # the same message is being taken twice at once
+    seal = services.keys.seal
+    said = statements.countersignature(body.session_id, body.seq, body.head, now)
+    return Countersignature(
+        session_id=body.session_id,
+        seq=body.seq,
+        head=body.head,
+        received_at=now,
+        key_id=seal.key_id,
+        signature=seal.sign(said),
+    )
+
+
+def _extend(
+    conn: Connection,
+    peer_id: str,
+    body: RunningBody,
+    keys: Sequence[DeviceKeyEvent],
+    recorded: str | None,
+    now: datetime,
+) -> None:
+    """Compares with the lines that we have, and keeps the new ones. Raises Conflict."""
+    old = store.followed_row(conn, peer_id, body.session_id)
+    if old is None:
+        _require_own(conn, peer_id, body.session_id)
+    seq = old["seq"] if old else 0
+    first = body.headers[0]["seq"] if body.headers else body.seq + 1
+    if first > seq + 1:
+        raise Conflict("headers_missing", seq=seq)
+    known = store.hashes(conn, peer_id, body.session_id, first - 1, body.seq)
+    told = {header["seq"]: header["hash"] for header in body.headers}
+    if body.headers and first > 1:
+        told[first - 1] = body.headers[0]["prev"]
+    for line, digest in sorted(told.items()):
+        if known.get(line, digest) != digest:
+            raise Conflict("history_differs", seq=line)
+    last = body.headers[-1] if body.headers else None
+    head = last["hash"] if last else known.get(body.seq)
+    if (last and last["seq"] != body.seq) or head != body.head:
+        raise Conflict("history_differs", seq=body.seq)
+    new = [header for header in body.headers if header["seq"] > seq]
+    store.put_headers(conn, [_header_row(peer_id, body.session_id, header, now) for header in new])
+    rows = [key_event_row(peer_id, body.session_id, key, now) for key in keys if key.seq > seq]
+    if differs := directory.put_keys(conn, rows):
+        raise Conflict("history_differs", seq=differs)
+    if body.seq < seq:
+        return  # an old message, or one sent again: true, but it must not take the board back
+    fields = ("item", "present", "base", "needed", "results", "recorder")
+    status = {name: getattr(body, name) for name in fields}
+    before = old["status"] if old else {}
+    lines = {header["type"] for header in new}
+    # Whatever is said later of a session that was opened, it stays one, of that hour.
+    status["opened"] = "opened" in lines or bool(before.get("opened")) or body.opened_at is not None
+    if recorded is not None:
+        status["recorded"] = {"head": recorded, "at": to_text(now)}
+    # What came first stays: the number of the report, the end of the recording.
+    kept = ["number", "recorded", *(("results", "told") if "number" in before else ())]
+    status |= {name: before[name] for name in kept if name in before}
+    values = _followed(peer_id, body, status, now)
+    if old and before.get("opened"):
+        values["starts_at"] = old["starts_at"]
+    store.put_followed(conn, {**values, "seq": body.seq, "head": body.head})
+
+
+def _header_row(
+    peer_id: str, session_id: str, header: dict[str, Any], now: datetime
+) -> dict[str, Any]:
+    return {
+        "peer_id": peer_id,
+        "session_id": session_id,
+        "seq": header["seq"],
+        "hash": header["hash"],
+        "header": json.dumps(header, sort_keys=True),
+        "told_at": now,
+    }
+
+
+async def store_report(
+    services: CoreServices, peer_id: str, data: bytes, now: datetime
+) -> ReportReceipt:
+    """Keeps a sealed report and signs for it; the same report again gets the same receipt.
+
+    Another report for a session already reported is taken only after we returned the first one.
+    Raises BadInput for what is not sealed by that peer, Conflict `report_differs`.
+    """
+    keys = await services.database.read(peer_keys.keys_of, peer_id)
+    known = [PublicKey.from_text(key) for key in keys]
+    package = await in_thread_pool(_verify_package, data, peer_id, known, now)
+    session_id, digest = package.manifest["session"], package.sha256
+    await services.database.read(_require_own, peer_id, session_id)
+    old = await services.database.read(store.inbox_row, peer_id, session_id)
+    if old is not None and old["sha256"] == digest:
+        return _sign_with_current_key(services, ReportReceipt.model_validate_json(old["receipt"]))
+    if old is not None:
+        if old["state"] != "returned":
+            raise Conflict("report_differs")
+        await in_thread_pool(
+            require_correction, await load_received_package(services, old["blob"]), package
+        )
+    blob = f"inbox/{peer_id}-{digest}"
+    await services.blobs.put(blob, data)
+    try:
+        return await services.database.write(
+            _receive,
+            services,
+            peer_id,
+            package,
+            blob,
+            None if old is None else str(old["sha256"]),
+            to_millisecond(now),
+        )
+    except store.WriteConflict:
+        raise Unavailable("peer_busy") from None  # the same number at once: the sender comes again
+
+
+def _verify_package(
+    data: bytes, peer_id: str, keys: Sequence[PublicKey], now: datetime
+) -> ReportPackage:
+    """It may have been sealed with a key that the sender has changed since."""
+    try:
+        package = unpack_report(data)
+        verify_report_package(package, keys)
+        manifest = package.manifest
+        shaped = manifest["installation"] == peer_id and _plain_id(manifest["session"])
+        times = [from_text(manifest[key]) for key in ("starts_at", "opened_at", "ended_at")]
+        names = [manifest[key] for key in ("cell_name", "title", "stage")]
+        named = all(isinstance(name, str) and len(name) <= 500 for name in names)
+        whole = named and _identifies(manifest["cell_id"]) and bool(times)
+        if (
+            not shaped
+            or not whole
+            or manifest["stage"] not in ENDED
+            or times[0] > now + MAX_SCHEDULE_AHEAD
+        ):
+            raise PackageUnusable("manifest")
+        require_displayable(package)
+    except (KeyError, TypeError, ValueError, AttributeError, RecursionError):
+        raise BadInput("report_unusable", reason="manifest") from None
+    except PackageUnusable as error:
+        raise BadInput("report_unusable", reason=error.reason) from None
+    return package
+
+
+def _sign_with_current_key(services: CoreServices, receipt: ReportReceipt) -> ReportReceipt:
+    """Sign the receipt again with our current key, which is the one the sender knows."""
+    seal = services.keys.seal
+    if receipt.key_id == seal.key_id:
+        return receipt
+    said = statements.receipt(
+        receipt.session_id,
+        receipt.sha256,
+        receipt.number,
+        receipt.committee,
+        receipt.received_at,
+    )
+    return receipt.model_copy(update={"key_id": seal.key_id, "signature": seal.sign(said)})
+
+
+def _identifies(value: object) -> bool:
+    return isinstance(value, str) and len(value) <= 40
+
+
+def _plain_id(value: object) -> bool:
+    return isinstance(value, str) and _identifies(value) and value.isascii() and value.isalnum()
+
+
+def _receive(
+    conn: Connection,
+    services: CoreServices,
+    peer_id: str,
+    package: ReportPackage,
+    blob: str,
+    corrects: str | None,
+    now: datetime,
+) -> ReportReceipt:
+    """`corrects` is the returned report that this one was compared with: meanwhile another may have
+    come, or an officer have judged again. Raises Conflict, Taken."""
+    manifest, keys = package.manifest, services.keys
+    _require_own(conn, peer_id, manifest["session"])
+    old = store.inbox_row(conn, peer_id, manifest["session"], lock=True)
+    if old is not None and old["sha256"] == package.sha256:
+        return _sign_with_current_key(services, ReportReceipt.model_validate_json(old["receipt"]))
+    if old is not None and old["state"] != "returned":
+        raise Conflict("report_differs")
+    if (None if old is None else old["sha256"]) != corrects:
+        raise store.WriteConflict
+    number = store.next_number(conn)
+    named, committee = receipts.format_receipt_number(conn, number), services.config.name
+    said = statements.receipt(manifest["session"], package.sha256, named, committee, now)
+    receipt = ReportReceipt(
+        number=named,
+        session_id=manifest["session"],
+        sha256=package.sha256,
+        received_at=now,
+        committee=committee,
+        key_id=keys.seal.key_id,
+        signature=keys.seal.sign(said),
+    )
+    values = {
+        "peer_id": peer_id,
+        "session_id": manifest["session"],
+        "number": number,
+        "sha256": package.sha256,
+        "blob": blob,
+        "received_at": now,
+        "receipt": receipt.model_dump_json(),
+        "state": "received",
+        "review_note": "",
+        "reviewed_by": None,
+        "reviewed_at": None,
+    }
+    if old is None:
+        store.put_received(conn, values)
+    else:
+        store.save_returned_report(conn, old)
+        store.correct_received(conn, values)
+    _end_following(conn, peer_id, package, now)
+    return receipt
+
+
+def _end_following(conn: Connection, peer_id: str, package: ReportPackage, now: datetime) -> None:
+    """The report says how the session ended, even when its last running message was lost."""
+    manifest = package.manifest
+    old = store.followed_row(conn, peer_id, manifest["session"])
+    status = dict(old["status"]) if old else {}
+    live = [(str(one.get("title")), str(one["arithmetic"])) for one in status.get("results") or ()]
+    results = [one for one in manifest["votes"] if one["sentence"]]
+    # In any order: they are told as proposed, and reported by item and as held.
+    if Counter(live) - Counter((str(one["text"]), str(one["sentence"])) for one in results):
+        status["told"] = [sentence for _, sentence in live]  # otherwise than the report has it
+    status["results"] = [{"title": v["text"], "arithmetic": v["sentence"]} for v in results]
+    values = {
+        "peer_id": peer_id,
+        "session_id": manifest["session"],
+        "cell_id": manifest["cell_id"],
+        "cell_name": manifest["cell_name"],
+        "title": manifest["title"],
+        "starts_at": from_text(manifest["starts_at"]),
+        "stage": manifest["stage"],
+        "status": {
+            **status,
+            "opened": True,
+            "number": package.number("report"),
+        },
+        "heard_at": now,
+    }
+    store.put_followed(conn, values)
+
+
+async def report_status(services: CoreServices, peer_id: str, session_id: str) -> ReportStatus:
+    """What became of the report of that session. Raises NotFound."""
+    row = await services.database.read(store.inbox_row, peer_id, session_id)
+    if row is None:
+        raise NotFound
+    status = ReportStatus(
+        session_id=session_id,
+        sha256=row["sha256"],
+        state=row["state"],
+        note=row["review_note"],
+        reviewed_at=row["reviewed_at"],
+    )
+    if status.state == "received" or status.reviewed_at is None:
+        return status
+    seal, at = services.keys.seal, to_millisecond(status.reviewed_at)
+    said = statements.review(session_id, status.sha256, status.state, status.note, at)
+    signed = {"reviewed_at": at, "key_id": seal.key_id, "signature": seal.sign(said)}
+    return status.model_copy(update=signed)
+
+
+async def load_received_package(services: CoreServices, blob: str) -> ReportPackage:
+    """A report from the store as it was received. Raises Unavailable when the file is gone."""
+    try:
+        return await in_thread_pool(unpack_report, await services.blobs.get(blob))
+    except (BlobMissing, PackageUnusable):
+        raise Unavailable("report_damaged") from None

@@ -1,0 +1,179 @@
+"""The upper committee's directory of device keys, and the check of a log against it.
+
+A cell reports each key while its session runs. A key enrolled later for a vote already
+cast, or a key swapped in the delivered log, therefore differs from the directory.
+"""
+
+import hashlib
+import json
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from server.base.texts import say
+from server.federation.protocol.models import FINISHED, KEY_EVENTS, KeyPayload, RunningBody
+from server.verify.chain import VerifiedEntry
+from server.verify.findings import Finding
+
+
+class BadKeys(Exception):
+    """The payload sent for log entry `seq` is missing, malformed or has another hash."""
+
+    def __init__(self, seq: int) -> None:
+        super().__init__(f"key of line {seq}")
+        self.seq = seq
+
+
+@dataclass(frozen=True, slots=True)
+class DeviceKeyEvent:
+    """A device key that was certified or revoked in log entry `seq`."""
+
+    seq: int
+    type: str
+    person: str
+    key_id: str
+    spki: str
+
+
+def reported_keys(body: RunningBody) -> list[DeviceKeyEvent]:
+    """Return the key events of a live status message, each checked against its header.
+
+    Raises BadKeys.
+    """
+    payloads = {key.seq: key for key in body.keys}
+    told = []
+    for header in body.headers:
+        if header["type"] not in KEY_EVENTS:
+            continue
+        try:
+            data = _verified_payload(header, payloads.get(header["seq"]))
+            told.append(_parse_key_event(header["seq"], header["type"], data))
+        except (ValueError, KeyError, TypeError):
+            raise BadKeys(header["seq"]) from None
+    return told
+
+
+def reported_recording_head(body: RunningBody) -> str | None:
+    """Return the final hash of the recording's manifest, if the message carries it.
+
+    Raises BadKeys.
+    """
+    payloads = {key.seq: key for key in body.keys}
+    for header in body.headers:
+        if header["type"] == FINISHED and header["seq"] in payloads:
+            try:
+                return str(_verified_payload(header, payloads[header["seq"]])["head"])[:64]
+            except (ValueError, KeyError, TypeError):
+                raise BadKeys(header["seq"]) from None
+    return None
+
+
+def _verified_payload(header: Mapping[str, Any], payload: KeyPayload | None) -> Mapping[str, Any]:
+    """What the event says, once it is what its header covers. Raises ValueError and its like."""
+    if payload is None:
+        raise ValueError("missing")
+    covered = bytes.fromhex(payload.salt) + payload.body.encode()
+    if hashlib.sha256(covered).hexdigest() != header["payload_hash"]:
+        raise ValueError("hash")
+    data: Mapping[str, Any] = json.loads(payload.body)["data"]
+    return data
+
+
+def _parse_key_event(seq: int, kind: str, data: Mapping[str, Any]) -> DeviceKeyEvent:
+    person, key_id, spki = data["person"], data["key_id"], data.get("spki", "")
+    if not all(isinstance(x, str) for x in (person, key_id, spki)):
+        raise TypeError("text")
+    if len(person) > 12 or len(key_id) > 40 or len(spki) > 400:
+        raise ValueError("too long")
+    return DeviceKeyEvent(seq, kind, person, key_id, spki)
+
+
+def key_event_row(
+    peer_id: str, session_id: str, told: DeviceKeyEvent, now: datetime
+) -> dict[str, Any]:
+    return {
+        "peer_id": peer_id,
+        "session_id": session_id,
+        "seq": told.seq,
+        "type": told.type,
+        "person": told.person,
+        "key_id": told.key_id,
+        "spki": told.spki,
+        "told_at": now,
+    }
+
+
+def check_device_keys(
+    log: Sequence[VerifiedEntry],
+    told: Sequence[DeviceKeyEvent],
+    elsewhere: frozenset[str],
+    late: Collection[int] = (),
+) -> list[Finding]:
+    """Compare the device keys in the delivered log with those reported during the session.
+
+    `elsewhere` holds key ids seen in other sessions. `late` holds the numbers of entries
+    that arrived late enough to have been rewritten.
+    """
+    held = [
+        _parse_key_event(line.seq, line.type, line.data)
+        for line in log
+        if line.type in KEY_EVENTS and line.data is not None
+    ]
+    names = {row["id"]: str(row["name"]) for row in (log[0].data or {}).get("roster", ())}
+    found = [*_differences(held, told), *_shared(held, names, elsewhere)]
+    if not found and held and not told:
+        return [Finding("note", _say("untold", count=len(held)))]
+    if not found and held:
+        certified = [key.seq for key in held if key.type == KEY_EVENTS[0]]
+        behind = sum(seq in late for seq in certified)
+        if behind < len(certified):
+            found = [Finding("ok", _say("same", count=len(certified) - behind))]
+        if behind:
+            found.append(Finding("unchecked", _say("late", count=behind)))
+        untold = len(held) - len(told)
+        if untold:
+            found.append(Finding("note", _say("untold", count=untold)))
+    return [*found, *_several(held, names)]
+
+
+def _say(key: str, /, **params: object) -> str:
+    return say(f"portal.keys.{key}", **params)
+
+
+def _differences(
+    held: Iterable[DeviceKeyEvent], told: Iterable[DeviceKeyEvent]
+) -> Iterable[Finding]:
+    by_seq = {key.seq: key for key in held}
+    for key in told:
+        if by_seq.get(key.seq) != key:
+            yield Finding("broken", _say("differs", line=key.seq))
+
+
+def _shared(
+    held: Iterable[DeviceKeyEvent], names: Mapping[str, str], elsewhere: frozenset[str]
+) -> Iterable[Finding]:
+    """One key for two members, or a key that another session has seen: keys are made for one."""
+    owners: dict[str, DeviceKeyEvent] = {}
+    for key in held:
+        first = owners.setdefault(key.key_id, key)
+        name = names.get(key.person, key.person)
+        if first.person != key.person:
+            other = names.get(first.person, first.person)
+            yield Finding("broken", _say("shared", line=key.seq, name=name, other=other))
+        elif first is key and key.key_id in elsewhere:
+            yield Finding("broken", _say("seen_elsewhere", line=key.seq, name=name))
+
+
+def _several(held: Iterable[DeviceKeyEvent], names: Mapping[str, str]) -> Iterable[Finding]:
+    """Members with more than one key: lawful, and what an operator who votes for them would do."""
+    keys = defaultdict(list)
+    for key in held:
+        if key.type == KEY_EVENTS[0]:
+            keys[key.person].append(key)
+    for person, found in keys.items():
+        if len(found) > 1:
+            lines = ", ".join(_say("of_line", key=k.key_id[:8], line=k.seq) for k in found)
+            name = names.get(person, person)
+            yield Finding("note", _say("several", name=name, count=len(found), lines=lines))

@@ -1,0 +1,1 @@
+"""Enrolment of two installations with each other, and rotation of their keys."""

@@ -1,0 +1,234 @@
+"""Peer enrolment: how two installations exchange keys and come to trust them.
+
+One administrator creates a one-time code and reads it to the other, who enters it with
+the address. Each side then holds the other's key, untrusted. Both administrators read
+their fingerprints aloud and confirm. Until an administrator here has confirmed, nothing
+is accepted from the peer or sent to it.
+"""
+
+import base64
+import hashlib
+import ssl
+from datetime import datetime, timedelta
+from typing import Any
+from urllib.parse import urlsplit
+
+import httpx
+
+from server.accounts.identity import access_grants
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound, Unavailable
+from server.base.fingerprints import fingerprint, normalise_typed_code
+from server.base.keys import Keyring
+from server.config import is_here
+from server.federation.peers import key_rotation
+from server.federation.protocol import statements
+from server.federation.protocol.client import (
+    TIMEOUT,
+    PeerRefused,
+    PeerUnavailable,
+    parse_response,
+    send_bounded_request,
+)
+from server.federation.protocol.models import PeerCard, PeerHello
+from server.http.services import Services
+from server.store.accounts import accounts
+from server.store.caller import Actor
+from server.store.database import Connection
+from server.store.federation import peers as store
+from voting.errors import VotingError
+from voting.signing import PublicKey, from_base64url, to_base64url
+
+CODE_TTL = timedelta(minutes=10)
+CODE_BYTES = 10  # 80 bits: 16 letters and digits, in groups of four
+
+
+def new_code(random: bytes) -> str:
+    letters = base64.b32encode(random).decode("ascii")
+    return "-".join(letters[i : i + 4] for i in range(0, len(letters), 4))
+
+
+def code_hash(code: str) -> str:
+    """Of the code as people may type it: spaces, hyphens and capitals make no difference."""
+    return hashlib.sha256(f"enrolment/{normalise_typed_code(code)}".encode()).hexdigest()
+
+
+def build_hello(services: Services, code: str) -> PeerHello:
+    """Who we are, signed with our key over the code."""
+    config, keys = services.config, services.keys
+    spki = to_base64url(keys.seal.public.spki)
+    said = statements.hello(
+        code_hash(code),
+        keys.installation_id,
+        config.name,
+        config.installation_kind,
+        config.public_url,
+        spki,
+    )
+    return PeerHello(
+        code=code,
+        id=keys.installation_id,
+        name=config.name,
+        kind="committee" if config.installation_kind == "committee" else "cell",
+        url=config.public_url,
+        spki=spki,
+        signature=keys.seal.sign(said),
+    )
+
+
+def build_card(services: Services, code: str) -> PeerCard:
+    """The answer to a hello: the same without the code, which is used up."""
+    hello = build_hello(services, code)
+    return PeerCard(**hello.model_dump(exclude={"code"}))
+
+
+def verify_card(card: PeerHello | PeerCard, code: str, keys: Keyring, our_kind: str) -> PublicKey:
+    """The key that signed this card, over this code. Raises BadInput for anything odd."""
+    try:
+        key = PublicKey.from_text(card.spki)
+    except VotingError:
+        raise BadInput("peer_key") from None
+    said = statements.hello(code_hash(code), card.id, card.name, card.kind, card.url, card.spki)
+    if not key.verify(said, card.signature):
+        raise BadInput("peer_key")
+    if card.id == keys.installation_id or card.kind == our_kind:
+        raise BadInput("peer_kind")
+    if len(card.id) > 40 or not card.id.isalnum() or len(card.name) > 200:
+        raise BadInput("peer_card")
+    validate_peer_url(card.url)
+    return key
+
+
+def validate_peer_url(url: str) -> str:
+    """An address without path, query or user, encrypted on every network. Raises BadInput."""
+    url = url.strip().rstrip("/")
+    try:
+        parts = urlsplit(url)
+        port = parts.port
+    except ValueError:
+        raise BadInput("peer_url") from None
+    plain = f"{parts.scheme}://{parts.hostname}" + (f":{port}" if port else "")
+    if parts.scheme not in ("http", "https") or not parts.hostname or plain != url.lower():
+        raise BadInput("peer_url")
+    if parts.scheme == "http" and not is_here(parts.hostname):
+        raise BadInput("peer_url_plain")
+    return url
+
+
+async def request_enrolment(services: Services, url: str, code: str, now: datetime) -> str:
+    """Enrol with the installation at `url` and store its answer as an unconfirmed peer.
+
+    Returns the peer's id. Raises BadInput or Unavailable with advice for the user.
+    """
+    address = validate_peer_url(url) + "/api/peer/enrol"
+    hello = build_hello(services, code)
+    trusted = ssl.create_default_context()
+    try:
+        async with httpx.AsyncClient(timeout=TIMEOUT, trust_env=False, verify=trusted) as http:
+            kind = {"content-type": "application/json"}
+            said = hello.model_dump_json().encode()
+            answer = await send_bounded_request(http, "POST", address, kind, said)
+        card = parse_response(answer, PeerCard)
+    except PeerUnavailable:
+        raise Unavailable("peer_away") from None
+    except PeerRefused as refusal:
+        raise BadInput("peer_code" if refusal.code == "peer_code" else "peer_refused") from None
+    key = verify_card(card, code, services.keys, services.config.installation_kind)
+    await store_peer(services, card, key, now)
+    return card.id
+
+
+async def store_peer(
+    services: Services, card: PeerHello | PeerCard, key: PublicKey, now: datetime
+) -> None:
+    """Store a peer. A new key of a confirmed peer is proposed to the administrator.
+
+    Raises Conflict if that peer's address or kind differs, and BadInput if the key is
+    already known.
+    """
+    values = {
+        "id": card.id,
+        "name": card.name,
+        "kind": card.kind,
+        "url": card.url.rstrip("/"),
+        "spki": card.spki,
+        "key_id": key.key_id,
+        "enrolled_at": now,
+    }
+    await services.database.write(_store_peer, services, values, key)
+
+
+def _store_peer(
+    conn: Connection, services: Services, values: dict[str, Any], key: PublicKey
+) -> None:
+    if store.put_peer(conn, values):
+        return
+    known = store.peer_by_id(conn, values["id"])
+    if known is None or (known["url"], known["kind"]) != (values["url"], values["kind"]):
+        raise Conflict("peer_known_otherwise")
+    key_rotation.propose_peer_key(conn, services, known, key, values["enrolled_at"])
+
+
+def confirm(conn: Connection, actor: Actor, peer_id: str, seen: str) -> None:
+    """Trust the peer, provided that its key has the fingerprint the administrator saw.
+
+    The comparison is needed because anyone who presents our next code can claim the same
+    id. Raises NotFound or Conflict.
+    """
+    known = store.peer_by_id(conn, peer_id)
+    if known is None:
+        raise NotFound
+    key = fingerprint(from_base64url(known["spki"]))
+    if normalise_typed_code(seen) != normalise_typed_code(key):
+        raise Conflict("peer_changed")
+    if known["confirmed_at"] is None:
+        store.confirm_peer(conn, peer_id, actor.now)
+        access_grants.notify_administrators(
+            conn, access_grants.PEER_KEY, actor, peer=known["name"], fingerprint=key
+        )
+        actor.audit(conn, "peer.confirm", f"{known['name']}: {key}")
+
+
+def change_peer_url(conn: Connection, actor: Actor, peer_id: str, url: str) -> None:
+    """That installation has another address; its key stays, and so whoever answers there must
+    hold it. What waits for it is sent there next. Raises NotFound, Conflict."""
+    known = store.peer_by_id(conn, peer_id)
+    if known is None:
+        raise NotFound
+    if known["confirmed_at"] is None:
+        raise Conflict("peer_not_confirmed")
+    store.set_peer_url(conn, peer_id, url, actor.now)
+    access_grants.notify_administrators(
+        conn, access_grants.PEER_ADDRESS, actor, peer=known["name"], url=url
+    )
+    actor.audit(conn, "peer.move", f"{known['name']}: {known['url']} → {url}")
+
+
+def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
+    """Nothing is taken from that cell's installation until it is confirmed anew. What it has sent
+    stays, and its keys to check that with. Raises NotFound, Conflict, BadInput."""
+    known = store.peer_by_id(conn, peer_id)
+    if known is None:
+        raise NotFound
+    if known["kind"] != "cell":
+        raise Conflict("peer_not_removable")
+    if not reason:
+        raise BadInput("removal_reason")
+    if known["removed_at"] is None:
+        store.remove_peer(conn, peer_id, actor.now)
+        said = {
+            "by": accounts.name_of(conn, actor.account_id),
+            "peer": known["name"],
+            "reason": reason,
+        }
+        others = set(accounts.administrator_ids(conn)) - {actor.account_id or ""}
+        access_grants.notify_accounts(conn, "others_peer_removed", others, said, actor.now)
+        actor.audit(conn, "peer.remove", f"{known['name']}: {reason}")
+
+
+async def answer_enrolment(services: Services, hello: PeerHello, now: datetime) -> PeerCard:
+    """Answer a peer's enrolment request. The code is used up even if the rest is invalid."""
+    if not await services.database.write(store.use_code, code_hash(hello.code), now):
+        raise Forbidden("peer_code")
+    key = verify_card(hello, hello.code, services.keys, services.config.installation_kind)
+    await store_peer(services, hello, key, now)
+    return build_card(services, hello.code)

@@ -1,0 +1,1 @@
+"""What both halves share: message models, signed statements and the HTTP client."""

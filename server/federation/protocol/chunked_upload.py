@@ -1,0 +1,52 @@
+"""Resumable upload of a file to another installation.
+
+The first attempt sends the whole file, which is fastest. After a failure it is sent in
+chunks, skipping those that have already arrived.
+"""
+
+import hashlib
+
+from server.federation.protocol.client import (
+    M,
+    PeerAddress,
+    PeerClient,
+    PeerRefused,
+    PeerUnavailable,
+)
+from server.federation.protocol.models import PiecesHeld
+
+CHUNK_BYTES = 64 << 10  # bytes; eight seconds of the slowest line that a member may have
+KIND = "application/octet-stream"
+
+
+async def upload_resumable(
+    client: PeerClient, to: PeerAddress, path: str, data: bytes, answer: type[M], again: bool
+) -> M:
+    """Upload `data` to `path`; in chunks if `again` marks this as a retry.
+
+    Raises PeerUnavailable or PeerRefused.
+    """
+    digest = hashlib.sha256(data).hexdigest()
+    parcel = f"/api/peer/parcels/{digest}"
+    held = await _received_chunks(client, to, parcel) if again and len(data) > CHUNK_BYTES else None
+    if held is None:
+        return await client.post(to, path, data, KIND, answer)
+    for place, begin in enumerate(range(0, len(data), CHUNK_BYTES)):
+        if place not in held:
+            await client.push(to, f"{parcel}/{place}", data[begin : begin + CHUNK_BYTES])
+    try:
+        return await client.post(to, f"{path}?parcel={digest}", b"", KIND, answer)
+    except PeerRefused as refusal:
+        if refusal.code == "parcel_broken":
+            raise PeerUnavailable(refusal.code) from None
+        raise
+
+
+async def _received_chunks(client: PeerClient, to: PeerAddress, parcel: str) -> set[int] | None:
+    """None: the other side runs a version that takes whole files only."""
+    try:
+        return set((await client.get(to, parcel, PiecesHeld)).places)
+    except PeerRefused as refusal:
+        if refusal.status == 404:
+            return None
+        raise

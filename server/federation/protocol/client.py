@@ -1,0 +1,194 @@
+"""HTTP client for signed requests to other installations (peers), and its errors."""
+
+import asyncio
+import json
+import ssl
+from collections.abc import AsyncIterator, Callable, Mapping
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, TypeVar
+
+import httpx
+from pydantic import ValidationError
+
+from server.base.keys import Keyring
+from server.base.model import Done, Model
+from server.base.threads import in_thread_pool
+from server.federation.protocol.models import KeyRotations
+from server.http.peer_signatures import signed_headers
+
+REQUEST_TIMEOUT, CONNECT_TIMEOUT = 30.0, 5.0
+TIMEOUT = httpx.Timeout(REQUEST_TIMEOUT, connect=CONNECT_TIMEOUT)
+MAX_RESPONSE_BYTES = 64 * 1024 * 1024  # of an answer; a day's recording is listed in a fifth of it
+MAX_RESPONSE_SECONDS = 120.0  # from its first byte to its last
+MIN_UPLOAD_RATE = 4096  # bytes a second at which a file may still be on its way when all is written
+M = TypeVar("M", bound=Model)
+
+
+@dataclass(frozen=True, slots=True)
+class PeerAddress:
+    """A peer's URL and id. Requests are signed for that id, so no other peer accepts them."""
+
+    installation: str
+    url: str
+
+
+class PeerUnavailable(Exception):
+    """The peer is unreachable or failing; retry later. `code` is its error code, if any."""
+
+    def __init__(self, reason: str, code: str = "") -> None:
+        super().__init__(reason)
+        self.code = code
+
+
+class PeerRefused(Exception):
+    """The peer rejected the request; retrying it unchanged would not help."""
+
+    def __init__(self, status: int, code: str, params: Mapping[str, Any]) -> None:
+        super().__init__(f"{status} {code}")
+        self.status, self.code, self.params = status, code, params
+
+
+class PeerClient:
+    """Signs every request with the installation's key. One per process, closed at its end, or for
+    a few questions: `async with`."""
+
+    def __init__(self, keys: Keyring, clock: Callable[[], datetime]) -> None:
+        self.keys, self.clock = keys, clock
+        # Proxies and .netrc of the machine must not see what goes between installations.
+        self.http = httpx.AsyncClient(
+            timeout=TIMEOUT, trust_env=False, verify=ssl.create_default_context()
+        )
+
+    async def post(self, to: PeerAddress, path: str, body: bytes, kind: str, answer: type[M]) -> M:
+        """Sends `body` of media type `kind`. Raises PeerUnavailable or PeerRefused."""
+        headers = {"content-type": kind, **self._signed(to, "POST", path, body)}
+        return await self._call("POST", to, path, headers, body, answer)
+
+    async def post_model(self, to: PeerAddress, path: str, body: Model, answer: type[M]) -> M:
+        data = body.model_dump_json(by_alias=True).encode()
+        return await self.post(to, path, data, "application/json", answer)
+
+    async def push(self, to: PeerAddress, path: str, data: bytes) -> None:
+        """Upload a file, with a timeout that grows with its size.
+
+        Raises PeerUnavailable or PeerRefused.
+        """
+        signed = self._signed(to, "POST", path, data)
+        headers = {"content-type": "application/octet-stream", **signed}
+        patience = httpx.Timeout(
+            REQUEST_TIMEOUT + len(data) / MIN_UPLOAD_RATE, connect=CONNECT_TIMEOUT
+        )
+        response = await send_bounded_request(
+            self.http, "POST", to.url + path, headers, data, patience
+        )
+        parse_response(response, Done)
+
+    async def announce_key_rotation(self, to: PeerAddress, body: KeyRotations) -> None:
+        """Send our key rotations.
+
+        The body is signed, but the request is not: the peer does not know our new key yet.
+        """
+        headers = {"content-type": "application/json"}
+        data = body.model_dump_json().encode()
+        await self._call("POST", to, "/api/peer/key", headers, data, Done)
+
+    async def get(self, to: PeerAddress, path: str, answer: type[M]) -> M:
+        headers = self._signed(to, "GET", path, b"")
+        return await self._call("GET", to, path, headers, None, answer)
+
+    async def fetch(self, to: PeerAddress, path: str) -> bytes:
+        """A file as the other side has it. Raises PeerUnavailable or PeerRefused."""
+        headers = self._signed(to, "GET", path, b"")
+        response = await send_bounded_request(self.http, "GET", to.url + path, headers, None)
+        if not response.is_success:
+            parse_response(response, Done)
+        return response.content
+
+    @asynccontextmanager
+    async def stream(
+        self, to: PeerAddress, path: str, headers: Mapping[str, str]
+    ) -> AsyncIterator[httpx.Response]:
+        """A GET whose body is not read yet. Raises PeerUnavailable when it cannot be reached."""
+        signed = {**headers, **self._signed(to, "GET", path, b"")}
+        try:
+            async with self.http.stream("GET", to.url + path, headers=signed) as response:
+                yield response
+        except httpx.HTTPError as error:
+            raise PeerUnavailable(type(error).__name__) from error
+
+    async def close(self) -> None:
+        await self.http.aclose()
+
+    async def __aenter__(self) -> "PeerClient":
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.close()
+
+    def _signed(self, to: PeerAddress, method: str, path: str, body: bytes) -> dict[str, str]:
+        return signed_headers(self.keys, to.installation, method, path, body, self.clock())
+
+    async def _call(
+        self,
+        method: str,
+        to: PeerAddress,
+        path: str,
+        headers: dict[str, str],
+        body: bytes | None,
+        answer: type[M],
+    ) -> M:
+        response = await send_bounded_request(self.http, method, to.url + path, headers, body)
+        return await in_thread_pool(parse_response, response, answer)
+
+
+async def send_bounded_request(
+    http: httpx.AsyncClient,
+    method: str,
+    url: str,
+    headers: Mapping[str, str],
+    body: bytes | None,
+    patience: httpx.Timeout = TIMEOUT,
+) -> httpx.Response:
+    """Send a request and read the response within limits of size and time.
+
+    Raises PeerUnavailable.
+    """
+    # Of the codings that our own side uses, a piece of the line grows a thousandfold at most.
+    asked = {**headers, "accept-encoding": "gzip"}
+    data = bytearray()
+    try:
+        sent = http.stream(method, url, headers=asked, content=body, timeout=patience)
+        async with sent as response:
+            if response.headers.get("content-encoding", "gzip") != "gzip":
+                raise PeerUnavailable("unasked coding")
+            async with asyncio.timeout(MAX_RESPONSE_SECONDS):
+                async for piece in response.aiter_bytes():
+                    if len(data) + len(piece) > MAX_RESPONSE_BYTES:
+                        raise PeerUnavailable("answer without end")
+                    data += piece
+    except (httpx.HTTPError, TimeoutError) as error:
+        raise PeerUnavailable(type(error).__name__) from error
+    return httpx.Response(response.status_code, content=bytes(data))
+
+
+def parse_response(response: httpx.Response, answer: type[M]) -> M:
+    """Parse a response into its model.
+
+    Raises PeerRefused for a rejection, and PeerUnavailable for any other failure.
+    """
+    if response.is_success:
+        try:
+            # A newer version may tell more than we know of.
+            return answer.model_validate_json(response.content, extra="ignore")
+        except ValidationError as error:
+            raise PeerUnavailable("unreadable answer") from error
+    try:
+        problem = json.loads(response.content)
+        code, params = str(problem["code"]), dict(problem.get("params") or {})
+    except (ValueError, KeyError, TypeError):
+        raise PeerUnavailable(f"status {response.status_code}") from None
+    if response.status_code in (408, 429) or response.status_code >= 500:
+        raise PeerUnavailable(f"status {response.status_code}", code)
+    raise PeerRefused(response.status_code, code, params)

@@ -1,0 +1,12 @@
+"""The limit on replies to a dispatch, which both sides enforce."""
+
+from server.base.errors import Conflict
+from server.store.database import Connection
+from server.store.federation import dispatches as store
+
+MAX_REPLIES = 20  # of one kind to one dispatch
+
+
+def require_reply_quota(conn: Connection, about: str, kind: str) -> None:
+    if len(store.find(conn, about=about, kind=kind)) >= MAX_REPLIES:
+        raise Conflict("dispatch_answers", most=MAX_REPLIES)

@@ -1,0 +1,102 @@
+"""Request signing between installations, with replay protection.
+
+A signature is valid for one receiver, for a short time, and only once.
+"""
+
+import hashlib
+import hmac
+import secrets
+from datetime import datetime, timedelta
+
+from starlette.requests import Request
+
+from server.base.errors import NotSignedIn
+from server.base.keys import Keyring
+from server.http.rate_limits import RateLimit, RateLimiter
+from server.store.accounts import permissions
+from server.store.caller import Principal
+from server.store.core import CoreServices
+from server.store.federation import nonces
+from voting.errors import VotingError
+from voting.signing import PublicKey
+
+SKEW = timedelta(minutes=5)
+
+
+def signed_headers(
+    keys: Keyring, receiver: str, method: str, path: str, body: bytes, now: datetime
+) -> dict[str, str]:
+    """The headers of a request to the installation `receiver`; `path` with its query."""
+    time, nonce = now.isoformat(), secrets.token_hex(16)
+    return {
+        "X-Peer": keys.installation_id,
+        "X-Receiver": receiver,
+        "X-Key-Id": keys.seal.key_id,
+        "X-Time": time,
+        "X-Nonce": nonce,
+        "X-Body": hashlib.sha256(body).hexdigest(),
+        "X-Signature": keys.seal.sign(
+            _statement(receiver, method, path, time, nonce, hashlib.sha256(body).hexdigest())
+        ),
+    }
+
+
+async def authenticate_peer(
+    core: CoreServices, rates: RateLimiter, request: Request, rate: RateLimit, now: datetime
+) -> Principal:
+    """The confirmed peer that signed this request. Raises NotSignedIn or TooMany.
+
+    The body is not read before the sender is authenticated.
+    """
+    headers = request.headers
+    row = await core.database.read(permissions.peer_by_id, headers.get("x-peer", ""))
+    if row is None or row["key_id"] != headers.get("x-key-id"):
+        raise NotSignedIn("peer_unknown")
+    if row["confirmed_at"] is None:
+        raise NotSignedIn("peer_removed" if row["removed_at"] else "peer_unknown")
+    # One installation may hold keys of many; what was signed for another must not count here.
+    receiver = core.keys.installation_id
+    if headers.get("x-receiver") != receiver:
+        raise NotSignedIn("peer_receiver")
+    time, nonce = headers.get("x-time", ""), headers.get("x-nonce", "")
+    try:
+        key = PublicKey.from_text(row["spki"])
+        sent_at = datetime.fromisoformat(time)
+    except (ValueError, VotingError):
+        raise NotSignedIn("peer_signature") from None
+    # Not request.url, which would cut a path at an escaped "#" or "?".
+    query = request.scope["query_string"].decode("latin-1")
+    path = request.scope["path"] + (f"?{query}" if query else "")
+    digest = headers.get("x-body", "")
+    statement = _statement(receiver, request.method, path, time, nonce, digest)
+    if not 16 <= len(nonce) <= 64 or not key.verify(statement, headers.get("x-signature", "")):
+        raise NotSignedIn("peer_signature")
+    if sent_at.tzinfo is None or abs(now - sent_at) > SKEW:
+        raise NotSignedIn("peer_time")
+    rates.require(row["id"], rate)  # before anything is written
+    first = await core.database.write(nonces.remember_nonce, row["id"], nonce, now, now - 3 * SKEW)
+    if not first:
+        raise NotSignedIn("peer_replayed")
+    return Principal("peer", peer_id=row["id"])
+
+
+async def require_signed_body(request: Request) -> None:
+    """Raises NotSignedIn unless the body is the one that was signed."""
+    digest = hashlib.sha256(await request.body()).hexdigest()
+    if not hmac.compare_digest(digest.encode(), request.headers.get("x-body", "").encode()):
+        raise NotSignedIn("peer_signature")
+
+
+def _statement(
+    receiver: str, method: str, path: str, time: str, nonce: str, digest: str
+) -> dict[str, str]:
+    """`digest` is the SHA-256 of the body in hex."""
+    return {
+        "purpose": "peer-request",
+        "receiver": receiver,
+        "method": method,
+        "path": path,
+        "time": time,
+        "nonce": nonce,
+        "body": digest,
+    }

@@ -1,0 +1,132 @@
+"""Rate limiting: a token bucket for each caller and kind of route.
+
+A caller is a sign-in, another installation or, if anonymous, an IP address. Buckets are
+not shared: one caller's traffic never slows another's, and ballots and check-ins are
+limited only by those of the same sign-in.
+"""
+
+import math
+import time
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+
+from server.base.errors import TooMany
+
+MAX_BUCKETS = 20_000  # an untouched one is full again, so that forgetting it costs nothing
+MAX_LARGE_BODIES = 2  # bodies of more than a megabyte that one sender may have on the way
+SWEPT = 2  # buckets looked at for forgetting with each request
+
+
+@dataclass(frozen=True, slots=True)
+class RateLimit:
+    """`burst` requests at once, and `per_second` in the long run."""
+
+    name: str
+    burst: int
+    per_second: float
+
+    @property
+    def refill_seconds(self) -> float:
+        """Seconds from empty to full."""
+        return self.burst / self.per_second
+
+
+DEFAULT_RATE = RateLimit("usual", 300, 20)
+COMMAND_RATE = RateLimit(
+    "act", 200, 5
+)  # session commands: a secretary calls a roll of two hundred in one go
+BALLOT_RATE = RateLimit("vital", 100, 20)  # ballots and check-ins
+HEAVY_RATE = RateLimit("heavy", 40, 1)  # what costs the server a file, a picture or a whole log
+PREVIEW_RATE = RateLimit(
+    "look", 20, 0.5
+)  # at a list that is being mended line by line; writes nothing
+IMPORT_RATE = RateLimit(
+    "import", 6, 0.05
+)  # each keeps the only writer of SQLite for up to a second
+PLAYBACK_RATE = RateLimit("watch", 1000, 100)  # pieces of a recording with all its cameras
+PEER_RATE = RateLimit("peer", 1000, 100)  # one other installation, playing recordings included
+REPORT_RATE = RateLimit("report", 20, 0.2)  # its sealed reports, the largest things that it sends
+ADDRESS_RATE = RateLimit(
+    "source", 3000, 100
+)  # a hundred browsers behind one address open a page at once
+ANONYMOUS_RATE = RateLimit(
+    "stranger", 300, 10
+)  # what is done for who is not signed in: passwords, codes
+SOCKET_MESSAGE_RATE = RateLimit(
+    "said", 20, 2
+)  # what a device says on its live socket: a beat every five seconds
+
+
+@dataclass(frozen=True, slots=True)
+class TokenBucket:
+    left: float
+    at: float  # seconds of a clock that never goes back
+
+
+def take_token(
+    bucket: TokenBucket | None, rate: RateLimit, now: float
+) -> tuple[TokenBucket, float]:
+    """The bucket after one request, and the seconds until the next: 0 when this one may pass.
+
+    A request that may not pass costs nothing, so that asking early does not prolong the wait.
+    """
+    left = float(rate.burst)
+    if bucket is not None:
+        left = min(left, bucket.left + max(0.0, now - bucket.at) * rate.per_second)
+    if left >= 1:
+        return TokenBucket(left - 1, now), 0.0
+    return TokenBucket(left, now), (1 - left) / rate.per_second
+
+
+class RateLimiter:
+    """The token buckets of this process."""
+
+    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+        self._clock = clock
+        self._buckets: dict[tuple[RateLimit, str], TokenBucket] = {}  # the least lately used first
+        self._large = Counter[str]()
+        self.enforced = True
+
+    def __len__(self) -> int:
+        return len(self._buckets)
+
+    def require(self, who: str, rate: RateLimit) -> None:
+        """Counts one request. Raises TooMany when it comes too soon."""
+        if not self.enforced:
+            return
+        now, key = self._clock(), (rate, who)
+        bucket, wait = take_token(self._buckets.pop(key, None), rate, now)
+        self._buckets[key] = bucket
+        self._forget(now)
+        if wait:
+            raise TooMany("too_fast", retry_after=max(1, math.ceil(wait)))
+
+    @contextmanager
+    def large_body_slot(self, who: str) -> Iterator[None]:
+        """Holds one of the sender's slots for a large request body.
+
+        Raises TooMany when all of them are in use.
+        """
+        if self._large[who] >= MAX_LARGE_BODIES:
+            raise TooMany("large_on_the_way", retry_after=5)
+        self._large[who] += 1
+        try:
+            yield
+        finally:
+            self._large[who] -= 1
+            self._large += Counter()  # keeps those above zero alone
+
+    def large_bodies_in_flight(self, who: str) -> int:
+        return self._large[who]
+
+    def _forget(self, now: float) -> None:
+        for _ in range(SWEPT):
+            oldest = next(iter(self._buckets))
+            full = now - self._buckets[oldest].at > oldest[0].refill_seconds
+            if not full and len(self._buckets) <= MAX_BUCKETS:
+                return
+            if len(self._buckets) == 1:
+                return
+            del self._buckets[oldest]

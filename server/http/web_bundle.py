@@ -1,0 +1,97 @@
+"""Static file serving for the web bundle.
+
+The bundle is read into memory once and served with its hash. Each file is compressed
+once.
+"""
+
+import gzip
+import hashlib
+import mimetypes
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from typing import Self
+
+from starlette.requests import Request
+from starlette.responses import PlainTextResponse, Response
+
+from server.base.errors import NotFound
+from server.base.texts import say
+from server.http.problems import problem_response
+
+SMALL = 900  # bytes; below this gzip does not pay
+ALREADY_COMPRESSED = (".woff2", ".png", ".jpg", ".webp", ".gz")  # already compressed
+FOREVER = "public, max-age=31536000, immutable"
+TYPES = {
+    ".js": "text/javascript; charset=utf-8",
+    ".css": "text/css; charset=utf-8",
+    ".html": "text/html; charset=utf-8",
+    ".svg": "image/svg+xml",
+    ".woff2": "font/woff2",
+    ".webmanifest": "application/manifest+json",
+}
+
+
+@dataclass(frozen=True)
+class Asset:
+    body: bytes
+    packs: bool  # gzip pays
+    media_type: str
+    etag: str
+    cache: str
+
+    @cached_property
+    def compressed(self) -> bytes:
+        return gzip.compress(self.body, 9, mtime=0)
+
+
+@dataclass(frozen=True, slots=True)
+class Bundle:
+    """Every file of web/dist by its path; `hash` is over all names and contents."""
+
+    assets: dict[str, Asset]
+    hash: str
+
+    @classmethod
+    def load(cls, dist: Path) -> Self:
+        assets: dict[str, Asset] = {}
+        total = hashlib.sha256()
+        for path in sorted(dist.rglob("*")) if dist.is_dir() else []:
+            if path.is_file() and path.suffix not in (".gz", ".br", ".map"):
+                name, body = path.relative_to(dist).as_posix(), path.read_bytes()
+                digest = hashlib.sha256(body).hexdigest()
+                total.update(f"{name}\0{digest}\n".encode())
+                assets[name] = _asset(name, body, digest)
+        return cls(assets, total.hexdigest() if assets else "")
+
+    def respond(self, request: Request) -> Response:
+        """The file asked for; any other page address gets index.html, which draws it."""
+        if request.method not in ("GET", "HEAD"):
+            return problem_response(NotFound())
+        name = request.url.path.lstrip("/")
+        asset = self.assets.get(name)
+        if asset is None and (name.startswith("api/") or "." in name.rsplit("/", 1)[-1]):
+            return problem_response(NotFound())
+        asset = asset or self.assets.get("index.html")
+        if asset is None:
+            return PlainTextResponse(say("refused.not_built"), 503)
+        headers = {"ETag": asset.etag, "Cache-Control": asset.cache, "Vary": "Accept-Encoding"}
+        if _known(request.headers.get("if-none-match", ""), asset.etag):
+            return Response(status_code=304, headers=headers)
+        if asset.packs and "gzip" in request.headers.get("accept-encoding", ""):
+            headers["Content-Encoding"] = "gzip"
+            return Response(asset.compressed, headers=headers, media_type=asset.media_type)
+        return Response(asset.body, headers=headers, media_type=asset.media_type)
+
+
+def _known(tags: str, etag: str) -> bool:
+    """RFC 9110, 13.1.2: a list, whose tags count although a proxy that packs has weakened them."""
+    return any(tag.strip().removeprefix("W/") in (etag, "*") for tag in tags.split(","))
+
+
+def _asset(name: str, body: bytes, digest: str) -> Asset:
+    suffix = Path(name).suffix
+    guessed = TYPES.get(suffix) or mimetypes.guess_type(name)[0] or "application/octet-stream"
+    packs = len(body) > SMALL and suffix not in ALREADY_COMPRESSED
+    hashed = name.startswith("assets/")  # the build puts a hash into these names
+    return Asset(body, packs, guessed, f'"{digest[:32]}"', FOREVER if hashed else "no-cache")

@@ -1,1 +1,0 @@
-"""Who somebody is: passwords, second factors, sign-ins and their recovery."""

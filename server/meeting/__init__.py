@@ -1,0 +1,1 @@
+"""Holding a session: convening it, running it live, and following up on it."""

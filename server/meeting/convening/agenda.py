@@ -1,0 +1,102 @@
+"""Validation of a draft session and its agenda.
+
+It also finds the agenda items that the rules bar from online sessions.
+"""
+
+from collections.abc import Callable, Iterable
+from typing import Any
+
+from server.base.errors import BadInput, Conflict
+from server.base.texts import say
+from server.base.user_text import one_line, paragraphs, without_number
+from server.meeting.convening.models import SessionBody
+from voting.decision import Content, DecisionKind, OnlineBar, bars_in
+from voting.errors import RuleMissing
+from voting.kinds import may_decide
+from voting.rules import RuleSet
+
+MAX_ITEMS = 40
+YEARS = range(2023, 2101)  # online sessions begin with 03-HD/TW; what is later is a slip
+MAX_MINUTES = 600
+
+
+def validate_session(body: SessionBody) -> dict[str, Any]:
+    title, place = one_line(body.title), one_line(body.place)
+    if not 3 <= len(title) <= 200:
+        raise BadInput("bad_title")
+    if not 2 <= len(place) <= 200:
+        raise BadInput("bad_place")
+    if body.starts_at.tzinfo is None or body.starts_at.year not in YEARS:
+        raise BadInput("bad_start")
+    return {
+        "title": title,
+        "starts_at": body.starts_at,
+        "place": place,
+        "mode": body.mode,
+        "kind": body.kind,
+    }
+
+
+def validate_items(
+    draft: SessionBody, known: Iterable[str], rules: RuleSet, new_id: Callable[[], str]
+) -> list[dict[str, Any]]:
+    """Rows of the agenda in order; `known` are the ids the draft already has.
+
+    Raises BadInput for what is incomplete, Conflict for what is barred online by the rules.
+    """
+    if len(draft.items) > MAX_ITEMS:
+        raise BadInput("too_many_items", most=MAX_ITEMS)
+    left = set(known)
+    items = []
+    for number, body in enumerate(draft.items, 1):
+        title = without_number(one_line(body.title))
+        motion = paragraphs(body.motion or "")
+        if Content.STATE_SECRET in body.contents:  # whatever was sent, none of it is kept
+            title, motion = say("course.secret.title"), say("course.secret.words")
+            if body.kind == "vote" and body.decision not in ("ordinary", "resolution"):
+                raise Conflict("secret_about_people", number=number)
+        if not 3 <= len(title) <= 300:
+            raise BadInput("bad_item_title", number=number)
+        if not 1 <= body.minutes <= MAX_MINUTES:
+            raise BadInput("bad_item_minutes", number=number, most=MAX_MINUTES)
+        if body.kind == "vote" and not 3 <= len(motion) <= 2000:
+            raise BadInput("motion_missing", number=number)
+        if body.id is not None and body.id not in left:
+            raise BadInput("item_unknown", number=number)
+        left.discard(body.id or "")
+        item = {
+            "id": body.id or new_id(),
+            "number": number,
+            "kind": body.kind,
+            "title": title,
+            "minutes": body.minutes,
+            "motion": motion if body.kind == "vote" else None,
+            "decision": body.decision if body.kind == "vote" else "ordinary",
+            "contents": sorted(set(body.contents)),
+        }
+        if bars := item_bars(item, draft.mode, rules):
+            raise Conflict("item_barred", number=number, why=bars[0])
+        if body.kind == "vote" and not may_decide(draft.kind, body.decision, rules):
+            raise Conflict("item_for_the_cell", number=number)
+        items.append(item)
+    return items
+
+
+def item_bars(item: Any, mode: str, rules: RuleSet) -> list[str]:
+    """Why an item may not be held in that mode, each with the rule's source, as sentences."""
+    try:
+        kind = DecisionKind(item["decision"])
+        bars = bars_in(mode, kind, [Content(name) for name in item["contents"]], rules)
+    except (ValueError, RuleMissing):
+        return [say("convening.decision_unknown", decision=str(item["decision"])[:40])]
+    return [
+        say("convening.barred", why=bar.text_vi, source=_source(bar, kind, rules)) for bar in bars
+    ]
+
+
+def _source(bar: OnlineBar, kind: DecisionKind, rules: RuleSet) -> str:
+    if bar is OnlineBar.SECRET_BALLOT:
+        ballot = rules.rule(f"decision.{kind.value}.ballot").source
+        return f"{ballot}; {rules.rule('online.secret_ballot_allowed').source}"
+    by_law = bar.value in rules.names("online.barred_by_law")
+    return rules.rule("online.barred_by_law" if by_law else "online.barred_contents").source

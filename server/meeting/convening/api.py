@@ -1,0 +1,243 @@
+"""HTTP handlers for drafting and convening sessions, and for their attachments."""
+
+from typing import Any
+
+from starlette.requests import Request
+from starlette.responses import Response
+
+from server.accounts.messages.queue import enqueue_notifications
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.model import Done
+from server.base.user_text import one_line
+from server.federation.protocol.models import ScheduleBody
+from server.http.authorise import leads
+from server.http.call import Call
+from server.meeting.convening import attachments as papers
+from server.meeting.convening import models as m
+from server.meeting.convening.agenda import validate_items, validate_session
+from server.meeting.convening.kinds import validate_participants
+from server.meeting.convening.notifications import queue_schedule
+from server.meeting.convening.preparation import (
+    Preparation,
+    convened_event,
+    convening_obstacles,
+    load_preparation,
+    reserve_capacity,
+    vietnamese_day,
+    with_open_work,
+)
+from server.meeting.convening.views import attachment_views, session_detail, session_list_item
+from server.session.log.events import CONVENER
+from server.session.log.stages import GATHERING, RUNNING, Stage
+from server.session.log.state import State
+from server.session.view.agenda_models import Document
+from server.store.accounts import permissions
+from server.store.accounts.rulings import rules_on
+from server.store.database import Connection
+from server.store.meeting import convening as store
+from voting.signing import to_base64url
+
+
+async def list_sessions(call: Call) -> m.Sessions:
+    """What comes first stands first; what is over follows, newest first."""
+    viewer, database = call.principal, call.services.database
+    assert viewer.account_id is not None
+    led = [cell for _, cell in viewer.roles if cell is not None and leads(viewer, cell)]
+    rows = await database.read(store.sessions_for, viewer.account_id, led)
+    receipts = await database.read(store.receipts, [row["id"] for row in rows])
+    shown = [session_list_item(row, receipts.get(row["id"], ("", None)), viewer) for row in rows]
+    held = [one.id for one in shown if one.stage in _HELD]
+    out = await database.read(permissions.removed_from, held, viewer.account_id)
+    shown = [one.model_copy(update={"removed": one.id in out}) for one in shown]
+    over = [s for s in shown if s.stage in ("closed", "adjourned", "abandoned")]
+    coming = [s for s in reversed(shown) if s not in over]
+    return m.Sessions(sessions=[*coming, *over])
+
+
+_HELD = (Stage.WAITING, *RUNNING)
+
+
+async def create_session(call: Call) -> m.SessionDetail:
+    body, session_id = call.body, call.services.new_id()
+    values, day = validate_session(body), vietnamese_day(body.starts_at)
+    values |= {"id": session_id, "cell_id": call.path["cell_id"], "stage": "draft"}
+
+    def create(conn: Connection) -> None:
+        items = validate_items(body, (), rules_on(conn, day), call.services.new_id)
+        values["participants"] = validate_participants(conn, values["cell_id"], body)
+        store.create_session(conn, {**values, "created_at": call.now})
+        store.put_agenda(conn, session_id, items)
+        call.actor.audit(conn, "session.create", values["title"])
+
+    await call.services.database.write(create)
+    return await _detail(call, session_id)
+
+
+async def change_session(call: Call) -> m.SessionDetail:
+    body, session_id = call.body, call.path["session_id"]
+    values, day = validate_session(body), vietnamese_day(body.starts_at)
+
+    def change(conn: Connection) -> None:
+        papers.require_draft(store.lock_session(conn, session_id))
+        known = [row["id"] for row in store.agenda(conn, session_id)]
+        items = validate_items(body, known, rules_on(conn, day), call.services.new_id)
+        papers.require_none_secret(conn, session_id, items)
+        values["participants"] = validate_participants(conn, call.principal.cell_id or "", body)
+        store.change_session(conn, session_id, values)
+        store.put_agenda(conn, session_id, items)
+        call.actor.audit(conn, "session.change", values["title"])
+
+    await call.services.database.write(change)
+    return await _detail(call, session_id)
+
+
+async def show_session(call: Call) -> m.SessionDetail:
+    """Opening it marks the caller's summons as seen."""
+    session_id, member_id = call.path["session_id"], call.principal.member_id
+    if member_id is not None:
+        await call.services.database.write(store.mark_summons_seen, session_id, member_id, call.now)
+    return await _detail(call, session_id)
+
+
+async def upload_document(call: Call) -> Document:
+    assert isinstance(call.request, Request)
+    async with papers.parse_upload(call.request) as upload:
+        document_id = await papers.store_attachment(call, upload)
+    session_id, member_id = call.path["session_id"], call.principal.member_id
+    rows = await call.services.database.read(store.documents, session_id, member_id)
+    return next(shown for shown in attachment_views(rows) if shown.id == document_id)
+
+
+async def delete_document(call: Call) -> Done:
+    await papers.delete_attachment(call)
+    return Done()
+
+
+async def show_page(call: Call) -> Response:
+    return await papers.page_response(call)
+
+
+async def download_document(call: Call) -> Response:
+    return await papers.file_response(call)
+
+
+async def mark_read(call: Call) -> Done:
+    document, member_id = await papers.find_attachment(call), call.principal.member_id
+    if not 1 <= call.body.page <= document["pages"]:
+        raise BadInput("page_unknown", pages=document["pages"])
+    if member_id is None:
+        raise NotFound()
+    await call.services.database.write(
+        store.mark_read, document["id"], member_id, call.body.page, call.now
+    )
+    return Done()
+
+
+async def convene(call: Call) -> m.SessionDetail:
+    """Summons the members, begins the log, and tells the upper committee.
+
+    An interrupted convening is finished by asking again.
+    """
+    services, session_id = call.services, call.path["session_id"]
+    prepared = await services.database.write(_begin_convening, call)
+    if prepared is not None:
+        first = convened_event(
+            prepared,
+            installation=services.keys.installation_id,
+            seal_key=services.keys.seal.key_id,
+            seal_spki=to_base64url(services.keys.seal.public.spki),
+            web_bundle=services.web_bundle,
+        )
+        actor = prepared.pseudonyms.get(call.principal.member_id or "", CONVENER)
+
+        def beside(conn: Connection, _state: State) -> None:
+            reserve_capacity(
+                conn, prepared, call.now, services.config.sessions_at_once, "cannot_convene"
+            )
+
+        try:
+            await services.session.convene(session_id, first, actor, call.now, beside)
+        except Conflict as refusal:
+            if refusal.code == "cannot_convene":
+                await services.database.write(store.delete_summonses, session_id)
+            raise
+    await services.database.write(_finish_convening, call)
+    return await _detail(call, session_id)
+
+
+_ANSWERED = (*GATHERING, Stage.OPEN, Stage.ROLL_CALL)  # whose end marks absence by the answers
+
+
+async def reply(call: Call) -> Done:
+    """Whether the member comes; staying away takes a reason."""
+    reason = one_line(call.body.reason)
+    if len(reason) > 500 or (not call.body.coming and len(reason) < 3):
+        raise BadInput("absence_reason")
+    session_id, member_id = call.path["session_id"], call.principal.member_id
+    answer = "coming" if call.body.coming else "absent"
+
+    def answer_summons(conn: Connection) -> None:
+        if store.lock_session(conn, session_id) not in _ANSWERED:
+            raise Conflict("too_late_to_reply")
+        if not store.reply(conn, session_id, member_id or "", answer, reason):
+            raise NotFound()
+
+    await call.services.database.write(answer_summons)
+    return Done()
+
+
+async def _detail(call: Call, session_id: str) -> m.SessionDetail:
+    services = call.services
+    stage = await services.database.read(store.stage_of, session_id)
+    begun = stage is not None and stage != "draft"
+    state = await services.session.state(session_id) if begun else None
+    return await session_detail(call, session_id, state)
+
+
+def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
+    """Writes the summonses; None when the log already begins and only the rest is to do."""
+    session_id = call.path["session_id"]
+    store.lock_session(conn, session_id)
+    session = store.session_by_id(conn, session_id)
+    if session is None:
+        raise NotFound()
+    if session["convened_at"] is not None:
+        raise Conflict("already_convened")
+    if session["head_seq"] > 0:
+        return None
+    prepared = load_preparation(conn, session)
+    if found := convening_obstacles(
+        conn, prepared, call.now, call.services.config.sessions_at_once
+    ):
+        raise Conflict("cannot_convene", why=" ".join(found))
+    names = prepared.pseudonyms
+    rows = [
+        {"member_id": row["id"], "person": names[row["id"]], "sent_at": call.now}
+        for row in prepared.summoned
+    ]
+    store.put_summonses(conn, session_id, rows)
+    return with_open_work(conn, prepared)
+
+
+def _finish_convening(conn: Connection, call: Call) -> None:
+    """Dates the convening and queues the schedule message to each upper committee."""
+    session_id = call.path["session_id"]
+    store.lock_session(conn, session_id)
+    session = store.session_by_id(conn, session_id)
+    if session is None or session["convened_at"] is not None:
+        return
+    values: dict[str, Any] = {"convened_at": call.now}
+    if session["stage"] == "draft":
+        values["stage"] = "convened"
+    store.change_session(conn, session_id, values)
+    message = ScheduleBody(
+        session_id=session_id,
+        cell_id=session["cell_id"],
+        cell_name=session["cell_name"],
+        title=session["title"],
+        starts_at=session["starts_at"],
+        stage="convened",
+    )
+    queue_schedule(conn, call.actor, message)
+    enqueue_notifications(conn, call.actor, session_id, session["starts_at"], "summons")
+    call.actor.audit(conn, "session.convene", session["title"])

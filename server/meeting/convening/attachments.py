@@ -1,0 +1,320 @@
+"""Attachments of a session: upload, rendering, storage and download.
+
+The files are stored outside the web root.
+"""
+
+import asyncio
+import hashlib
+import re
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from typing import Any
+from urllib.parse import quote
+
+from pydantic import ValidationError
+from starlette.datastructures import FormData, UploadFile
+from starlette.exceptions import HTTPException
+from starlette.formparsers import MultiPartException
+from starlette.requests import Request
+from starlette.responses import Response
+
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.threads import in_thread_pool
+from server.base.user_text import one_line
+from server.http.call import Call
+from server.http.ranges import blob_response
+from server.http.services import Services
+from server.meeting.convening.models import DocumentOptions
+from server.meeting.convening.notifications import SessionNotice, notify_summoned
+from server.meeting.convening.page_images import render_attachment
+from server.meeting.convening.preparation import document_line, vietnamese_day
+from server.meeting.convening.render_subprocess import MAX_PHOTOS
+from server.session.law.case import Events
+from server.session.law.convened import add_document, needs_late_reason
+from server.session.law.kinds import content_bars
+from server.session.log.events import DocumentLine
+from server.session.log.state import State
+from server.store.accounts.people import Line
+from server.store.accounts.rulings import rules_on
+from server.store.archive import disposals
+from server.store.attachment_blobs import file_blob, page_blob
+from server.store.blobs import BlobMissing
+from server.store.database import Connection
+from server.store.meeting import convening as store
+from voting.decision import Content
+
+MAX_DOCUMENTS = 60  # of one session
+# Drawing takes a whole core, which the meetings need, and the file some fifty megabytes of memory.
+_one_at_a_time = asyncio.Semaphore(1)
+WEBP = "image/webp"
+_SUFFIX = re.compile(r"\.(pdf|jpe?g|png|webp|hei[cf]|tiff?)$", re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class Upload:
+    """What the form held, checked."""
+
+    name: str
+    files: list[UploadFile]  # on disk, beyond a megabyte
+    item_id: str | None
+    late_reason: str | None
+    replaces: str | None  # a paper of the convened session
+    reason: str  # why it is replaced
+    contents: list[str]  # as declared
+
+
+@asynccontextmanager
+async def parse_upload(request: Request) -> AsyncIterator[Upload]:
+    """The files of a multipart form that make one paper, and the fields beside them. Raises
+    BadInput."""
+    try:
+        form = await request.form(max_files=MAX_PHOTOS, max_fields=5)
+    except (MultiPartException, HTTPException):
+        raise BadInput("bad_upload") from None
+    try:
+        yield _checked(form)
+    finally:
+        await form.close()
+
+
+def _checked(form: FormData) -> Upload:
+    files = [file for file in form.getlist("file") if isinstance(file, UploadFile)]
+    fields = {name: value for name, value in form.items() if name != "file" and value}
+    if not files:
+        raise BadInput("file_missing")
+    try:
+        options = DocumentOptions.model_validate(fields)
+    except ValidationError:
+        raise BadInput("bad_upload") from None
+    if options.content == "state_secret":
+        raise Conflict("secret_paper")
+    late = one_line(options.late_reason or "")
+    if late and not 3 <= len(late) <= 500:
+        raise BadInput("bad_late_reason")
+    reason = one_line(options.reason or "")
+    if options.replaces and not 3 <= len(reason) <= 500:
+        raise BadInput("bad_reason")
+    name = one_line((files[0].filename or "").replace("\\", "/").rpartition("/")[2])
+    stem = _SUFFIX.sub("", name)
+    return Upload(
+        name=stem.strip(" .")[:120] or "Tài liệu",
+        files=files,
+        item_id=options.item_id,
+        late_reason=late or None,
+        replaces=options.replaces,
+        reason=reason,
+        contents=[options.content] if options.content else [],
+    )
+
+
+async def store_attachment(call: Call, upload: Upload) -> str:
+    """Validates, renders and stores an attachment, and returns its id.
+
+    The attachment is listed only if every step succeeded.
+    """
+    services, session_id = call.services, call.path["session_id"]
+    database = services.database
+    await database.read(_require_place, session_id, upload, call)
+    document_id = services.new_id()
+    async with _one_at_a_time:
+        files = [await file.read() for file in upload.files]
+        stored = await _store(services, document_id, files)
+    values = {
+        "id": document_id,
+        "session_id": session_id,
+        "item_id": upload.item_id,
+        "name": upload.name,
+        **stored,
+        "uploaded_at": call.now,
+        "uploaded_by": call.principal.account_id,
+        "late_reason": upload.late_reason,
+        "contents": upload.contents,
+    }
+
+    def add(conn: Connection) -> None:
+        session = _require_place(conn, session_id, upload, call)
+        for other in store.documents(conn, session_id, None):
+            if (other["sha256"], other["item_id"]) == (values["sha256"], values["item_id"]):
+                raise Conflict("document_twice", name=other["name"])
+        store.create_document(conn, values)
+        call.actor.audit(conn, "document.create", f"{upload.name} ({session['title']})")
+
+    def add_to_draft(conn: Connection) -> bool:
+        """False when the session has been convened: then it enters the log as well."""
+        if store.lock_session(conn, session_id) != "draft":
+            return False
+        if upload.replaces:
+            raise Conflict("not_convened")
+        add(conn)
+        return True
+
+    try:
+        if not await database.write(add_to_draft):
+            await _add_to_convened(call, upload, document_line(values), add)
+    except Exception:
+        await delete_blobs(services, document_id, stored["pages"])
+        raise
+    return document_id
+
+
+async def _store(services: Services, document_id: str, files: list[bytes]) -> dict[str, Any]:
+    """The file and its pages; what is listed of them."""
+    data, pictures = await render_attachment(files)
+    for number, picture in enumerate(pictures, 1):
+        await services.blobs.put(page_blob(document_id, number), picture)
+    await services.blobs.put(file_blob(document_id), data)
+    digest = await in_thread_pool(hashlib.sha256, data)
+    return {"pages": len(pictures), "size": len(data), "sha256": digest.hexdigest()}
+
+
+async def _add_to_convened(
+    call: Call, upload: Upload, line: DocumentLine, add: Callable[[Connection], None]
+) -> None:
+    """No paper is shown whose hash does not stand in the log."""
+    session_id, old = call.path["session_id"], None
+    if upload.replaces:
+        old = await call.services.database.read(store.document_by_id, session_id, upload.replaces)
+        if old is None:
+            raise NotFound()
+
+    def decided(state: State, actor: str) -> Events:
+        return add_document(state, actor, line, upload.replaces, upload.reason)
+
+    def beside(conn: Connection, state: State) -> None:
+        if old is not None:
+            store.delete_document(conn, old["id"])
+            words = {"title": state.convened.title, "name": old["name"], "reason": upload.reason}
+            told = SessionNotice("document_replaced", words)
+            notify_summoned(conn, call.actor, session_id, told)
+        add(conn)
+
+    member_id = call.principal.member_id
+    await call.services.session.change_convened(session_id, member_id, call.now, decided, beside)
+    if old is not None:
+        await delete_blobs(call.services, old["id"], old["pages"])
+
+
+async def delete_attachment(call: Call) -> None:
+    session_id, document_id = call.path["session_id"], call.path["document_id"]
+
+    def drop(conn: Connection) -> int:
+        require_draft(store.lock_session(conn, session_id))
+        found = store.document_by_id(conn, session_id, document_id)
+        if found is None:
+            raise NotFound()
+        store.delete_document(conn, document_id)
+        call.actor.audit(conn, "document.delete", found["name"])
+        return int(found["pages"])
+
+    pages = await call.services.database.write(drop)
+    await delete_blobs(call.services, document_id, pages)
+
+
+async def page_response(call: Call) -> Response:
+    document, page = await find_attachment(call), call.path["page"]
+    if not page.isdecimal() or not 1 <= int(page) <= document["pages"]:
+        raise NotFound()
+    data = await _blob(call.services, page_blob(document["id"], int(page)))
+    # Read again without a line, but not by who uses the computer next: theirs is another cookie.
+    headers = {"Cache-Control": "private, max-age=3600, immutable", "Vary": "Cookie"}
+    return Response(data, headers=headers | _INERT, media_type=WEBP)
+
+
+async def file_response(call: Call) -> Response:
+    """The PDF as it came, always to be saved, never opened inside our own origin."""
+    assert isinstance(call.request, Request)
+    document = await find_attachment(call)
+    blob, headers = file_blob(document["id"]), download_headers(document["name"])
+    try:
+        return await blob_response(
+            call.request, call.services.blobs, blob, "application/pdf", headers
+        )
+    except BlobMissing:
+        raise NotFound() from None
+
+
+def download_headers(name: str) -> dict[str, str]:
+    """Headers that make the browser download an untrusted PDF instead of opening it."""
+    name = quote(f"{name}.pdf", safe="")
+    return _INERT | {
+        "Content-Disposition": f"attachment; filename=\"tai-lieu.pdf\"; filename*=UTF-8''{name}",
+        "Cache-Control": "private, no-store",
+    }
+
+
+_INERT = {"X-Content-Type-Options": "nosniff"}
+
+
+async def find_attachment(call: Call) -> Line:
+    session_id, document_id = call.path["session_id"], call.path["document_id"]
+    found = await call.services.database.read(store.document_by_id, session_id, document_id)
+    if found is None:
+        gone = await call.services.database.read(disposals.destroyed, session_id, "papers")
+        raise NotFound("disposal_done" if gone else "not_found")
+    return found
+
+
+def require_draft(stage: str | None) -> None:
+    """After convening the log holds agenda and papers, which are then withdrawn with a trace."""
+    if stage is None:
+        raise NotFound()
+    if stage != "draft":
+        raise Conflict("already_convened")
+
+
+def require_none_secret(conn: Connection, session_id: str, items: list[dict[str, Any]]) -> None:
+    """An item becomes secret only once its papers have left the server."""
+    secret = {i["id"]: i["number"] for i in items if Content.STATE_SECRET in i["contents"]}
+    for paper in store.documents(conn, session_id, None):
+        if number := secret.get(paper["item_id"]):
+            raise Conflict("secret_item_has_paper", number=number, name=paper["name"])
+
+
+def _require_gathering(conn: Connection, session_id: str) -> None:
+    session = store.session_by_id(conn, session_id)
+    if session is None:
+        raise NotFound()
+    if session["stage"] not in ("draft", "convened", "waiting"):
+        raise Conflict("too_late_to_upload")
+
+
+def _require_place(conn: Connection, session_id: str, upload: Upload, call: Call) -> Line:
+    """The session, if it can take this document now."""
+    _require_gathering(conn, session_id)
+    session = store.session_by_id(conn, session_id)
+    assert session is not None
+    if len(store.documents(conn, session_id, None)) >= MAX_DOCUMENTS + bool(upload.replaces):
+        raise Conflict("too_many_documents", most=MAX_DOCUMENTS)
+    declared = {item["id"]: item["contents"] for item in store.agenda(conn, session_id)}
+    if Content.STATE_SECRET in declared.get(upload.item_id, ()):
+        raise Conflict("secret_paper")
+    if upload.item_id and upload.item_id not in declared:
+        raise BadInput("item_unknown", number=0)
+    rules = rules_on(conn, vietnamese_day(session["starts_at"]))
+    if bars := content_bars(session["mode"], upload.contents, rules):
+        raise Conflict("paper_barred", why=bars[0].text_vi)
+    if needs_late_reason(rules, session["starts_at"], call.now) and not upload.late_reason:
+        raise Conflict("late_reason_needed", days=rules.number("materials.lead_days"))
+    return session
+
+
+async def _blob(services: Services, name: str) -> bytes:
+    try:
+        return await services.blobs.get(name)
+    except BlobMissing:
+        raise NotFound() from None
+
+
+async def copy_blobs(services: Services, old_id: str, new_id: str, pages: int) -> None:
+    """The file and its pages under another document's name. Raises NotFound when one is gone."""
+    for number in range(1, pages + 1):
+        picture = await _blob(services, page_blob(old_id, number))
+        await services.blobs.put(page_blob(new_id, number), picture)
+    await services.blobs.put(file_blob(new_id), await _blob(services, file_blob(old_id)))
+
+
+async def delete_blobs(services: Services, document_id: str, pages: int) -> None:
+    for number in range(1, pages + 1):
+        await services.blobs.delete(page_blob(document_id, number))
+    await services.blobs.delete(file_blob(document_id))

@@ -1,0 +1,193 @@
+"""HTTP handlers for a convened session: reschedule, cancel, withdraw an attachment."""
+
+from collections.abc import Callable
+from datetime import datetime
+
+from server.accounts.messages.queue import enqueue_notifications
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.texts import say
+from server.base.times import clock_vi, date_vi, to_text
+from server.base.user_text import one_line
+from server.http.call import Call
+from server.meeting.convening import attachments as papers
+from server.meeting.convening.agenda import YEARS
+from server.meeting.convening.models import SessionDetail
+from server.meeting.convening.notifications import (
+    SessionNotice,
+    notify_committees,
+    notify_session_ending,
+    notify_summoned,
+)
+from server.meeting.convening.preparation import (
+    Preparation,
+    authorisation_line,
+    capacity_obstacles,
+    eligibility_sum,
+    load_preparation,
+    members_changed_since,
+    reserve_capacity,
+    rule_violations,
+    with_noted_standings,
+)
+from server.meeting.convening.views import session_detail
+from server.session.law import convened as law
+from server.session.law.case import Events
+from server.session.log import events as e
+from server.session.log.stages import Stage
+from server.session.log.state import State
+from server.store.database import Connection
+from server.store.meeting import convening as store
+from voting.electorate import barred_from_attending
+
+
+async def reschedule(call: Call) -> SessionDetail:
+    """Another time or place, with a reason: everybody is summoned anew and told."""
+    body, place, reason = call.body, one_line(call.body.place), validate_reason(call.body.reason)
+    if not 2 <= len(place) <= 200:
+        raise BadInput("bad_place")
+    if body.starts_at.tzinfo is None or body.starts_at.year not in YEARS:
+        raise BadInput("bad_start")
+    session_id = call.path["session_id"]
+    before = await _state(call)
+    roster = await call.services.database.read(_prepared, session_id, body.starts_at)
+    prepared = with_noted_standings(roster, before)
+    ahead = before.stage is Stage.CONVENED  # otherwise the law says what is wrong
+    keeps_hour = body.starts_at == before.starts_at  # it has its room, whatever the limit is now
+    at_once = 0 if keeps_hour else call.services.config.sessions_at_once
+    crowded = await call.services.database.read(capacity_obstacles, prepared, call.now, at_once)
+    if ahead and (found := [*crowded, *reschedule_obstacles(prepared, before)]):
+        raise Conflict("cannot_reschedule", why=" ".join(found))
+
+    def to(state: State) -> e.Rescheduled:
+        rules = prepared.rules if prepared.rules.version != state.rules.version else None
+        return e.Rescheduled(
+            to_text(body.starts_at),
+            place,
+            reason,
+            authorisation_line(prepared.authorisation),
+            eligibility_sum(prepared),
+            rules.version if rules else "",
+            rules.to_data() if rules else None,
+        )
+
+    def told(state: State) -> SessionNotice:
+        return SessionNotice(
+            "session_moved_rules" if state.moves[-1].rule_version else "session_moved",
+            {
+                "version": state.rules.version,
+                "title": state.convened.title,
+                "from_time": clock_vi(before.starts_at),
+                "from_day": date_vi(before.starts_at),
+                "time": clock_vi(state.starts_at),
+                "day": date_vi(state.starts_at),
+                "place": state.place,
+                "reason": reason,
+            },
+        )
+
+    def beside(conn: Connection, state: State) -> None:
+        reserve_capacity(conn, prepared, call.now, at_once, "cannot_reschedule")
+        store.renew_summonses(conn, session_id, call.now)
+        notify_summoned(conn, call.actor, session_id, told(state))
+        enqueue_notifications(conn, call.actor, session_id, state.starts_at, "moved")
+        notify_committees(conn, call.actor, state)
+        call.actor.audit(conn, "session.reschedule", state.convened.title)
+
+    return await _change(
+        call, lambda state, actor: law.reschedule(state, actor, to(state), call.now), beside
+    )
+
+
+def reschedule_obstacles(prepared: Preparation, state: State) -> list[str]:
+    """What on the new day, or in the cell since the convening, asks for a new convening.
+
+    Other rules do not by themselves: the session is measured by those of the new day.
+    """
+    found = rule_violations(prepared)
+    if names := sorted(
+        {*members_changed_since(prepared, state), *_called_otherwise(prepared, state)}
+    ):
+        found.append(say("convening.roster_changed", names=", ".join(names)))
+    for document in prepared.documents:
+        if prepared.is_late(document) and not document["late_reason"]:
+            found.append(say("convening.document_would_be_late", name=document["name"]))
+    return found
+
+
+def _called_otherwise(prepared: Preparation, state: State) -> list[str]:
+    """Names of those whom the new day's rules summon and the log's did not, or the reverse."""
+    now = {row["id"]: prepared.barred(row) is not None for row in prepared.members}
+    return [
+        member.line.name
+        for member in state.members.values()
+        if (barred_from_attending(member.standing, state.rules) is not None)
+        != now.get(member.line.member_id)
+    ]
+
+
+async def cancel(call: Call) -> SessionDetail:
+    """The session is not held. Everybody summoned is told why."""
+    reason = validate_reason(call.body.reason)
+
+    def beside(conn: Connection, state: State) -> None:
+        notify_session_ending(conn, call.actor, state)
+        call.actor.audit(conn, "session.cancel", state.convened.title)
+
+    return await _change(call, lambda state, actor: law.cancel(state, actor, reason), beside)
+
+
+async def withdraw_document(call: Call) -> SessionDetail:
+    """Destroys a paper that was a mistake; its name, hash and the reason stay in the log."""
+    session_id, document_id = call.path["session_id"], call.path["document_id"]
+    reason = validate_reason(call.body.reason)
+    document = await papers.find_attachment(call)
+
+    def beside(conn: Connection, state: State) -> None:
+        store.delete_document(conn, document_id)
+        words = {"title": state.convened.title, "name": document["name"], "reason": reason}
+        told = SessionNotice("document_withdrawn", words)
+        notify_summoned(conn, call.actor, session_id, told)
+        call.actor.audit(conn, "document.withdraw", document["name"])
+
+    detail = await _change(
+        call, lambda state, actor: law.withdraw_document(state, actor, document_id, reason), beside
+    )
+    await papers.delete_blobs(call.services, document_id, document["pages"])
+    return detail
+
+
+def validate_reason(text: str) -> str:
+    reason = one_line(text)
+    if not 3 <= len(reason) <= 500:
+        raise BadInput("bad_reason")
+    return reason
+
+
+async def _state(call: Call) -> State:
+    """The fold. Raises Conflict for a draft, which is simply edited."""
+    session_id = call.path["session_id"]
+    stage = await call.services.database.read(store.stage_of, session_id)
+    if stage is None:
+        raise NotFound()
+    if stage == "draft":
+        raise Conflict("not_convened")
+    return await call.services.session.state(session_id)
+
+
+def _prepared(conn: Connection, session_id: str, starts_at: datetime) -> Preparation:
+    session = store.session_by_id(conn, session_id)
+    if session is None:
+        raise NotFound()
+    return load_preparation(conn, {**session, "starts_at": starts_at})
+
+
+async def _change(
+    call: Call,
+    decided: Callable[[State, str], Events],
+    beside: Callable[[Connection, State], None],
+) -> SessionDetail:
+    await _state(call)
+    services, session_id = call.services, call.path["session_id"]
+    member_id = call.principal.member_id
+    state = await services.session.change_convened(session_id, member_id, call.now, decided, beside)
+    return await session_detail(call, session_id, state)

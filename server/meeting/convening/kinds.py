@@ -1,0 +1,69 @@
+"""Who is summoned to a session of the cell's committee or of a party group.
+
+It also checks the rules on how often a cell may meet by groups.
+"""
+
+from collections.abc import Sequence
+from datetime import date
+
+from server.base.errors import BadInput
+from server.base.texts import say
+from server.base.times import VIETNAM
+from server.meeting.convening.models import SessionBody
+from server.store.accounts import people
+from server.store.accounts.people import Line
+from server.store.database import Connection
+from server.store.meeting import convening as store
+from voting.kinds import PARTIAL
+from voting.ruleset import RuleSet
+
+
+def validate_participants(conn: Connection, cell_id: str, body: SessionBody) -> list[str]:
+    """Raises BadInput when one of them is not of the cell."""
+    if body.kind not in PARTIAL:
+        return []
+    if not set(body.participants) <= {row["id"] for row in people.current_members(conn, cell_id)}:
+        raise BadInput("participant_unknown")
+    return list(dict.fromkeys(body.participants))
+
+
+def participating_members(
+    session: Line, members: Sequence[Line], roles: Sequence[Line]
+) -> list[Line]:
+    """The members who take part in this kind of session.
+
+    Secretary and deputy belong to the cell's committee without being named.
+    """
+    if session["kind"] not in PARTIAL:
+        return list(members)
+    leading = {
+        held["account_id"]
+        for held in roles
+        if session["kind"] == "committee"
+        and held["role"] in ("secretary", "deputy")
+        and held["cell_id"] == session["cell_id"]
+    }
+    named = session["participants"]
+    return [row for row in members if row["id"] in named or row["account_id"] in leading]
+
+
+def group_months(conn: Connection, session: Line, day: date) -> frozenset[int]:
+    """The other months of that year in which the cell meets by groups; all groups of a month are
+    one time."""
+    if session["kind"] != "group":
+        return frozenset()
+    hours = store.group_session_times(conn, session["cell_id"], session["id"])
+    days = [at.astimezone(VIETNAM) for at in hours]
+    return frozenset(one.month for one in days if one.year == day.year) - {day.month}
+
+
+def group_rule_violations(members: int, months: frozenset[int], rules: RuleSet) -> list[str]:
+    found = []
+    if members < (least := rules.number("eligibility.party_group_min_members")):
+        found.append(
+            say("session.refused.too_few_for_groups.reason", members=members, needed=least)
+        )
+    if len(months) >= (most := rules.number("eligibility.party_group_max_per_year")):
+        told = ", ".join(map(str, sorted(months)))
+        found.append(say("course.groups_too_often", most=most, months=told))
+    return found

@@ -1,0 +1,163 @@
+"""Request and response models for preparing a session: agenda, attachments, summons."""
+
+from datetime import datetime
+from typing import Literal
+
+from pydantic import Field
+
+from server.base.model import Model
+from server.session.log.events import AnswerLine, Declared, SessionMode, TaskLine
+from server.session.view.agenda_models import AgendaItem, Document, ItemKind, Stage
+from voting.kinds import SessionKind
+
+# Of a session that has a log, as lists and the upper committee see it.
+
+
+class AgendaItemBody(Model):
+    kind: ItemKind
+    title: str
+    minutes: int
+    motion: str | None = None  # the text to vote on
+    decision: str = "ordinary"  # decision kind of the rule set
+    id: str | None = None
+    contents: list[Declared] = Field(default_factory=list, max_length=4)
+
+
+class SessionBody(Model):
+    """A draft, or a change to one that is not yet convened."""
+
+    title: str
+    starts_at: datetime
+    place: str
+    mode: SessionMode
+    items: list[AgendaItemBody]
+    kind: SessionKind = "monthly"
+    # Member ids of a committee or a group; the first of a group presides.
+    participants: list[str] = Field(default_factory=list, max_length=1000)
+
+
+class DocumentOptions(Model):
+    """Fields of the upload form beside the file."""
+
+    item_id: str | None = None
+    late_reason: str | None = None
+    replaces: str | None = None  # id of the paper whose place this one takes, once convened
+    reason: str | None = None  # why it is replaced
+    content: Declared | None = None
+
+
+class ReadBody(Model):
+    page: int
+
+
+class Summons(Model):
+    member_id: str
+    name: str
+    sent_at: datetime
+    seen_at: datetime | None
+    reply: Literal["none", "coming", "absent"]
+    reason: str
+    phone: str
+    reached_at: datetime | None  # by e-mail or text message, with the newest about the hour
+    not_reached: str  # why neither went out, as sentences; empty also while under way
+
+
+class ReplyBody(Model):
+    coming: bool
+    reason: str = ""
+
+
+class RescheduleBody(Model):
+    """Another time and place of a convened session."""
+
+    starts_at: datetime
+    place: str
+    reason: str
+
+
+class CopyBody(Model):
+    """When the session that was called off is to be held after all."""
+
+    starts_at: datetime
+    late_reason: str | None = None  # when its papers come later than the rules ask
+
+
+class ReasonBody(Model):
+    """Why a convened session is cancelled, or a paper of it withdrawn."""
+
+    reason: str
+
+
+class Rescheduling(Model):
+    """The session was put off; these are the time and place it had before."""
+
+    starts_at: datetime
+    place: str
+    by: str
+    reason: str
+    at: datetime
+    rule_version: str  # of the rules that came with the new day; empty when they stayed
+
+
+class WithdrawnDocument(Model):
+    """A paper that was taken back before the opening. Its content is destroyed."""
+
+    id: str
+    name: str
+    sha256: str
+    by: str
+    reason: str
+    replaced_by: str | None
+    at: datetime
+
+
+class SessionListed(Model):
+    id: str
+    cell_id: str
+    cell_name: str
+    title: str
+    starts_at: datetime
+    place: str
+    mode: SessionMode
+    kind: SessionKind = "monthly"
+    stage: Stage
+    cancelled: bool  # abandoned before it was opened
+    documents: int
+    documents_read: int
+    i_chair: bool
+    report_received_at: datetime | None
+    report_returned: bool = False  # the newest one, so that a correction is due
+    removed: bool = False  # the chair has put the viewer out of it: it does not let them in
+
+
+class Sessions(Model):
+    sessions: list[SessionListed]
+
+
+class SessionDetail(Model):
+    id: str
+    cell_id: str
+    cell_name: str
+    committee: str
+    title: str
+    starts_at: datetime
+    place: str
+    mode: SessionMode
+    kind: SessionKind = "monthly"
+    participants: list[str] = Field(default_factory=list)
+    stage: Stage
+    items: list[AgendaItem]
+    tasks: list[TaskLine] = Field(default_factory=list)  # of earlier sessions, still open
+    answers: list[AnswerLine] = Field(default_factory=list)  # to their petitions
+    documents: list[Document]
+    summons: list[Summons]  # leaders see all, a member their own
+    not_summoned: list[str]  # leaders: who of the roster is not, and why, as sentences
+    eligible: bool
+    authorised: bool
+    obstacles: list[str]  # why it cannot be convened yet, as sentences
+    i_lead: bool
+    cancelled: bool  # abandoned before it was opened
+    end_reason: str  # why it was cancelled, adjourned or abandoned
+    rescheduled: list[Rescheduling]
+    withdrawn: list[WithdrawnDocument]
+    roster_changed: list[str]  # leaders: names that stand otherwise than when convened

@@ -1,0 +1,110 @@
+"""Notifications about changes to a convened session.
+
+They go to the summoned members and, through the outbox, to the upper committees.
+"""
+
+import hashlib
+from dataclasses import dataclass
+from typing import Any
+
+from server.accounts.messages.queue import enqueue_notifications
+from server.base.times import clock_vi, date_vi, from_text
+from server.federation.protocol.models import ScheduleBody
+from server.session.log.stages import ENDED, Stage
+from server.session.log.state import State
+from server.store.accounts import accounts
+from server.store.caller import Actor
+from server.store.database import Connection
+from server.store.meeting import convening as store
+
+# Each says when or whether a session is held; what was said before is then no longer so.
+SCHEDULE_NOTICE_CODES = (
+    "session_moved",
+    "session_moved_rules",
+    "session_cancelled",
+    "session_adjourned",
+    "session_leaderless",
+)
+
+
+@dataclass(frozen=True, slots=True)
+class SessionNotice:
+    """A notice: its code in the `[notice]` texts, and the parameters of that text."""
+
+    code: str
+    words: dict[str, Any]
+
+
+def notify_summoned(conn: Connection, actor: Actor, session_id: str, told: SessionNotice) -> None:
+    """Notifies everybody summoned, except the person who made the change.
+
+    A notice about the session's time replaces earlier unread ones about it.
+    """
+    if told.code in SCHEDULE_NOTICE_CODES:
+        accounts.drop_unseen_notices(conn, session_id, SCHEDULE_NOTICE_CODES)
+    accounts.notify(
+        conn,
+        [
+            {
+                "id": actor.new_id(),
+                "account_id": account_id,
+                "code": told.code,
+                "params": {**told.words, "session": session_id},
+                "created_at": actor.now,
+            }
+            for account_id in store.summoned_accounts(conn, session_id)
+            if account_id != actor.account_id
+        ],
+    )
+
+
+def notify_session_ending(conn: Connection, actor: Actor, state: State) -> None:
+    """Notifies that the session was cancelled, adjourned or ended as leaderless."""
+    words = {"title": state.convened.title, "reason": state.end_reason}
+    if state.stage is Stage.ADJOURNED:
+        until = from_text(state.adjourned_until)
+        words |= {"time": clock_vi(until), "day": date_vi(until)}
+        notify_summoned(conn, actor, state.session, SessionNotice("session_adjourned", words))
+    elif state.stage is Stage.ABANDONED and state.opened_at is None:
+        words |= {"time": clock_vi(state.starts_at), "day": date_vi(state.starts_at)}
+        notify_summoned(conn, actor, state.session, SessionNotice("session_cancelled", words))
+    elif state.leaderless_since and state.ended_at is not None:
+        words |= {"time": clock_vi(state.ended_at), "day": date_vi(state.ended_at)}
+        notify_summoned(conn, actor, state.session, SessionNotice("session_leaderless", words))
+    if state.opened_at is None:
+        enqueue_notifications(conn, actor, state.session, state.starts_at, "cancelled")
+        notify_committees(conn, actor, state)
+
+
+def notify_committees(conn: Connection, actor: Actor, state: State) -> None:
+    """Queues the session's appointed time, or that it is not held, for each upper committee."""
+    convened = state.convened
+    message = ScheduleBody(
+        session_id=state.session,
+        cell_id=convened.cell_id,
+        cell_name=convened.cell_name,
+        title=convened.title,
+        starts_at=state.starts_at,
+        stage=state.stage.value if state.stage in ENDED else "convened",
+        seq=state.seq,
+    )
+    queue_schedule(conn, actor, message)
+
+
+def queue_schedule(conn: Connection, actor: Actor, message: ScheduleBody) -> None:
+    body = message.model_dump_json()
+    for peer_id in store.committee_peers(conn):
+        store.put_in_outbox(
+            conn,
+            {
+                "id": actor.new_id(),
+                "peer_id": peer_id,
+                "kind": "schedule",
+                "session_id": message.session_id,
+                "body": body,
+                "sha256": hashlib.sha256(body.encode()).hexdigest(),
+                "state": "waiting",
+                "created_at": actor.now,
+                "next_try_at": actor.now,
+            },
+        )

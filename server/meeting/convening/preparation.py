@@ -1,0 +1,377 @@
+"""Preconditions for convening a session, and the first event of its log.
+
+`Preparation` holds all data that convening depends on; `convening_obstacles` lists what
+still prevents it.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+
+from server.accounts.people.roster import (
+    cell_eligibility,
+    eligibility_sentence,
+    eligibility_view,
+    in_roster_order,
+    standing_of,
+)
+from server.base.errors import Conflict
+from server.base.texts import say
+from server.base.times import VIETNAM, hour_vi, to_text
+from server.meeting.convening.admission import (
+    SEARCH_RANGE,
+    CapacitySlot,
+    alternative_start_times,
+    has_capacity,
+)
+from server.meeting.convening.agenda import item_bars
+from server.meeting.convening.kinds import (
+    group_months,
+    group_rule_violations,
+    participating_members,
+)
+from server.meeting.followup.open_tasks import answers_for, tasks_for
+from server.session.law.convened import needs_late_reason
+from server.session.law.kinds import content_bars, kind_bars
+from server.session.log import events as e
+from server.session.log.rosters import COUNTED_FIELDS, compare_rosters
+from server.session.log.state import State
+from server.store.accounts import people
+from server.store.accounts.people import Line
+from server.store.accounts.rulings import rules_on
+from server.store.database import Connection
+from server.store.meeting import convening as store
+from voting.electorate import (
+    Exclusion,
+    barred_from_attending,
+    can_decide,
+    official_members,
+)
+from voting.eligibility import Eligibility
+from voting.kinds import ONE_ROOM, PARTIAL, held_under
+from voting.rules import RuleSet
+
+_STANDING = ("title", *COUNTED_FIELDS)  # who counts and votes, and who presides
+TITLES = {"secretary": "Bí thư", "deputy": "Phó Bí thư"}
+
+
+@dataclass(frozen=True, slots=True)
+class Preparation:
+    """A draft with its cell as it stands now, in one reading of the database."""
+
+    session: Line
+    items: Sequence[Line]
+    documents: Sequence[Line]
+    members: Sequence[Line]  # current ones whose session it is, in roster order
+    roles: Sequence[Line]
+    authorisation: Line | None  # in force on the session's day
+    rules: RuleSet  # of that day
+    cell_members: int
+    group_months: frozenset[int]
+    tasks: tuple[e.TaskLine, ...] = ()  # what a draft would bring back
+    answers: tuple[e.AnswerLine, ...] = ()
+
+    @property
+    def applicable_rules(self) -> RuleSet:
+        return held_under(self.rules, self.session["kind"], self.session["mode"])
+
+    @property
+    def one_room(self) -> bool:
+        return bool(self.session["mode"] == ONE_ROOM)
+
+    @property
+    def eligible(self) -> bool:
+        return self.one_room or self.eligibility.eligible
+
+    @property
+    def day(self) -> date:
+        return vietnamese_day(self.session["starts_at"])
+
+    @property
+    def eligibility(self) -> Eligibility:
+        return cell_eligibility(self.members, self.rules, self.day)
+
+    @property
+    def authorised(self) -> bool:
+        return self.authorisation is not None or not self.applicable_rules.flag(
+            "online.authorisation_required"
+        )
+
+    def holds_role(self, row: Line, role: str) -> bool:
+        return any(
+            held["role"] == role
+            and held["account_id"] == row["account_id"]
+            and held["cell_id"] == row["cell_id"]
+            for held in self.roles
+        )
+
+    def leaders(self, role: str) -> list[Line]:
+        """Members who hold that role and can act in it."""
+        return [row for row in self.summoned if self.holds_role(row, role)]
+
+    @property
+    def presiding(self) -> list[Line]:
+        """The chair, then who may take their place."""
+        leaders = [*self.leaders("secretary"), *self.leaders("deputy")]
+        if self.session["kind"] != "group":
+            return leaders
+        first = self.session["participants"][:1]
+        chair = [row for row in self.summoned if row["id"] in first and row["kind"] == "official"]
+        return chair and [*chair, *(row for row in leaders if row not in chair)]
+
+    @property
+    def summoned(self) -> list[Line]:
+        """The roster without those whom suspension or prosecution keeps away."""
+        return [row for row in self.members if self.barred(row) is None]
+
+    def barred(self, row: Line) -> Exclusion | None:
+        return barred_from_attending(standing_of(row), self.rules)
+
+    def is_late(self, document: Line) -> bool:
+        return needs_late_reason(self.rules, self.session["starts_at"], document["uploaded_at"])
+
+    @property
+    def pseudonyms(self) -> dict[str, str]:
+        """p01, p02, ... in roster order, by member id."""
+        width = max(2, len(str(len(self.members))))
+        return {row["id"]: f"p{n:0{width}d}" for n, row in enumerate(self.members, 1)}
+
+
+def vietnamese_day(time: datetime) -> date:
+    return time.astimezone(VIETNAM).date()
+
+
+def load_preparation(conn: Connection, session: Line) -> Preparation:
+    members = people.current_members(conn, session["cell_id"])
+    roles = people.roles_of(conn, {row["account_id"] for row in members if row["account_id"]})
+    day = vietnamese_day(session["starts_at"])
+    return Preparation(
+        session=session,
+        items=store.agenda(conn, session["id"]),
+        documents=store.documents(conn, session["id"], None),
+        members=in_roster_order(participating_members(session, members, roles), roles),
+        roles=roles,
+        authorisation=people.authorisation_on(conn, session["cell_id"], day),
+        rules=rules_on(conn, day),
+        cell_members=sum(row["temporary"] != "here" for row in members),
+        group_months=group_months(conn, session, day),
+    )
+
+
+def with_open_work(conn: Connection, prepared: Preparation) -> Preparation:
+    tasks = tasks_for(conn, prepared.session, prepared.pseudonyms)
+    return replace(prepared, tasks=tasks, answers=answers_for(conn, prepared.session))
+
+
+def convening_obstacles(
+    conn: Connection, prepared: Preparation, now: datetime, at_once: int
+) -> list[str]:
+    """Everything that forbids convening, each a sentence with what to do; empty when nothing.
+
+    `at_once` is how many sessions the installation carries at the same time; 0: any number.
+    """
+    session = prepared.session
+    found: list[str] = []
+    if session["starts_at"] <= now:
+        found.append(say("convening.time_past"))
+    found += capacity_obstacles(conn, prepared, now, at_once)
+    if not prepared.items:
+        found.append(say("convening.no_items"))
+    found += rule_violations(prepared)
+    if not prepared.presiding:
+        group = session["kind"] == "group"
+        found.append(say("course.no_group_chair" if group else "convening.no_chair"))
+    for document in prepared.documents:
+        if prepared.is_late(document) and not document["late_reason"]:
+            found.append(say("convening.document_late", name=document["name"]))
+    return found
+
+
+def capacity_obstacles(
+    conn: Connection, prepared: Preparation, now: datetime, at_once: int
+) -> list[str]:
+    """An obstacle if capacity is exhausted at that time, naming other start times."""
+    if not at_once or prepared.one_room:
+        return []
+    session, minutes = prepared.session, sum(item["minutes"] for item in prepared.items)
+    starts_at = session["starts_at"]
+    others = [
+        CapacitySlot.for_session(*one)
+        for one in store.sessions_near(conn, starts_at, 2 * SEARCH_RANGE, session["id"])
+    ]
+    if has_capacity(others, starts_at, minutes, at_once):
+        return []
+    told = "; ".join(
+        map(hour_vi, alternative_start_times(others, starts_at, minutes, at_once, now))
+    )
+    return [say("convening.full" if told else "convening.full_all_day", n=at_once, hours=told)]
+
+
+def reserve_capacity(
+    conn: Connection, prepared: Preparation, now: datetime, at_once: int, refusal: str
+) -> None:
+    """Checks capacity under a lock, in the transaction that stores the start time.
+
+    Raises Conflict if other sessions have taken the capacity meanwhile.
+    """
+    store.lock_schedule(conn)
+    if found := capacity_obstacles(conn, prepared, now, at_once):
+        raise Conflict(refusal, why=" ".join(found))
+
+
+def rule_violations(prepared: Preparation) -> list[str]:
+    """How the agenda, the cell or the authorisation break the rules of the session's day."""
+    rules, kind, mode = (
+        prepared.applicable_rules,
+        prepared.session["kind"],
+        prepared.session["mode"],
+    )
+    found = [
+        say("convening.item", number=item["number"], why=why)
+        for item in prepared.items
+        for why in item_bars(item, mode, rules)
+    ]
+    found += [
+        say("course.paper_barred", name=paper["name"], why=bar.text_vi)
+        for paper in prepared.documents
+        for bar in content_bars(mode, paper["contents"], rules)
+    ]
+    found += [say("course.kind_barred", why=bar.text_vi) for bar in kind_bars(kind, mode, rules)]
+    if kind == "group":
+        found += group_rule_violations(prepared.cell_members, prepared.group_months, rules)
+    if not prepared.eligible:
+        found.append(eligibility_sentence(prepared.eligibility))
+    if not prepared.authorised:
+        found.append(say("convening.not_authorised", day=f"{prepared.day:%d/%m/%Y}"))
+    standings = [standing_of(row) for row in prepared.members]
+    if not can_decide(standings, rules):
+        needed = rules.number("cell.min_official_members")
+        official = official_members(standings, rules)
+        key = "course.part_too_few" if kind in PARTIAL else "convening.too_few"
+        found.append(say(key, official=official, needed=needed))
+    return found
+
+
+def convened_event(
+    prepared: Preparation, *, installation: str, seal_key: str, seal_spki: str, web_bundle: str
+) -> e.Convened:
+    """The first event of the log. Call it only when nothing stands in the way."""
+    session, names = prepared.session, prepared.pseudonyms
+    chair, *others = [names[row["id"]] for row in prepared.presiding]
+    return e.Convened(
+        installation=installation,
+        seal_key=seal_key,
+        seal_spki=seal_spki,
+        cell_id=session["cell_id"],
+        cell_name=session["cell_name"],
+        committee=session["committee"],
+        title=session["title"],
+        starts_at=to_text(session["starts_at"]),
+        place=session["place"],
+        mode=session["mode"],
+        chair=chair,
+        deputy=others[0] if others else None,
+        roster=tuple(roster_line(prepared, row, names[row["id"]]) for row in prepared.members),
+        items=tuple(_agenda_line(row) for row in prepared.items),
+        documents=tuple(document_line(row) for row in prepared.documents),
+        authorisation=authorisation_line(prepared.authorisation),
+        eligibility=eligibility_sum(prepared),
+        rule_version=prepared.rules.version,
+        rules=prepared.rules.to_data(),
+        web_bundle=web_bundle,
+        law=e.LAW,
+        tasks=prepared.tasks,
+        answers=prepared.answers,
+        kind=session["kind"],
+        cell_members=prepared.cell_members,
+    )
+
+
+def with_noted_standings(prepared: Preparation, state: State) -> Preparation:
+    """With the standings that the log has noted since the convening."""
+    noted = {m.line.member_id: m.standing for m in state.members.values() if m.noted}
+    members = [
+        {**row, "suspended": noted[row["id"]].suspended, "detained": noted[row["id"]].prosecuted}
+        if row["id"] in noted
+        else row
+        for row in prepared.members
+    ]
+    return replace(prepared, members=members)
+
+
+def members_changed_since(
+    prepared: Preparation, state: State, fields: Sequence[str] = _STANDING
+) -> list[str]:
+    """Names of members who came, left, or stand otherwise than when they were convened."""
+    then = [member.line for member in state.members.values()]
+    now = [roster_line(prepared, row, "") for row in with_noted_standings(prepared, state).members]
+    changes = compare_rosters(then, now, fields)
+    return sorted((*changes.gone, *changes.new, *changes.other))
+
+
+def roster_line(prepared: Preparation, row: Line, person: str) -> e.RosterLine:
+    held = next((role for role in TITLES if prepared.holds_role(row, role)), None)
+    return e.RosterLine(
+        id=person,
+        member_id=row["id"],
+        name=row["name"],
+        title=TITLES[held] if held else "",
+        honour=row["honour"],
+        official=row["kind"] == "official",
+        exempt=row["exempt"],
+        suspended=row["suspended"],
+        prosecuted=row["detained"],
+        temporary=row["temporary"],
+        circumstance=row["circumstance"],
+    )
+
+
+def _agenda_line(row: Line) -> e.AgendaLine:
+    return e.AgendaLine(
+        id=row["id"],
+        number=row["number"],
+        kind=row["kind"],
+        title=row["title"],
+        minutes=row["minutes"],
+        motion=row["motion"],
+        decision=row["decision"],
+        contents=tuple(row["contents"]),
+    )
+
+
+def document_line(row: Line) -> e.DocumentLine:
+    """A document as it stands in the log."""
+    return e.DocumentLine(
+        id=row["id"],
+        item_id=row["item_id"],
+        name=row["name"],
+        pages=row["pages"],
+        size=row["size"],
+        sha256=row["sha256"],
+        uploaded_at=to_text(row["uploaded_at"]),
+        late_reason=row["late_reason"],
+        contents=tuple(row["contents"]),
+    )
+
+
+def authorisation_line(row: Line | None) -> e.Authorisation:
+    if row is None:  # only when the rules of the day ask for none
+        return e.Authorisation(issuer="", number="", date="", valid_until="")
+    return e.Authorisation(
+        issuer=row["issuer"],
+        number=row["number"],
+        date=row["date"].isoformat(),
+        valid_until=row["valid_until"].isoformat(),
+    )
+
+
+def eligibility_sum(prepared: Preparation) -> e.EligibilitySum:
+    view = eligibility_view(list(prepared.members), prepared.rules, prepared.day)
+    return e.EligibilitySum(
+        members=view.members,
+        denominator=view.denominator,
+        cannot_meet=view.cannot_meet,
+        needed=view.needed,
+        eligible=view.eligible,
+        sentence=view.sentence,
+    )

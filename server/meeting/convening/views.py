@@ -1,0 +1,181 @@
+"""Builds the API responses for the session list and the preparation page."""
+
+import json
+from collections.abc import Sequence
+from datetime import datetime
+
+from server.base.errors import NotFound
+from server.base.texts import say
+from server.http.authorise import leads
+from server.http.call import Call
+from server.meeting.convening import models as m
+from server.meeting.convening.preparation import (
+    Preparation,
+    convening_obstacles,
+    load_preparation,
+    members_changed_since,
+    with_open_work,
+)
+from server.session.log.stages import GATHERING, Stage
+from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
+from server.session.view.agenda_models import AgendaItem, Document
+from server.store.accounts import messages
+from server.store.accounts.people import Line
+from server.store.caller import Principal
+from server.store.database import Connection
+from server.store.meeting import convening as store
+from voting.electorate import Exclusion, barred_from_attending
+
+
+async def session_detail(call: Call, session_id: str, state: State | None) -> m.SessionDetail:
+    """A session as its caller sees it. `state` is the fold of a convened one, None of a draft."""
+    at_once = call.services.config.sessions_at_once
+    return await call.services.database.read(
+        _detail, session_id, call.principal, call.now, state, at_once
+    )
+
+
+def _detail(
+    conn: Connection,
+    session_id: str,
+    viewer: Principal,
+    now: datetime,
+    state: State | None,
+    at_once: int,
+) -> m.SessionDetail:
+    """Leaders see every summons and what stands in the way; a member sees their own summons."""
+    session = store.session_by_id(conn, session_id)
+    if session is None:
+        raise NotFound()
+    i_lead = leads(viewer, session["cell_id"])
+    prepared = load_preparation(conn, session) if session["stage"] == "draft" else None
+    work = with_open_work(conn, prepared) if prepared else state and state.convened
+    news = messages.latest_notifications(conn, session_id)
+    summonses = [
+        row
+        for row in store.summonses(conn, session_id)
+        if prepared is None and (i_lead or row["member_id"] == viewer.member_id)
+    ]
+    own = ("id", "cell_id", "cell_name", "committee", "title", "starts_at", "place", "mode")
+    return m.SessionDetail.model_validate(
+        {
+            **{name: session[name] for name in (*own, "stage", "kind", "participants")},
+            "items": agenda_items(store.agenda(conn, session_id)),
+            "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),
+            "summons": [_summons(row, news) for row in summonses],
+            **_readiness(conn, prepared, now, at_once),
+            **_since_convening(conn, session, state, i_lead),
+            "not_summoned": _not_summoned(prepared, state) if i_lead else [],
+            "tasks": list(work.tasks) if work else [],
+            "answers": list(work.answers) if work else [],
+            "i_lead": i_lead,
+            "cancelled": _cancelled(session),
+        }
+    )
+
+
+def _since_convening(
+    conn: Connection, session: Line, state: State | None, i_lead: bool
+) -> dict[str, object]:
+    if state is None:
+        return {"end_reason": "", "rescheduled": [], "withdrawn": [], "roster_changed": []}
+    ahead = i_lead and state.stage in GATHERING
+    return {
+        "end_reason": state.end_reason,
+        "rescheduled": [_move(state, move) for move in state.moves],
+        "withdrawn": [_withdrawal(state, gone) for gone in state.withdrawn],
+        "roster_changed": members_changed_since(load_preparation(conn, session), state)
+        if ahead
+        else [],
+    }
+
+
+def _not_summoned(prepared: Preparation | None, state: State | None) -> list[str]:
+    barred: list[tuple[str, Exclusion | None]] = []
+    if prepared is not None:
+        barred = [(row["name"], prepared.barred(row)) for row in prepared.members]
+    elif state is not None:
+        people = state.members.values()
+        barred = [(m.line.name, barred_from_attending(m.standing, state.rules)) for m in people]
+    return [say("convening.not_summoned", name=n, why=why.text_vi) for n, why in barred if why]
+
+
+def _move(state: State, move: ScheduleChange) -> m.Rescheduling:
+    return m.Rescheduling(
+        starts_at=move.starts_at,
+        place=move.place,
+        by=state.name(move.by) or say("course.convener"),
+        reason=move.reason,
+        at=move.at,
+        rule_version=move.rule_version,
+    )
+
+
+def _withdrawal(state: State, gone: AttachmentWithdrawal) -> m.WithdrawnDocument:
+    return m.WithdrawnDocument(
+        id=gone.document.id,
+        name=gone.document.name,
+        sha256=gone.document.sha256,
+        by=state.name(gone.by) or say("course.convener"),
+        reason=gone.reason,
+        replaced_by=gone.replaced_by,
+        at=gone.at,
+    )
+
+
+def _cancelled(session: Line) -> bool:
+    return session["stage"] == Stage.ABANDONED and session["opened_at"] is None
+
+
+def _readiness(
+    conn: Connection, prepared: Preparation | None, now: datetime, at_once: int
+) -> dict[str, object]:
+    if prepared is None:  # it was convened, so all this held
+        return {"eligible": True, "authorised": True, "obstacles": []}
+    return {
+        "eligible": prepared.eligible,
+        "authorised": prepared.authorised,
+        "obstacles": convening_obstacles(conn, prepared, now, at_once),
+    }
+
+
+def agenda_items(rows: Sequence[Line]) -> list[AgendaItem]:
+    names = AgendaItem.model_fields
+    return [AgendaItem.model_validate({name: row[name] for name in names}) for row in rows]
+
+
+def attachment_views(rows: Sequence[Line]) -> list[Document]:
+    names = Document.model_fields
+    return [Document.model_validate({name: row[name] for name in names}) for row in rows]
+
+
+def session_list_item(
+    row: Line, known: tuple[str, str | None], viewer: Principal
+) -> m.SessionListed:
+    """`known`: the committee's receipt of the report and its answer to it, if any, as JSON."""
+    receipt, answer = known
+    ours = {"i_chair", "report_received_at", "report_returned", "cancelled", "removed"}
+    names = set(m.SessionListed.model_fields) - ours
+    return m.SessionListed.model_validate(
+        {
+            **{name: row[name] for name in names},
+            "cancelled": _cancelled(row),
+            "i_chair": ("secretary", row["cell_id"]) in viewer.roles and row["kind"] != "group",
+            "report_received_at": json.loads(receipt)["received_at"] if receipt else None,
+            "report_returned": json.loads(answer)["state"] == "returned" if answer else False,
+        }
+    )
+
+
+def _summons(row: Line, news: Sequence[Line]) -> m.Summons:
+    theirs = [one for one in news if one["member_id"] == row["member_id"]]
+    sent = [one["sent_at"] for one in theirs if one["sent_at"]]
+    why = dict.fromkeys(one["error"] for one in theirs if one["error"])
+    names = ("member_id", "name", "phone", "sent_at", "seen_at", "reply", "reason")
+    return m.Summons.model_validate(
+        {
+            **{name: row[name] for name in names},
+            "reached_at": max(sent, default=None),
+            "not_reached": "" if sent else " ".join(why),
+        }
+    )

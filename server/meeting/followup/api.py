@@ -1,0 +1,94 @@
+"""HTTP handlers for calendars and tasks.
+
+Leaders get their cell's calendar, an officer gets all calendars, and members get their
+own tasks.
+"""
+
+from collections import defaultdict
+from datetime import datetime, timedelta
+
+from server.accounts.access import audit_log
+from server.base.access_scope import Cell
+from server.base.texts import say
+from server.http.call import Call
+from server.meeting.followup import models as m
+from server.meeting.followup.calendar import (
+    MONTHS_BACK,
+    CalendarSession,
+    calendar_duties,
+    next_congress,
+)
+from server.meeting.followup.open_tasks import list_petitions, open_tasks
+from server.meeting.followup.session_summary import Roll
+from server.store.accounts import assignments
+from server.store.accounts.people import Line
+from server.store.accounts.rulings import rules_on
+from server.store.database import Connection
+from server.store.meeting import followup as store
+
+
+async def show_calendar(call: Call) -> m.CellCalendar:
+    cell_id = call.path["cell_id"]
+
+    def read(conn: Connection) -> m.CellCalendar:
+        sittings = [_sitting(row) for row in store.own_sessions(conn, cell_id, _since(call))]
+        rules = rules_on(conn, call.actor.today)
+        congress = next_congress(sittings, rules, call.actor.today)
+        return m.CellCalendar(
+            duties=[*calendar_duties(sittings, rules, call.now), *congress],
+            tasks=[task.line for task in open_tasks(conn, cell_id)],
+            petitions=[one for _, one in reversed(list_petitions(conn, cell_id))],
+        )
+
+    return await call.services.database.read(read)
+
+
+async def list_calendars(call: Call) -> m.Calendars:
+    """Of the cells that the officer may see whole."""
+
+    def read(conn: Connection) -> list[m.CellDuties]:
+        today = call.actor.today
+        sight = assignments.access_scope(conn, call.principal.account_id or "", today)
+        rules, held = rules_on(conn, today), defaultdict[Cell, list[CalendarSession]](list)
+        for row in store.followed_sessions(conn, sight, _since(call)):
+            held[row["peer_id"], row["cell_id"]].append(_sitting(row))
+        return [
+            m.CellDuties(
+                peer_id=cell[0],
+                cell_id=cell[1],
+                name=name,
+                duties=calendar_duties(held[cell], rules, call.now),
+            )
+            for cell, name in assignments.cells(conn).items()
+            if sight.covers_cell(cell)
+        ]
+
+    cells = await call.services.database.read(read)
+    await audit_log.log_cross_session_access(
+        call, "tabled", say("course.calendar")
+    )  # it names absentees
+    cells.sort(key=lambda one: (-sum(duty.urgency == "missed" for duty in one.duties), one.name))
+    return m.Calendars(cells=cells)
+
+
+async def list_my_tasks(call: Call) -> m.MyTasks:
+    def read(conn: Connection) -> m.MyTasks:
+        mine = store.memberships(conn, call.principal.account_id or "")
+        lines = (task.line for cell_id in mine.values() for task in open_tasks(conn, cell_id))
+        return m.MyTasks(tasks=[line for line in lines if line.member_id in mine])
+
+    return await call.services.database.read(read)
+
+
+def _since(call: Call) -> datetime:
+    """Further back than the calendar tells of, to know that the cell met here before."""
+    return call.now - timedelta(days=2 * 31 * MONTHS_BACK)
+
+
+def _sitting(row: Line) -> CalendarSession:
+    kept = (row["figures"] or {}).get("roll")
+    roll = Roll.model_validate(kept) if kept else None
+    kind = roll.kind if roll else row.get("kind", "")
+    return CalendarSession(
+        row["title"], kind, row["starts_at"], row["stage"], row["received"], roll
+    )

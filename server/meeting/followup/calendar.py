@@ -1,0 +1,163 @@
+"""Computes a cell's calendar duties. Pure.
+
+They concern the monthly session day, a theme each quarter, absences and reports. The
+time before the cell's first session on this installation is not assessed, because those
+sessions were held elsewhere.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+
+from server.base.texts import say
+from server.base.times import VIETNAM, stamp_vi
+from server.meeting.followup.models import Duty, Topic, Urgency
+from server.meeting.followup.session_summary import Roll
+from server.session.log.stages import ENDED
+from voting.kinds import MONTHLY, REGULAR, THEMATIC
+from voting.ruleset import RuleSet
+
+MONTHS_BACK = 12
+SATURDAY = 5
+
+
+@dataclass(frozen=True, slots=True)
+class CalendarSession:
+    """A session that was convened."""
+
+    title: str
+    kind: str  # empty at the upper committee until its report has come
+    starts_at: datetime
+    stage: str
+    received: bool  # its report, by the upper committee
+    roll: Roll | None  # once it has ended and its log was read
+
+    @property
+    def day(self) -> date:
+        return self.starts_at.astimezone(VIETNAM).date()
+
+
+def calendar_duties(
+    sittings: Sequence[CalendarSession], rules: RuleSet, now: datetime
+) -> list[Duty]:
+    today = now.astimezone(VIETNAM).date()
+    ordered = sorted(sittings, key=lambda one: one.starts_at)
+    closed = [one for one in ordered if one.stage == "closed"]
+    ahead = [one for one in ordered if one.stage not in ENDED and one.day >= today]
+    first = min([today, *(one.day for one in closed)])
+    months = range(max(_month(first), _month(today) - MONTHS_BACK), _month(today) + 1)
+    return [
+        *_monthly([*closed, *ahead], months, rules, today),
+        *_themes(closed, months, rules),
+        *_absences(closed, rules, today),
+        *_reports(ordered, rules, now),
+    ]
+
+
+def next_congress(
+    sittings: Sequence[CalendarSession], rules: RuleSet, today: date
+) -> Iterator[Duty]:
+    """Reckoned from the last one that was held here, however long ago."""
+    held = [one.day for one in sittings if (one.kind, one.stage) == ("congress", "closed")]
+    if not held:
+        return
+    due = _month(max(held)) + rules.number("election.term_months")
+    leeway, late = rules.number("election.term_leeway_months"), _month(today) - due
+    months = {"earliest": due - leeway, "due": due, "latest": due + leeway}
+    told = {name: f"{month % 12 + 1:02}/{month // 12}" for name, month in months.items()}
+    yield Duty(
+        topic="congress",
+        urgency="missed" if late > leeway else "due" if late >= -leeway else "met",
+        sentence=say("ballots.congress", last=f"{max(held):%d/%m/%Y}", **told),
+    )
+
+
+def _month(day: date) -> int:
+    """Counted from the year 0, so that a third of it counts quarters."""
+    return day.year * 12 + day.month - 1
+
+
+def _duty(topic: Topic, urgency: Urgency, key: str, **params: object) -> Duty:
+    return Duty(topic=topic, urgency=urgency, sentence=say(f"course.duty.{key}", **params))
+
+
+def _monthly(
+    held: Sequence[CalendarSession], months: range, rules: RuleSet, today: date
+) -> Iterator[Duty]:
+    """Next month and this one; of those before, only the exceptions."""
+    usual, last = rules.number("session.regular_day"), rules.number("session.last_regular_day")
+    for month in (months.stop, *reversed(months)):
+        due, over = date(month // 12, month % 12 + 1, usual), month < _month(today)
+        told = {"month": f"{due:%m/%Y}", "usual": usual, "last": last}
+        within = [one for one in held if _month(one.day) == month]
+        found = next((one for one in within if one.kind in MONTHLY), None)
+        if found is not None:
+            done = found.stage == "closed"
+            what = say(f"course.duty.{'held' if done else 'convened'}", day=f"{found.day:%d/%m}")
+            what += say("course.duty.by_groups") if found.kind == "group" else ""
+            if found.day.day > last:
+                yield _duty("month", "missed", "late_day", **told, what=what)
+            elif not over:
+                key = "usual_day" if found.day == due else "other_day"
+                yield _duty("month", "met" if done else "due", key, **told, what=what)
+        elif unknown := next((one for one in within if not one.kind), None):
+            yield _duty("month", "due", "unreported", **told, day=f"{unknown.day:%d/%m}")
+        elif over or (month == _month(today) and today.day > last):
+            yield _duty("month", "missed", "not_held", **told)
+        else:
+            yield _duty("month", "due", "day_off" if due.weekday() >= SATURDAY else "ahead", **told)
+
+
+def _themes(closed: Sequence[CalendarSession], months: range, rules: RuleSet) -> Iterator[Duty]:
+    least, this = rules.number("session.thematic_per_quarter"), months[-1] // 3
+    held = Counter(_month(one.day) // 3 for one in closed if one.kind in THEMATIC)
+    whole = {month // 3 for month in months if month % 3 == 0}
+    for quarter in sorted(whole | {this}, reverse=True):
+        told = {"quarter": quarter % 4 + 1, "year": quarter // 4, "n": held[quarter]}
+        if held[quarter] < least:
+            yield _duty(
+                "theme", "due" if quarter == this else "missed", "theme", **told, least=least
+            )
+        elif quarter == this:
+            yield _duty("theme", "met", "theme", **told, least=least)
+
+
+def _absences(closed: Sequence[CalendarSession], rules: RuleSet, today: date) -> Iterator[Duty]:
+    running: dict[str, int] = {}
+    names: dict[str, str] = {}
+    missed, attended = defaultdict[str, set[int]](set), defaultdict[str, set[int]](set)
+    for one in closed:
+        if (roll := one.roll) is None or one.kind not in MONTHLY:
+            continue
+        # A group's roll says nothing of those who belong to another group.
+        others = {} if one.kind in REGULAR else running
+        running = {who: n for who, n in others.items() if who not in roll.came} | {
+            who: running.get(who, 0) + 1 for who in roll.absent
+        }
+        names |= {who: absent.name for who, absent in roll.absent.items()}
+        if one.day.year == today.year:
+            for who in roll.came:
+                attended[who].add(one.day.month)
+            for who in (who for who, absent in roll.absent.items() if not absent.excused):
+                missed[who].add(one.day.month)
+    for who, name in names.items():
+        months = sorted(missed[who] - attended[who])
+        if len(months) >= rules.number("absence.months_per_year"):
+            told = ", ".join(map(str, months))
+            yield _duty("absence", "missed", "months", name=name, months=told, year=today.year)
+        if running.get(who, 0) >= rules.number("absence.unbroken_limit"):
+            yield _duty("absence", "due", "running", name=name, n=running[who])
+
+
+def _reports(sittings: Sequence[CalendarSession], rules: RuleSet, now: datetime) -> Iterator[Duty]:
+    for one in sittings:
+        if one.stage != "closed" and one.roll is None:
+            continue
+        ended = one.roll.ended_at if one.roll else one.starts_at
+        due = ended + timedelta(days=rules.number("report.deadline_days"))
+        told = {"title": one.title, "due": stamp_vi(due)}
+        if not one.received:
+            yield _duty("report", "missed" if now > due else "due", "unreceived", **told)
+        elif now <= due:
+            yield _duty("report", "due", "to_post", **told)

@@ -1,0 +1,1 @@
+"""The running session: takes commands, appends to the log, updates sockets and the media engine."""

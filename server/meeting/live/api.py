@@ -1,0 +1,116 @@
+"""HTTP and WebSocket handlers of a running session."""
+
+from starlette.websockets import WebSocket
+
+from server.base.model import Done
+from server.http.call import Call
+from server.http.routing import Handler
+from server.meeting.live import hall
+from server.meeting.live import socket as live_socket
+from server.meeting.live.media import device_id_of, member_token
+from server.meeting.live.service import session_service
+from server.session.law.case import CommandContext, RequiredRole, check_role, member_of
+from server.session.law.opening import waiting_opens_at
+from server.session.law.refusal import Unlawful
+from server.session.log.stages import ENDED, Stage
+from server.session.view import models as m
+from server.session.view.motions import still_to_vote
+from server.session.view.signed import header_of
+from server.store.meeting import presence
+
+
+async def show_view(call: Call) -> m.SessionView:
+    session = session_service(call.services)
+    viewer = await session.viewer(call.path["session_id"], call.principal)
+    return await session.view(call.path["session_id"], viewer, call.now)
+
+
+async def live(call: Call, socket: WebSocket) -> None:
+    await live_socket.serve_websocket(call, socket, session_service(call.services))
+
+
+async def show_chain(call: Call) -> m.ChainView:
+    """All headers; the entry at `seen_seq` of any ballot must be among them."""
+    session, session_id = session_service(call.services), call.path["session_id"]
+    lines = await session.log.entries(session_id)
+    state = await session.state(session_id)
+    return m.ChainView(
+        installation=state.convened.installation,
+        session=session_id,
+        headers=[header_of(line) for line in lines[: state.seq]],
+        head=session.head(state),
+    )
+
+
+async def certify_device(call: Call) -> m.DeviceCertificate:
+    session_id = call.path["session_id"]
+    return await session_service(call.services).certify_device_key(
+        session_id, call.body, call.principal, call.now
+    )
+
+
+def command_handler(command: str) -> Handler:
+    """The handler of that command's route."""
+
+    async def give_command(call: Call) -> m.Ack:
+        session, session_id = session_service(call.services), call.path["session_id"]
+        return await session.execute_command(
+            session_id, command, call.body, call.principal, call.now
+        )
+
+    return give_command
+
+
+async def media_token(call: Call) -> m.MediaToken:
+    session, session_id = session_service(call.services), call.path["session_id"]
+    person = await session.person(session_id, call.principal)
+    state = await session.state(session_id)
+    if state.convened.one_room:
+        raise Unlawful("one_room")
+    early = state.stage is Stage.CONVENED and call.now < waiting_opens_at(state)
+    if state.stage in ENDED or early:
+        raise Unlawful("media_not_open")
+    identity = f"{person}.{device_id_of(call.principal.sign_in_id or '')}"
+    return _media(call, session_id, identity)
+
+
+def _media(call: Call, session_id: str, identity: str) -> m.MediaToken:
+    config = call.services.config
+    token = member_token(config, session_id, identity)
+    return m.MediaToken(url=config.livekit_url, token=token, ice_servers=[])
+
+
+async def remind(call: Call) -> Done:
+    """Asks one member's devices to tell their owner that the vote waits for them."""
+    body: m.ReminderBody = call.body
+    services, session_id = call.services, call.path["session_id"]
+    me = await services.session.person(session_id, call.principal)
+    state = await services.session.state(session_id)
+    check_role(RequiredRole.CHAIR_OR_SECRETARY, CommandContext(state, None, me, call.now))
+    if state.pending is None or body.person not in still_to_vote(state.pending):
+        raise Unlawful("nobody_to_remind")
+    if not member_of(state, body.person).connected:
+        raise Unlawful("person_dropped", name=state.name(body.person))
+    await services.database.write(presence.remind, session_id, body.person, call.now)
+    await session_service(services).hub.gather_now(session_id)
+    return Done()
+
+
+async def pair_room(call: Call) -> m.RoomPairing:
+    return await hall.create_pairing_code(call)
+
+
+async def list_rooms(call: Call) -> m.PairedRooms:
+    return await hall.list_hall_devices(call)
+
+
+async def end_room(call: Call) -> Done:
+    return await hall.unpair_hall_device(call)
+
+
+async def join_as_room(call: Call) -> m.RoomDevice:
+    return await hall.pair_hall_device(call)
+
+
+async def show_room(call: Call) -> m.RoomDevice:
+    return await hall.hall_device_view(call)

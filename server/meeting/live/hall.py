@@ -1,0 +1,161 @@
+"""Pairing of the hall device: the meeting room's shared device, without name or vote.
+
+A one-time code pairs the device. From then on it authenticates with the key that it was
+given, so a reload or a power cut during the session needs no new pairing.
+"""
+
+import hashlib
+import hmac
+import io
+from datetime import timedelta
+
+import segno
+
+from server.accounts.identity import access_grants
+from server.accounts.identity import throttling as slow
+from server.base.errors import NotFound
+from server.base.keys import Keyring
+from server.base.model import Done
+from server.http.call import Call
+from server.http.client_addresses import client_address
+from server.meeting.live.context import ROOM_CODE_STEP, room_code
+from server.meeting.live.media import is_pairing_valid, member_token
+from server.meeting.live.service import session_service
+from server.session.law.case import ROOM, CommandContext, RequiredRole, check_role
+from server.session.law.refusal import Unlawful
+from server.session.log.stages import COUNTED, ENDED
+from server.session.log.state import State
+from server.session.view import models as m
+from server.store.database import Connection, RowMapping
+from server.store.meeting import sessions as store
+
+PAIRING_CODE_TTL = timedelta(minutes=10)
+
+
+def code_hash(code: str) -> str:
+    return hashlib.sha256(code.encode()).hexdigest()
+
+
+async def create_pairing_code(call: Call) -> m.RoomPairing:
+    """A one-time code that makes a device the meeting room's camera and microphone."""
+    services, session_id = call.services, call.path["session_id"]
+    state, person = await _keeper(call)
+    if state.convened.one_room:
+        raise Unlawful("one_room")
+    if state.convened.mode != "hybrid":
+        raise Unlawful("no_meeting_room")
+    if state.stage in ENDED:
+        raise Unlawful("media_not_open")
+    device = services.new_id()
+    code = f"{int(services.keys.mac('pairing', device.encode())[:12], 16) % 10**8:08d}"
+    expires, giver = call.now + PAIRING_CODE_TTL, call.actor
+    row = {
+        "id": device,
+        "session_id": session_id,
+        "code_hash": code_hash(code),
+        "expires_at": expires,
+        "person": person,
+    }
+
+    def add(conn: Connection) -> None:
+        access_grants.require_recent_factor(conn, giver)
+        store.add_pairing(conn, row, call.now)
+
+    await services.database.write(add)
+    return m.RoomPairing(code=f"{code[:4]} {code[4:]}", expires_at=expires)
+
+
+async def _keeper(call: Call) -> tuple[State, str]:
+    """The session, for its chair or secretary. Raises Unlawful for anybody else."""
+    session = session_service(call.services)
+    person = await session.person(call.path["session_id"], call.principal)
+    state = await session.state(call.path["session_id"])
+    check_role(RequiredRole.CHAIR_OR_SECRETARY, CommandContext(state, None, person, call.now))
+    return state, person
+
+
+async def list_hall_devices(call: Call) -> m.PairedRooms:
+    """The paired hall devices, and who paired each."""
+    state, _ = await _keeper(call)
+    rows = await call.services.database.read(store.paired_rooms, call.path["session_id"])
+    return m.PairedRooms(
+        devices=[
+            m.PairedRoom(id=row["id"], at=row["paired_at"], by=state.name(row["person"] or ""))
+            for row in rows
+            if is_pairing_valid(state, row["person"])
+        ]
+    )
+
+
+async def unpair_hall_device(call: Call) -> Done:
+    """Unpairs the device: its key stops working and it leaves the room within seconds."""
+    await _keeper(call)
+    session_id, device = call.path["session_id"], call.path["device_id"]
+    if not await call.services.database.write(store.end_pairing, session_id, device, call.now):
+        raise NotFound
+    return Done()
+
+
+async def pair_hall_device(call: Call) -> m.RoomDevice:
+    """Pairs the device that enters a valid code, and consumes the code. Rate limited."""
+    services = call.services
+    tries = [slow.key(services.keys, slow.LINK, "pairing", client_address(call.request))]
+    await services.database.write(slow.count_attempt, tries, call.now)
+    code = "".join(c for c in call.body.code if c.isdecimal())
+    row = await services.database.write(store.use_pairing, code_hash(code), call.now)
+    if row is None:
+        raise Unlawful("pairing_code_wrong")
+    await services.database.write(slow.record_success, tries, call.now)
+    return await _screen(call, row)
+
+
+async def hall_device_view(call: Call) -> m.RoomDevice:
+    """What a paired device shows now, with a fresh token for its camera and microphone."""
+    device, _, mac = call.body.key.partition(".")
+    keys = call.services.keys
+    if not hmac.compare_digest(mac.encode(), _mac(keys, device).encode()):
+        raise Unlawful("pairing_code_wrong")
+    row = await call.services.database.read(store.paired_room, device)
+    if row is None:
+        raise Unlawful("pairing_code_wrong")
+    return await _screen(call, row)
+
+
+async def _screen(call: Call, row: RowMapping) -> m.RoomDevice:
+    services, config = call.services, call.services.config
+    device, session_id = row["id"], row["session_id"]
+    state = await services.session.state(session_id)
+    if state.stage in ENDED:
+        raise Unlawful("media_not_open")
+    if not is_pairing_valid(state, row["person"]):
+        raise Unlawful("pairing_code_wrong")
+    code, picture = None, ""
+    if state.stage in COUNTED:
+        code = room_code(services.keys, session_id, call.now)
+        picture = _qr(f"{config.public_url}/phien/{session_id}/phong?ma={code}")
+    return m.RoomDevice(
+        key=f"{device}.{_mac(services.keys, device)}",
+        media=m.MediaToken(
+            url=config.livekit_url,
+            token=member_token(config, session_id, f"{ROOM}.{device}"),
+            ice_servers=[],
+        ),
+        session=session_id,
+        cell_name=state.convened.cell_name,
+        title=state.convened.title,
+        stage=state.stage.value,
+        code=code,
+        code_seconds_left=ROOM_CODE_STEP - int(call.now.timestamp()) % ROOM_CODE_STEP,
+        qr_svg=picture,
+        names={person: member.line.name for person, member in state.members.items()},
+    )
+
+
+def _mac(keys: Keyring, device: str) -> str:
+    return keys.mac("room-device", device.encode())
+
+
+def _qr(url: str) -> str:
+    picture = io.BytesIO()
+    segno.make(url, error="m").save(picture, kind="svg", border=2, xmldecl=False, svgns=True)
+    return picture.getvalue().decode()

@@ -1,0 +1,371 @@
+"""The publish/subscribe hub of running sessions, with presence tracking.
+
+It follows the events that other processes append, renews the leases of connected
+devices, refreshes each `ViewContext`, and notifies the WebSocket connections.
+"""
+
+import asyncio
+import contextlib
+import time
+from collections.abc import Awaitable, Callable, Iterator
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+
+import structlog
+
+from server.base.errors import Unavailable
+from server.base.keys import Keyring
+from server.meeting.live.context import (
+    load_view_context,
+    recently_witnessed,
+    room_code,
+    roster_changes_since_convening,
+)
+from server.meeting.live.writer import SessionLog
+from server.session.law import recording, system
+from server.session.law.case import ExternalFacts
+from server.session.law.chair import question_allowed_at, takeover_allowed_at
+from server.session.law.leaderless import leaderless_deadlines, leaderless_timeout_events
+from server.session.law.opening import may_open_at
+from server.session.log.events import SYSTEM
+from server.session.log.stages import ENDED, GATHERING
+from server.session.log.state import State
+from server.session.view.context import ConnectionQuality, ViewContext
+from server.store import notifications
+from server.store.database import Connection, Database
+from server.store.meeting import presence
+from server.store.meeting import sessions as store
+
+TICK_SECONDS = 0.5  # seconds
+CONTEXT_EVERY_TICKS = 2  # turns
+LEASES_EVERY_TICKS = 5  # turns
+LEASES_OVERDUE = 3.5  # seconds, from which they are renewed out of turn
+ROSTER_EVERY = 4.0  # seconds, until the opening: leaders change it by hand
+POLL_HEADS_EVERY_TICKS = (
+    10  # turns between looks at other processes' events while they tell us themselves
+)
+LISTEN_RETRY_SECONDS = 1.0  # seconds after the line to the database was lost
+log = structlog.get_logger()
+
+
+@dataclass(slots=True)
+class DeviceHeartbeat:
+    """The last heartbeat of a device that has a WebSocket to this process."""
+
+    at: float  # monotonic
+    line: ConnectionQuality = "none"
+    microphone: bool = False
+    camera: bool = False
+
+
+@dataclass(eq=False, slots=True)
+class SessionSubscription:
+    """One socket's subscription to a session; `dirty` is set on every change."""
+
+    session: str
+    dirty: asyncio.Event = field(default_factory=asyncio.Event)
+
+
+@dataclass(slots=True)
+class _Seen:
+    around: ViewContext
+    clock: tuple[object, ...]  # what the passing of time alone has changed
+    roster_at: float = 0.0  # monotonic: when it was last compared with the convening
+
+
+class SessionHub:
+    """Tracks subscriptions and presence for all sessions. One per process."""
+
+    def __init__(
+        self, database: Database, keys: Keyring, instance: str, clock: Callable[[], datetime]
+    ) -> None:
+        self.log = SessionLog(database, self.notify_subscribers)
+        self._database = database
+        self._keys = keys
+        self._instance = instance
+        self._clock = clock
+        self._watches: dict[str, set[SessionSubscription]] = {}
+        self._devices: dict[tuple[str, str, str], DeviceHeartbeat] = {}
+        self._seen: dict[str, _Seen] = {}
+        self._versions: dict[str, int] = {}  # of the views of watched sessions
+        self._tasks: list[asyncio.Task[None]] = []
+        self._renewed = 0.0  # monotonic
+        self._told = False  # by others of what they append
+        self.unwatched: Callable[[str], None] = lambda _session_id: None
+        self.serving_since = clock()
+        self.lapsed: Callable[[str], Awaitable[None]] = _nothing  # has nobody to preside any more
+
+    def start(self) -> None:
+        parts = (self._run, self._listen, self._keep_leases)
+        self._tasks = [asyncio.create_task(part()) for part in parts]
+
+    async def stop(self) -> None:
+        for task in self._tasks:
+            task.cancel()
+        await asyncio.gather(*self._tasks, return_exceptions=True)
+        self._tasks = []
+
+    @contextlib.contextmanager
+    def subscribe(self, session_id: str) -> Iterator[SessionSubscription]:
+        watch = SessionSubscription(session_id)
+        self._watches.setdefault(session_id, set()).add(watch)
+        try:
+            yield watch
+        finally:
+            self._watches[session_id].discard(watch)
+            if not self._watches[session_id]:
+                del self._watches[session_id]
+                self._seen.pop(session_id, None)
+                self.unwatched(session_id)
+
+    def version(self, session_id: str) -> int:
+        """A counter that rises whenever the session's views may have changed."""
+        return self._versions.get(session_id, 0)
+
+    def notify_subscribers(self, session_id: str) -> None:
+        self._versions[session_id] = self.version(session_id) + 1
+        for watch in self._watches.get(session_id, ()):
+            watch.dirty.set()
+
+    def notify_one_or_all(self, session_id: str | None) -> None:
+        """Notifies the subscribers of one session, or of all if it is None."""
+        for watched in [session_id] if session_id else list(self._watches):
+            self.notify_subscribers(watched)
+
+    async def view_context(self, session_id: str) -> ViewContext:
+        """The cached view context; loaded now if the session has no subscribers."""
+        seen = self._seen.get(session_id)
+        if seen is None or session_id not in self._watches:
+            seen = await self._gather(session_id)
+        return seen.around
+
+    async def gather_now(self, session_id: str) -> None:
+        """Reloads the view context now, without waiting for the next tick."""
+        await self._gather(session_id)
+        self.notify_subscribers(session_id)
+
+    async def record_heartbeat(
+        self, session_id: str, person: str, device: str, heard: DeviceHeartbeat, renew: bool = False
+    ) -> None:
+        """Records a heartbeat. The first creates the lease and may log a join."""
+        key = (session_id, person, device)
+        known = key in self._devices
+        self._devices[key] = heard
+        with contextlib.suppress(Unavailable):  # then a later turn does it
+            if renew or not known:
+                await self._renew([key])
+            if not known:
+                await self.reconcile_presence(session_id)
+
+    def forget_device(
+        self, session_id: str, person: str, device: str, heard: DeviceHeartbeat
+    ) -> None:
+        """Stops renewing a closed socket's lease, which expires unless the device reconnects."""
+        if self._devices.get((session_id, person, device)) is heard:
+            del self._devices[session_id, person, device]
+
+    async def reconcile_presence(self, session_id: str) -> None:
+        """Logs joins, drops and a recorder timeout; ends a session leaderless for too long."""
+        state = await self.log.state(session_id)
+        if state.stage in ENDED:
+            return
+        decide = await self._database.read(_signs, session_id)
+        if decide(state, self._clock()):
+            await self.log.append(session_id, SYSTEM, None, self._clock(), decide)
+        state = self.log.cached(session_id) or state
+        if leaderless_timeout_events(state, self.serving_since, self._clock()):
+            await self.lapsed(session_id)
+
+    async def drop_leases(self, session_id: str, person: str) -> None:
+        await self._database.write(presence.drop_person, session_id, person)
+
+    async def _run(self) -> None:
+        turn, told = 0, ""
+        while True:
+            started = time.monotonic()
+            turn += 1
+            try:
+                await self._turn(turn)
+            except Unavailable as error:
+                log.warning("hub_waits", reason=error.code)
+            except Exception as error:  # no fault must end the watching
+                log.error("hub_turn_failed", exc_info=error)
+            # While nothing can be written the log cannot say that the recorder has stopped.
+            if self._database.trouble != told or (told and turn % CONTEXT_EVERY_TICKS == 0):
+                told = self._database.trouble
+                self.notify_one_or_all(None)
+            await asyncio.sleep(max(0.05, TICK_SECONDS - (time.monotonic() - started)))
+
+    async def _listen(self) -> None:
+        """Catches up as soon as the database notifies of another instance's append.
+
+        Without notifications every tick polls; with them an occasional tick still does.
+        """
+        while True:
+            try:
+                async for session_id, seq in notifications.listen_for_appends(
+                    self._database, self._listening
+                ):
+                    if self.log.is_behind(session_id, seq) and session_id in self._watches:
+                        await self.log.refresh_stale([session_id])
+            except Exception as error:
+                log.warning("not_listening", reason=type(error).__name__)
+            self._told = False
+            await asyncio.sleep(LISTEN_RETRY_SECONDS)
+
+    async def _listening(self) -> None:
+        self._told = True
+        if self._watches:
+            await self.log.refresh_stale(list(self._watches))
+
+    async def _turn(self, turn: int) -> None:
+        watched = list(self._watches)
+        if watched and (turn % POLL_HEADS_EVERY_TICKS == 0 or not self._told):
+            await self.log.refresh_stale(watched)
+        if turn % CONTEXT_EVERY_TICKS == 0 and watched:
+            await self._gather_all(watched)
+        if turn % LEASES_EVERY_TICKS == 0:
+            await self._renew_all()
+            if going_on := await self._database.write(_going_on):
+                await self._look_at_all(sorted(going_on))
+
+    async def _look_at_all(self, session_ids: list[str]) -> None:
+        """Checks all sessions in one read; any that needs an event is read again."""
+        states = await self.log.states(session_ids)
+        signs = await self._database.read(lambda conn: [_signs(conn, one) for one in session_ids])
+        now = self._clock()
+        for state, decide in zip(states, signs, strict=True):
+            if decide(state, now) or leaderless_timeout_events(state, self.serving_since, now):
+                await self.reconcile_presence(state.session)
+
+    async def _keep_leases(self) -> None:
+        """Renews overdue leases independently of the ticks.
+
+        Under load a tick can outlast a lease, and connected members would be logged as gone.
+        """
+        while True:
+            await asyncio.sleep(TICK_SECONDS)
+            if time.monotonic() - self._renewed > LEASES_OVERDUE:
+                try:
+                    await self._renew_all()
+                except Exception as error:
+                    log.warning("leases_wait", reason=type(error).__name__)
+
+    async def _renew_all(self) -> None:
+        self._renewed = time.monotonic()
+        await self._renew(list(self._devices))
+
+    async def _renew(self, keys: list[tuple[str, str, str]]) -> None:
+        now = time.monotonic()
+        leases = []
+        for session_id, person, device in keys:
+            heard = self._devices.get((session_id, person, device))
+            if heard is not None:
+                age = timedelta(seconds=now - heard.at)
+                leases.append(
+                    presence.Lease(
+                        session_id,
+                        person,
+                        device,
+                        heard.line,
+                        heard.microphone,
+                        heard.camera,
+                        age,
+                    )
+                )
+        if leases:
+            await self._database.write(presence.renew, self._instance, leases)
+
+    async def _gather_all(self, session_ids: list[str]) -> None:
+        """Loads all contexts in one read; separate reads would each queue behind ballots."""
+        states = [self.log.cached(one) or await self.log.state(one) for one in session_ids]
+        known = dict(self._seen)
+        found = await self._database.read(
+            lambda conn: [
+                load_view_context(conn, state.session, state.stage in ENDED) for state in states
+            ]
+        )
+        for state, around in zip(states, found, strict=True):
+            before = known.get(state.session)
+            if self._seen.get(state.session) is before:  # else something newer is there by now
+                after = await self._note(self.log.cached(state.session) or state, around)
+                if before is None or _shown(after) != _shown(before):
+                    self.notify_subscribers(state.session)
+
+    async def _gather(self, session_id: str) -> _Seen:
+        state = self.log.cached(session_id) or await self.log.state(session_id)
+        found = await self._database.read(load_view_context, session_id, state.stage in ENDED)
+        return await self._note(state, found)
+
+    async def _note(self, state: State, found: ViewContext) -> _Seen:
+        now = self._clock()
+        changed, roster_at = await self._recounted(state)
+        around = replace(
+            found,
+            changed=changed,
+            upper_connected=recently_witnessed(state, now),
+            serving_since=self.serving_since,
+            room_code=self._room_code(state, now),
+        )
+        seen = _Seen(around, _by_clock(state, around.facts(), now), roster_at)
+        if state.session in self._watches:
+            self._seen[state.session] = seen
+        return seen
+
+    async def _recounted(self, state: State) -> tuple[tuple[str, ...], float]:
+        """Members whose roster entry changed since convening, which blocks the opening."""
+        if state.stage not in GATHERING:
+            return (), 0.0
+        last, now = self._seen.get(state.session), time.monotonic()
+        if last is not None and now - last.roster_at < ROSTER_EVERY:
+            return last.around.changed, last.roster_at
+        return await self._database.read(roster_changes_since_convening, state), now
+
+    def _room_code(self, state: State, now: datetime) -> str | None:
+        if not state.convened.has_room or state.stage in ENDED | GATHERING:
+            return None
+        return room_code(self._keys, state.session, now)
+
+
+def _shown(seen: _Seen) -> tuple[object, ...]:
+    """The part of the context that views show: no checkpoint time, no disk space."""
+    said = seen.around.recorder
+    drawn = (said.state, len(said.tracks)) if said else None
+    return (replace(seen.around, recorder=None), drawn, seen.clock)
+
+
+def _by_clock(state: State, facts: ExternalFacts, now: datetime) -> tuple[object, ...]:
+    """What on a screen changes with time alone: the recorder, the chair, the hour."""
+    obstacle = recording.recording_obstacle(state, facts, now)
+    turns = tuple(
+        at is not None and now >= at
+        for at in (takeover_allowed_at(state), question_allowed_at(state))
+    )
+    early = state.stage in GATHERING and now < may_open_at(state)
+    lapse = leaderless_deadlines(state)
+    late = () if lapse is None else (now >= lapse.since, now >= lapse.secretary_at)
+    hindered = obstacle and (obstacle.code, obstacle.params.get("name"))
+    return (hindered, turns, early, late)
+
+
+async def _nothing(_session_id: str) -> None:
+    pass
+
+
+def _signs(conn: Connection, session_id: str) -> Callable[[State, datetime], list[system.Event]]:
+    """A function that derives log events from the current leases and the last checkpoint."""
+    alive = frozenset(device.person for device in presence.devices(conn, [session_id]))
+    last = store.last_checkpoint(conn, session_id)
+    heard = last["received_at"] if last else None
+
+    def decide(state: State, now: datetime) -> list[system.Event]:
+        return [*system.presence_events(state, alive, now), *system.silence(state, heard, now)]
+
+    return decide
+
+
+def _going_on(conn: Connection) -> set[str]:
+    """The sessions whose presence must be reconciled. Also deletes expired leases."""
+    with_leases = presence.sessions_with_leases(conn)
+    presence.reap(conn)
+    return with_leases | set(store.running(conn))

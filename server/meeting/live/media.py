@@ -1,0 +1,342 @@
+"""Access tokens for the media engine (SFU), and the reconciler of its rooms.
+
+The reconciler keeps each room in line with what its session allows. It calls the engine
+only through `livekit-api`, so it works alike with our engine and LiveKit.
+"""
+
+import asyncio
+import contextlib
+import hashlib
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+import aiohttp
+import structlog
+from livekit import api
+
+from server.base.errors import NotFound
+from server.config import Config
+from server.meeting.live.context import person_of
+from server.meeting.live.writer import SessionLog
+from server.session.law import guests
+from server.session.law.case import ROOM, Events
+from server.session.log import events as e
+from server.session.log.stages import ENDED
+from server.session.log.state import State
+from server.store.database import Connection, Database
+from server.store.meeting import sessions
+from signaling.client.localhost import tls_context
+
+TOKEN_TTL = timedelta(seconds=60)
+RECONCILE_INTERVAL = 3.0  # seconds; a removed member's old token is good for no longer than this
+ENGINE_TIMEOUT = 10.0  # seconds after which an engine counts as hung
+ENGINE_RETRY_INTERVAL = (
+    0.5  # seconds between two looks for an engine that is down: it comes back knowing nobody
+)
+LISTING_TTL = timedelta(seconds=6)  # older listings say nothing about who publishes
+RECORDER = "recorder"  # identity of the hidden subscriber
+RECORDER_GRACE_PERIOD = timedelta(
+    seconds=20
+)  # after the end, unless it says before that it is done
+SOURCES = ["camera", "microphone", "screen_share", "screen_share_audio"]
+_SOURCE_OF = {
+    "microphone": api.TrackSource.MICROPHONE,
+    "camera": api.TrackSource.CAMERA,
+    "screen": api.TrackSource.SCREEN_SHARE,
+}
+log = structlog.get_logger()
+
+
+def device_id_of(sign_in_id: str) -> str:
+    """An opaque id of eight characters that tells a person's devices apart."""
+    return hashlib.sha256(sign_in_id.encode()).hexdigest()[:8]
+
+
+def member_token(config: Config, session_id: str, identity: str) -> str:
+    """A token to publish camera, microphone and screen, and to subscribe; nothing else."""
+    grants = api.VideoGrants(
+        room_join=True,
+        room=session_id,
+        can_publish=True,
+        can_subscribe=True,
+        can_publish_data=False,
+        can_update_own_metadata=False,
+        can_publish_sources=SOURCES,
+    )
+    return _token(config, identity, grants, TOKEN_TTL)
+
+
+def guest_token(config: Config, session_id: str, guest: str) -> str:
+    """A subscribe-only token."""
+    grants = api.VideoGrants(
+        room_join=True, room=session_id, can_publish=False, can_publish_data=False
+    )
+    return _token(config, f"{guests.GUEST}.{guest}", grants, TOKEN_TTL)
+
+
+def recorder_token(config: Config, session_id: str) -> str:
+    """A subscribe-only token for a hidden participant."""
+    grants = api.VideoGrants(
+        room_join=True,
+        room=session_id,
+        can_publish=False,
+        can_subscribe=True,
+        can_publish_data=False,
+        can_update_own_metadata=False,
+        hidden=True,
+        recorder=True,
+    )
+    return _token(config, RECORDER, grants, TOKEN_TTL)
+
+
+def _token(config: Config, identity: str, grants: api.VideoGrants, life: timedelta) -> str:
+    token = api.AccessToken(config.livekit_api_key, config.livekit_api_secret.value)
+    made: str = token.with_identity(identity).with_grants(grants).with_ttl(life).to_jwt()
+    return made
+
+
+@dataclass(frozen=True, slots=True)
+class AuthorisedDevices:
+    """The devices that may be in the media room, if the log admits their owner."""
+
+    members: frozenset[str]  # identities `<person>.<device>` of living sign-ins
+    rooms: Mapping[str, str | None]  # paired devices of the meeting room, and who paired them
+
+
+def load_authorised_devices(conn: Connection, session_id: str, now: datetime) -> AuthorisedDevices:
+    living = sessions.active_sign_ins(conn, session_id, now)
+    return AuthorisedDevices(
+        frozenset(f"{person}.{device_id_of(sign_in_id)}" for person, sign_in_id in living),
+        {row["id"]: row["person"] for row in sessions.paired_rooms(conn, session_id)},
+    )
+
+
+def may_join_media_room(state: State, identity: str, known: AuthorisedDevices) -> bool:
+    """Whether whoever bears this identity may be in the session's media room now."""
+    if state.convened.one_room:
+        return False
+    if identity == RECORDER:
+        return True
+    if state.stage in ENDED:
+        return False
+    person, _, device = identity.partition(".")
+    if person == guests.GUEST:
+        return guests.stage_of(state, device) == "in"
+    if person == ROOM:
+        return device in known.rooms and is_pairing_valid(state, known.rooms[device])
+    return _takes_part(state, person) and identity in known.members
+
+
+def is_pairing_valid(state: State, by: str | None) -> bool:
+    """Whether the member who paired a hall device still takes part.
+
+    Otherwise a removed member could keep watching through that device.
+    """
+    return by is None or _takes_part(state, by)
+
+
+def _takes_part(state: State, person: str) -> bool:
+    member = state.member(person)
+    return member is not None and not member.is_excluded
+
+
+_FOR_THE_ENGINE = (
+    e.Muted,
+    e.Removed,
+    e.GuestAnswered,
+    e.StandingNoted,
+    e.Closed,
+    e.Adjourned,
+    e.Abandoned,
+)
+
+
+class MediaReconciler:
+    """Reconciles the media engine's rooms with the sessions every few seconds.
+
+    It removes participants who are not admitted, applies mutes, and deletes the rooms of
+    ended sessions.
+    """
+
+    def __init__(
+        self,
+        config: Config,
+        database: Database,
+        log: SessionLog,
+        clock: Callable[[], datetime],
+        changed: Callable[[str | None], None],
+    ) -> None:
+        """`changed` is called with the session whose listing differs, None when the engine goes
+        down or comes back."""
+        self._changed = changed
+        self._config = config
+        self._database = database
+        self._log = log
+        self._clock = clock
+        self._api: api.LiveKitAPI | None = None
+        self._http: aiohttp.ClientSession | None = None
+        self._task: asyncio.Task[None] | None = None
+        self._now = asyncio.Event()
+        self._published: dict[str, tuple[datetime, frozenset[tuple[str, str]]]] = {}
+        self._orders: list[tuple[str, str, str]] = []  # session, person, source to be muted
+        self._refused: set[str] = set()  # rooms in which the engine does not do what we ask
+        self.down = False
+
+    def start(self) -> None:
+        if self._config.livekit_api_key:  # an upper committee's installation holds no sessions
+            self._task = asyncio.create_task(self._run(), name="media-keeper")
+
+    async def stop(self) -> None:
+        if self._task is not None:
+            self._task.cancel()
+            with contextlib.suppress(asyncio.CancelledError):
+                await self._task
+            self._task = None
+        if self._http is not None:
+            await self._http.close()
+            self._http = self._api = None
+
+    def unmuted_sources(self, session_id: str) -> frozenset[tuple[str, str]]:
+        """The unmuted (person, camera or microphone) pairs, if the last listing is fresh."""
+        at, found = self._published.get(session_id, (None, frozenset[tuple[str, str]]()))
+        fresh = at is not None and self._clock() - at <= LISTING_TTL
+        return found if fresh else frozenset()
+
+    def apply_events(self, session_id: str, events: Events) -> None:
+        """Triggers a reconciliation at once if these events affect the media room."""
+        for event in events:
+            if isinstance(event, e.Muted):
+                self._orders.append((session_id, event.person, event.source))
+            if isinstance(event, _FOR_THE_ENGINE):
+                self._now.set()
+
+    async def _run(self) -> None:
+        while True:
+            self._now.clear()
+            try:
+                await self._look()
+                self._reached(True, "")
+            except Exception as error:  # the engine may be down; it is asked again
+                self._reached(False, type(error).__name__)
+            with contextlib.suppress(TimeoutError):
+                await asyncio.wait_for(
+                    self._now.wait(), RECONCILE_INTERVAL if not self.down else ENGINE_RETRY_INTERVAL
+                )
+
+    def _reached(self, reached: bool, reason: str) -> None:
+        if self.down is not reached:
+            return
+        self.down = not reached
+        log.warning("media_engine", reached=reached, reason=reason)
+        self._changed(None)
+
+    async def _look(self) -> None:
+        if self._api is None:
+            self._http = _http(self._config.livekit_internal_url)
+            self._api = api.LiveKitAPI(
+                self._config.livekit_internal_url,
+                self._config.livekit_api_key,
+                self._config.livekit_api_secret.value,
+                session=self._http,
+                failover=False,
+            )
+        rooms = await self._api.room.list_rooms(api.ListRoomsRequest())
+        names = {room.name for room in rooms.rooms}
+        self._published = {s: v for s, v in self._published.items() if s in names}
+        refused = set()
+        for name in sorted(names):
+            with contextlib.suppress(NotFound):  # rooms of other applications are left alone
+                try:
+                    await self._keep(self._api, name, await self._log.state(name))
+                except api.ServerError as error:
+                    # The engine answers, so that the other rooms can be kept all the same.
+                    refused.add(name)
+                    if name not in self._refused:
+                        log.warning("media_room", room=name, reason=error.code)
+        self._refused = refused
+
+    async def _keep(self, engine: api.LiveKitAPI, session_id: str, state: State) -> None:
+        if state.stage in ENDED and self._recorder_done(state):
+            await engine.room.delete_room(api.DeleteRoomRequest(room=session_id))
+            return
+        listed = await engine.room.list_participants(api.ListParticipantsRequest(room=session_id))
+        known = await self._database.read(load_authorised_devices, session_id, self._clock())
+        for person in listed.participants:
+            if not may_join_media_room(state, person.identity, known):
+                who = api.RoomParticipantIdentity(
+                    room=session_id,
+                    identity=person.identity,
+                    revoke_token_ts=int(self._clock().timestamp()),  # all that it has by now
+                )
+                with _gone_meanwhile():
+                    await engine.room.remove_participant(who)
+        sending = frozenset(
+            (person_of(p.identity), source)
+            for p in listed.participants
+            for track in p.tracks
+            if not track.muted and (source := _switch(track.source))
+        )
+        before = self._published.get(session_id)
+        self._published[session_id] = (self._clock(), sending)
+        if before is None or before[1] != sending:
+            self._changed(session_id)
+        await self._mute(engine, session_id, listed.participants)
+
+    def _recorder_done(self, state: State) -> bool:
+        ended = state.ended_at
+        late = ended is not None and self._clock() - ended > RECORDER_GRACE_PERIOD
+        return state.recording_finished or late
+
+    async def _mute(
+        self, engine: api.LiveKitAPI, session_id: str, listed: Iterable[api.ParticipantInfo]
+    ) -> None:
+        mine = [order for order in self._orders if order[0] == session_id]
+        for _, person, source in mine:
+            for participant in listed:
+                if person_of(participant.identity) != person:
+                    continue
+                for track in participant.tracks:
+                    if track.source == _SOURCE_OF[source] and not track.muted:
+                        muting = api.MuteRoomTrackRequest(
+                            room=session_id,
+                            identity=participant.identity,
+                            track_sid=track.sid,
+                            muted=True,
+                        )
+                        with _gone_meanwhile():
+                            await engine.room.mute_published_track(muting)
+        self._orders = [order for order in self._orders if order not in mine]
+
+
+def _http(url: str) -> aiohttp.ClientSession:
+    secure = url.startswith("https")
+    connector = aiohttp.TCPConnector(ssl=tls_context(url) if secure else True)
+    return aiohttp.ClientSession(connector=connector, middlewares=(_in_time,))
+
+
+async def _in_time(
+    request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
+) -> aiohttp.ClientResponse:
+    """Applies a timeout per request; `livekit-api` disables that of the HTTP session."""
+    async with asyncio.timeout(ENGINE_TIMEOUT):
+        answer = await send(request)
+        await answer.read()
+        return answer
+
+
+@contextlib.contextmanager
+def _gone_meanwhile() -> Iterator[None]:
+    """Ignores the error for a participant who left after the listing."""
+    try:
+        yield
+    except api.ServerError as error:
+        if error.code != api.ServerErrorCode.NOT_FOUND:
+            raise
+
+
+def _switch(source: int) -> str:
+    """The switch that a track source belongs to; empty for a shared screen."""
+    if source == api.TrackSource.CAMERA:
+        return "camera"
+    return "microphone" if source == api.TrackSource.MICROPHONE else ""

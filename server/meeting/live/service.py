@@ -1,0 +1,423 @@
+"""The facade through which the rest of the application uses running sessions."""
+
+import hashlib
+import time
+from collections.abc import Callable, Collection
+from contextlib import AbstractContextManager
+from dataclasses import replace
+from datetime import datetime
+from functools import partial
+from typing import Any, Literal
+
+from server.accounts.identity import throttling as slow
+from server.base.errors import Forbidden, NotFound
+from server.base.keys import Keyring
+from server.base.times import to_text
+from server.config import Config
+from server.http.services import Services
+from server.meeting.convening.notifications import notify_session_ending
+from server.meeting.live.context import (
+    is_room_code_valid,
+    recorder_facts,
+    roster_changes_since_convening,
+)
+from server.meeting.live.hub import SessionHub, SessionSubscription
+from server.meeting.live.media import MediaReconciler
+from server.meeting.live.screens import ViewThrottle
+from server.session.law import bodies as cm
+from server.session.law import system
+from server.session.law.bodies import Command
+from server.session.law.case import CommandContext, Events, ExternalFacts, Lookup, RecorderFacts
+from server.session.law.checkpoint import Checkpoint
+from server.session.law.commands import LAWS, decide_once
+from server.session.law.convened import require_convenable
+from server.session.law.devices import require_below_key_limit, require_not_revoked, revocations
+from server.session.law.leaderless import leaderless_timeout_events
+from server.session.law.opening import require_factor
+from server.session.law.recording import checkpoint_events, statement_events
+from server.session.law.refusal import Unlawful
+from server.session.log import events as e
+from server.session.log.stages import ENDED
+from server.session.log.state import State
+from server.session.view import models as m
+from server.session.view.context import ViewContext, Viewer
+from server.session.view.editions import ViewVersion
+from server.session.view.shared_parts import SharedViewParts
+from server.session.view.signed import header_of, sign_ack, sign_device_certificate, sign_head
+from server.session.view.view import view
+from server.store.caller import Actor, Principal
+from server.store.database import Connection, Database
+from server.store.meeting import events as event_store
+from server.store.meeting import sessions as store
+from voting.errors import VotingError
+from voting.signing import PublicKey, statement_hash, to_base64url
+
+# Those who are not there must hear of these as well.
+ENDING_COMMANDS = ("adjourn", "abandon", "end-leaderless")
+
+
+class SessionService:
+    """Start and stop it with the application; another process may use it without starting it."""
+
+    def __init__(
+        self,
+        *,
+        config: Config,
+        database: Database,
+        keys: Keyring,
+        clock: Callable[[], datetime],
+        new_id: Callable[[], str],
+    ) -> None:
+        self.config = config
+        self.keys = keys
+        self.hub = SessionHub(database, keys, config.instance, clock)
+        self.log = self.hub.log
+        self.media = MediaReconciler(config, database, self.log, clock, self.hub.notify_one_or_all)
+        self.screens = ViewThrottle(self.hub.version, self._edition, database.is_congested)
+        self.hub.unwatched = self._unwatched
+        self.hub.lapsed = self._end_leaderless
+        self._database = database
+        self._clock = clock
+        self._new_id = new_id
+        self._heads: dict[str, m.Head] = {}  # the last one signed of each session
+        self._said: dict[str, RecorderFacts] = {}  # by the recorder, also what could not be kept
+
+    async def start(self) -> None:
+        self.hub.start()
+        self.media.start()
+
+    async def stop(self) -> None:
+        await self.media.stop()
+        await self.hub.stop()
+
+    def _unwatched(self, session_id: str) -> None:
+        self.screens.forget(session_id)
+        self._said.pop(session_id, None)
+
+    # ---- reading
+
+    async def state(self, session_id: str) -> State:
+        """The newest fold. Raises NotFound for a session without a log."""
+        return await self.log.state(session_id)
+
+    async def roster_changes(self, session_id: str) -> tuple[str, ...]:
+        """Names of those whose standing in the cell's roster has changed since the convening."""
+        state = await self.state(session_id)
+        return await self._database.read(roster_changes_since_convening, state)
+
+    async def view(self, session_id: str, viewer: Viewer, now: datetime) -> m.SessionView:
+        state = await self.log.state(session_id)
+        around = await self._around(session_id)
+        return view(state, around, viewer, now, self.head(state))
+
+    async def _edition(self, session_id: str, number: int) -> ViewVersion:
+        state = self.log.cached(session_id) or await self.log.state(session_id)
+        around = await self._around(session_id)
+        begun = time.perf_counter()
+        parts = SharedViewParts(state, around, self._clock(), self.head(state))
+        lines = partial(self.log.cached_entries, session_id)
+        return ViewVersion(number, parts, lines, time.perf_counter() - begun)
+
+    async def _around(self, session_id: str) -> ViewContext:
+        around = await self.hub.view_context(session_id)
+        sending = self.media.unmuted_sources(session_id)
+        said = [one for one in (around.recorder, self._said.get(session_id)) if one]
+        return replace(
+            around,
+            recorder=max(said, key=lambda one: one.at, default=None),
+            switched_on=sending,
+            media_down=self.media.down,
+            trouble=self._database.trouble,
+        )
+
+    def head(self, state: State) -> m.Head:
+        """The signed head; signed once, so that all members hold the same."""
+        head = self._heads.get(state.session)
+        if head is None or head.seq != state.seq:
+            head = self._heads[state.session] = sign_head(self.keys, state)
+        return head
+
+    async def headers(self, session_id: str, after_seq: int = 0) -> list[m.EventHeader]:
+        return [header_of(line) for line in await self.log.entries(session_id, after_seq)]
+
+    def subscribe(self, session_id: str) -> AbstractContextManager[SessionSubscription]:
+        """While this is entered, its `dirty` is set whenever the session's views may change."""
+        return self.hub.subscribe(session_id)
+
+    async def viewer(self, session_id: str, caller: Principal) -> Viewer:
+        person = (await self.log.state(session_id)).person_of(caller.member_id or "")
+        return Viewer(person, caller.sign_in_id, caller.factor_at)
+
+    # ---- commanding
+
+    async def execute_command(
+        self, session_id: str, command: str, body: Command, caller: Principal, now: datetime
+    ) -> m.Ack:
+        """Executes one command on the current fold and acknowledges it once it is durable."""
+        known = self.log.cached(session_id) or await self.log.state(session_id)
+        actor = self._person_in(known, caller)
+        key = (actor, body.command_id)
+        if (seq := known.commands.get(key)) is not None:
+            return self._ack(session_id, seq, body)
+        facts = await self._facts(command, body, caller, known, now)
+
+        def decided(fresh: State, time: datetime) -> Events:
+            return decide_once(command, CommandContext(fresh, body, actor, time, facts))
+
+        def tell(conn: Connection, state: State) -> None:
+            notify_session_ending(conn, Actor(caller.account_id, now, self._new_id), state)
+
+        beside = tell if command in ENDING_COMMANDS else None  # which would keep it from company
+        done = await self.log.append(session_id, actor, body.command_id, now, decided, beside)
+        self.media.apply_events(session_id, [line.logged().event for line in done.lines])
+        if isinstance(body, cm.RemovePerson | cm.NoteStanding):
+            await self.hub.drop_leases(session_id, body.person)
+        seq = done.state.commands.get(key) or _standing_seq(done.state, actor, body)
+        return self._ack(session_id, seq, body)
+
+    async def person(self, session_id: str, caller: Principal) -> str:
+        """The caller's pseudonym. Raises NotFound off the roster, Forbidden once removed."""
+        return self._person_in(await self.log.state(session_id), caller)
+
+    @staticmethod
+    def _person_in(state: State, caller: Principal) -> str:
+        person = state.person_of(caller.member_id or "")
+        if person is None:
+            raise NotFound
+        if state.members[person].is_excluded:
+            barred = state.members[person].barred is not None
+            raise Forbidden("barred_from_session" if barred else "removed_from_session")
+        return person
+
+    async def _facts(
+        self, command: str, body: Command, caller: Principal, known: State, now: datetime
+    ) -> ExternalFacts:
+        good = False
+        if isinstance(body, cm.CheckInByCode):
+            good = await self._room_code_good(known.session, body.code, caller, now)
+        facts, asks = ExternalFacts(), LAWS[command].asks
+        if asks:
+            facts = await self._database.read(_asked, asks, known)
+        return replace(
+            facts,
+            factor_at=caller.factor_at,
+            code_good=good,
+            switched_on=self.media.unmuted_sources(known.session),
+        )
+
+    async def _room_code_good(
+        self, session_id: str, code: str, caller: Principal, now: datetime
+    ) -> bool:
+        """Whether it is the meeting room's code; guessing it is slowed."""
+        tries = [slow.key(self.keys, slow.SIGN_IN, caller.sign_in_id or "", "room-code")]
+        await self._database.write(slow.count_attempt, tries, now)
+        good = is_room_code_valid(self.keys, session_id, code, now)
+        if good:
+            await self._database.write(slow.record_success, tries, now)
+        return good
+
+    def _ack(self, session_id: str, seq: int, body: Command) -> m.Ack:
+        line = self.log.cached_entries(session_id, seq - 1, seq)[0]
+        subject = body.command_id
+        if isinstance(body, cm.CastBallot):
+            subject = statement_hash(body.ballot.model_dump())
+        return sign_ack(self.keys, line, subject)
+
+    async def certify_device_key(
+        self, session_id: str, body: m.DeviceKeyBody, caller: Principal, now: datetime
+    ) -> m.DeviceCertificate:
+        """Certifies a device key for this session, on a fresh second factor or vouching."""
+        person = await self.person(session_id, caller)
+        try:
+            key = PublicKey.from_text(body.spki)
+        except VotingError:
+            raise Unlawful("device_key_unusable") from None
+        facts = ExternalFacts(factor_at=caller.factor_at)
+
+        def decided(state: State, time: datetime) -> Events:
+            member = state.members[person]
+            known = member.certificate(key.key_id)
+            require_not_revoked(known)
+            if known is not None:
+                return []
+            if state.stage in ENDED:
+                raise Unlawful("media_not_open")
+            require_below_key_limit(member.certificates)
+            case = CommandContext(state, None, person, time, facts)
+            require_factor(case, member)
+            vouched = len(set(member.vouched_by)) >= 2
+            given = None if caller.factor_at is None else to_text(caller.factor_at)
+            spki = to_base64url(key.spki)
+            by: Literal["factor", "vouch"] = "vouch" if vouched else "factor"
+            return [e.DeviceCertified(person, key.key_id, spki, body.label, by, given)]
+
+        done = await self.log.append(session_id, person, None, now, decided)
+        certificate = done.state.members[person].certificate(key.key_id)
+        assert certificate is not None
+        kept = {
+            "key_id": key.key_id,
+            "session_id": session_id,
+            "member_id": caller.member_id,
+            "sign_in_id": caller.sign_in_id,
+            "spki": body.spki,
+            "label": body.label,
+            "certified_at": certificate.at,
+        }
+        await self._database.write(store.add_device_key, kept)
+        await self.hub.gather_now(session_id)
+        return sign_device_certificate(self.keys, done.state, person, certificate)
+
+    # ---- what other parts of the application tell
+
+    async def _end_leaderless(self, session_id: str) -> None:
+        """Ends it without a resolution, unless somebody entitled to the chair came meanwhile."""
+        now = self._clock()
+
+        def decided(state: State, time: datetime) -> Events:
+            return leaderless_timeout_events(state, self.hub.serving_since, time)
+
+        def tell(conn: Connection, state: State) -> None:
+            if state.stage in ENDED:
+                notify_session_ending(conn, Actor(None, now, self._new_id), state)
+
+        done = await self.log.append(session_id, e.SYSTEM, None, now, decided, tell)
+        self.media.apply_events(session_id, [line.logged().event for line in done.lines])
+
+    async def revoke_keys(
+        self,
+        session_id: str,
+        person: str,
+        keys: Collection[str],
+        by: Literal["member", "reset"],
+        now: datetime,
+    ) -> None:
+        """Revokes these device keys of a person, skipping those already revoked."""
+
+        def decided(state: State, _now: datetime) -> Events:
+            if state.stage in ENDED:
+                return []
+            return revocations(state, person, keys, by)
+
+        actor = person if by == "member" else e.SYSTEM
+        await self.log.append(session_id, actor, None, now, decided)
+        await self.hub.gather_now(session_id)
+
+    async def convene(
+        self,
+        session_id: str,
+        convened: e.Convened,
+        actor: str,
+        now: datetime,
+        beside: Callable[[Connection, State], None] | None = None,
+    ) -> State:
+        """Begins the log, in one transaction with what `beside` does.
+
+        Raises Conflict when it has begun, Unlawful when it may not begin.
+        """
+        require_convenable(convened, now)
+        return (await self.log.begin(session_id, convened, actor, now, beside)).state
+
+    async def change_convened(
+        self,
+        session_id: str,
+        member_id: str | None,
+        now: datetime,
+        decided: Callable[[State, str], Events],
+        beside: Callable[[Connection, State], None],
+    ) -> State:
+        """A leader's act before the opening, in one transaction with what `beside` writes.
+
+        Raises NotFound for who is not on the roster, Unlawful when the law forbids it.
+        """
+        before = await self.log.state(session_id)
+        outside = e.CONVENER if before.convened.kind == "group" else None
+        actor = before.person_of(member_id or "") or outside
+        if actor is None:
+            raise NotFound
+        done = await self.log.append(
+            session_id, actor, None, now, lambda state, _: decided(state, actor), beside
+        )
+        self.media.apply_events(session_id, [line.logged().event for line in done.lines])
+        await self.hub.gather_now(session_id)
+        return done.state
+
+    async def record_checkpoint(
+        self,
+        session_id: str,
+        checkpoint: Checkpoint,
+        key_id: str,
+        now: datetime,
+        body: bytes = b"",
+        signature: str = "",
+    ) -> None:
+        """Keeps a statement of the recorder as posted, and logs what it changes.
+
+        `body` are the bytes that the recorder signed.
+        """
+        posted = body or checkpoint.model_dump_json().encode()
+        kept = {
+            "session_id": session_id,
+            "received_at": now,
+            "seq": checkpoint.seq,
+            "head": checkpoint.head,
+            "body": posted.decode(),
+            "key_id": key_id,
+            "signature": signature,
+        }
+        facts = recorder_facts({"body": kept["body"], "received_at": now})
+        assert facts is not None
+        self._said[session_id] = facts
+        await self._database.write(store.add_checkpoint, kept)
+        point, gaps = checkpoint_events(checkpoint, hashlib.sha256(posted).hexdigest(), key_id)
+
+        def decided(state: State, _now: datetime) -> Events:
+            return statement_events(state, facts, checkpoint.problem, point, gaps)
+
+        await self.log.append(session_id, e.RECORDER, None, now, decided)
+
+    async def append_system_event(
+        self, session_id: str, event_type: str, payload: dict[str, Any], now: datetime
+    ) -> bool:
+        """Logs head-witnessed, recording-finished, report-sealed, report-received.
+
+        False when the log has it already or need not hear it so often. Raises Unlawful when it
+        contradicts the log, ValueError for a malformed payload.
+        """
+        event = e.from_data(event_type, payload)
+        by_upper = isinstance(event, e.HeadWitnessed | e.ReportReceived | e.ReportReviewed)
+        actor = e.UPPER if by_upper else e.SYSTEM
+
+        def decided(state: State, time: datetime) -> Events:
+            return system.system_events(state, event, time)
+
+        done = await self.log.append(session_id, actor, None, now, decided)
+        if isinstance(event, e.HeadWitnessed):
+            await self._database.write(event_store.set_witnessed, session_id, event.seq)
+        return bool(done.lines)
+
+
+def session_service(services: Services) -> SessionService:
+    """The application's session service, with more than the `Sessions` protocol offers."""
+    assert isinstance(services.session, SessionService)
+    return services.session
+
+
+def _asked(conn: Connection, asks: frozenset[Lookup], state: State) -> ExternalFacts:
+    """What a law asks beside the log."""
+    facts = ExternalFacts()
+    if Lookup.RECORDING in asks:
+        said = recorder_facts(store.last_checkpoint(conn, state.session))
+        facts = replace(facts, recorder=said)
+    if Lookup.ROSTER in asks:
+        facts = replace(facts, changed=roster_changes_since_convening(conn, state))
+    if Lookup.EXCUSES in asks:
+        facts = replace(facts, excuses=store.excuses(conn, state.session))
+    return facts
+
+
+def _standing_seq(state: State, actor: str, body: Any) -> int:
+    """Where that which a command asked for already stands; the head if nowhere in particular."""
+    if isinstance(body, cm.CastBallot):
+        motion = state.motions[body.ballot.motion]
+        return motion.ballots[actor].seq
+    return state.seq

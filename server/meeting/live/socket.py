@@ -1,0 +1,193 @@
+"""The session's WebSocket: a snapshot first, then log headers and patches.
+
+Heartbeats keep the device's presence lease alive.
+"""
+
+import asyncio
+import contextlib
+import time
+from dataclasses import replace
+from typing import Literal
+
+from pydantic import TypeAdapter, ValidationError
+from starlette.websockets import WebSocket, WebSocketDisconnect
+
+from server.base.model import Model
+from server.http.call import Call
+from server.http.rate_limits import SOCKET_MESSAGE_RATE, take_token
+from server.http.sockets import close, wait_for_revocation
+from server.meeting.live.hub import DeviceHeartbeat
+from server.meeting.live.media import device_id_of
+from server.meeting.live.service import SessionService
+from server.session.log.state import State
+from server.session.view.context import Viewer
+from server.session.view.editions import ViewVersion
+from server.store.caller import Principal
+
+HEARTBEAT_INTERVAL = 5.0  # seconds
+MIN_RENEWAL_INTERVAL = (
+    1.0  # seconds between leases written out of turn, however often a device flickers
+)
+HEARTBEAT_TIMEOUT = 20.0  # seconds without a word from the device: the line is dead
+SLOW_SEND_SECONDS = 0.02  # seconds: a send that took longer waited for the line and cost us nothing
+CLOSE_REMOVED = 4403  # close codes: as HTTP 403
+CLOSE_TIMED_OUT = 4408
+
+
+class Beat(Model):
+    kind: Literal["beat"]
+    line: Literal["good", "fair", "poor", "none"] = "none"
+    microphone: bool = False
+    camera: bool = False
+
+
+_BEAT = TypeAdapter(Beat)
+
+
+async def serve_websocket(call: Call, socket: WebSocket, service: SessionService) -> None:
+    """Serves one device's WebSocket, from accepting it to closing it."""
+    viewer = await service.viewer(call.path["session_id"], call.principal)
+    await socket.accept()
+    live = LiveConnection(call, socket, service, viewer)
+    await live.run()
+
+
+class LiveConnection:
+    """One WebSocket connection, with backpressure.
+
+    At most one message is queued, so a slow connection skips view versions.
+    """
+
+    def __init__(
+        self, call: Call, socket: WebSocket, service: SessionService, viewer: Viewer
+    ) -> None:
+        self.call = call
+        self.socket = socket
+        self.service = service
+        self.viewer = viewer
+        self.session = call.path["session_id"]
+        self.heard = DeviceHeartbeat(time.monotonic())
+        self.shown: ViewVersion | None = None
+        self.shown_as = viewer
+        self.sending = asyncio.Lock()  # beats and updates share one socket
+
+    async def run(self) -> None:
+        device = device_id_of(self.viewer.sign_in_id or "")
+        hub, person = self.service.hub, self.viewer.person
+        parts = (
+            self._send(),
+            self._receive(person, device),
+            self._keep(),
+            self._removal(),
+            wait_for_revocation(self.call, self.socket, self._admitted),
+        )
+        tasks = [asyncio.create_task(part) for part in parts]
+        try:
+            done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+            code = None
+            for task in done:
+                with contextlib.suppress(WebSocketDisconnect, RuntimeError):
+                    code = task.result() or code
+        finally:
+            for task in tasks:
+                task.cancel()
+            await asyncio.gather(*tasks, return_exceptions=True)
+            if person is not None:
+                hub.forget_device(self.session, person, device, self.heard)
+        if code is not None:
+            await close(self.socket, code)
+
+    async def _receive(self, person: str | None, device: str) -> None:
+        hub = self.service.hub
+        if person is not None:
+            await hub.record_heartbeat(self.session, person, device, self.heard)
+        written, bucket = time.monotonic(), None
+        while True:
+            bucket, wait = take_token(bucket, SOCKET_MESSAGE_RATE, time.monotonic())
+            if wait:  # nothing more is read from a device that says so much
+                await asyncio.sleep(wait)
+            message = await self.socket.receive()
+            if message["type"] == "websocket.disconnect":
+                return
+            try:
+                beat = _BEAT.validate_json(message.get("text") or "")
+            except ValidationError:
+                continue  # a newer page may say more than we know
+            told = (beat.line, beat.microphone, beat.camera)
+            changed = told != (self.heard.line, self.heard.microphone, self.heard.camera)
+            self.heard.line, self.heard.microphone, self.heard.camera = told
+            self.heard.at = now = time.monotonic()
+            at_once = changed and now - written >= MIN_RENEWAL_INTERVAL
+            written = now if at_once else written
+            if person is not None:
+                await hub.record_heartbeat(self.session, person, device, self.heard, renew=at_once)
+
+    async def _keep(self) -> int:
+        """Sends heartbeats until the device's own heartbeats time out."""
+        while True:
+            await asyncio.sleep(HEARTBEAT_INTERVAL)
+            if time.monotonic() - self.heard.at > HEARTBEAT_TIMEOUT:
+                return CLOSE_TIMED_OUT
+            await self._say('{"kind":"beat"}')
+
+    def _admitted(self, principal: Principal) -> None:
+        self.viewer = replace(self.viewer, factor_at=principal.factor_at)
+
+    async def _removal(self) -> int:
+        """Returns once the log removes the member, however slow the connection is.
+
+        It has its own subscription, because `_send` is blocked while a connection is slow.
+        `_send` checks too, because a view version from after the removal may be ready before
+        this task runs.
+        """
+        with self.service.subscribe(self.session) as watch:
+            while True:
+                await watch.dirty.wait()
+                watch.dirty.clear()
+                state = self.service.log.cached(self.session)
+                if state is not None and self._removed(state):
+                    return CLOSE_REMOVED
+
+    async def _send(self) -> int:
+        with self.service.subscribe(self.session) as watch:
+            watch.dirty.set()
+            while True:
+                await watch.dirty.wait()
+                watch.dirty.clear()
+                edition = await self.service.screens.newest(self.session)
+                if self._removed(edition.state):
+                    return CLOSE_REMOVED
+                await self._show(edition)
+
+    def _removed(self, state: State) -> bool:
+        member = state.member(self.viewer.person or "")
+        return member is not None and member.is_excluded
+
+    async def _show(self, edition: ViewVersion) -> None:
+        with edition.measure_cost():
+            if self.shown is None:
+                message: str | None = self._snapshot(edition)
+            else:
+                message = edition.update(self.shown, self.viewer, self.shown_as)
+        self.shown, self.shown_as = edition, self.viewer
+        if message is not None:
+            await self._say(message, edition)
+
+    def _snapshot(self, edition: ViewVersion) -> str:
+        state = edition.state
+        after = self.socket.query_params.get("after", "")
+        since = int(after) if after.isdecimal() and len(after) < 10 else state.seq - 1
+        # A device that has seen more than there is, or other lines, must be told the whole log
+        # from where it stands: it finds the break itself, and never takes our word for it.
+        first = max(0, min(since, state.seq - 1))
+        if after and state.ledger.head_hash(since) != self.socket.query_params.get("hash"):
+            first = 0
+        return edition.snapshot(self.viewer, first, self.call.services.clock())
+
+    async def _say(self, text: str, edition: ViewVersion | None = None) -> None:
+        async with self.sending:
+            begun = time.perf_counter()
+            await self.socket.send_text(text)
+            took = time.perf_counter() - begun
+            if edition is not None and took < SLOW_SEND_SECONDS:
+                edition.cost += took

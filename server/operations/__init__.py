@@ -1,1 +1,0 @@
-"""Running for years: the installation's condition, alarms, backups, upgrades, keys."""

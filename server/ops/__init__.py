@@ -1,0 +1,1 @@
+"""Running an installation: set-up, process supervision, monitoring, backups and upgrades."""

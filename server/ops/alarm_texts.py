@@ -1,0 +1,35 @@
+"""Alarm texts for the administrator's page, e-mails and webhooks."""
+
+from datetime import datetime
+from typing import Any
+
+from server.base.machine import format_size
+from server.base.texts import say
+from server.base.times import date_vi, hour_vi
+from server.ops.condition import Alarm
+from server.ops.models import AlarmShown
+
+
+def describe_alarm(alarm: Alarm) -> AlarmShown:
+    told = {name: _text(name, value) for name, value in alarm.params.items()}
+    return AlarmShown(
+        code=alarm.code,
+        urgent=alarm.urgent,
+        title=say(f"alarm.{alarm.code}.title", **told),
+        todo=say(f"alarm.{alarm.code}.todo", **told),
+    )
+
+
+def describe_code(code: str) -> str:
+    """Describes an alarm from its code alone, with what to do."""
+    return f"{say(f'alarm.{code}.name')}. {say(f'alarm.{code}.todo', problem='')}".strip()
+
+
+def _text(name: str, value: Any) -> str:
+    match value:
+        case datetime():
+            return date_vi(value) if name == "ends" else hour_vi(value)
+        case int() if name in ("free", "needed"):
+            return format_size(value)
+        case _:
+            return str(value)

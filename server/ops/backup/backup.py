@@ -1,0 +1,255 @@
+"""Backup and restore (`chibo backup`, `chibo restore`).
+
+A backup is one archive, consistent even while a session runs. Order matters: the
+database is copied first, in one transaction. Files are written before the rows that
+name them, so every file that the copy names can still be copied afterwards. Keys are
+left out or encrypted with a passphrase, because a copy of the database with its keys is
+the installation itself.
+"""
+
+import hashlib
+import io
+import json
+import os
+import shutil
+import tarfile
+import tempfile
+from collections.abc import Iterator
+from contextlib import closing, suppress
+from datetime import UTC, datetime
+from pathlib import Path
+from urllib.parse import unquote, urlsplit
+
+from server.base.command_errors import explain_error
+from server.base.keys import FILES
+from server.base.machine import start_command
+from server.base.texts import say
+from server.config import Config
+from server.documents.signatures.trust_files import FILE_SUFFIXES
+from server.ops.backup.dumps import check_database_copy, copy_database, restore_database
+from server.ops.backup.hashing import HashingReader, file_sha256
+from server.ops.backup.passphrase import decrypt_keys, encrypt_keys
+from server.ops.backup.pool import BackupPool
+from server.ops.backup.reader import (
+    FORMAT,
+    KEYS,
+    LIST,
+    BackupFailed,
+    member,
+    open_archive,
+    require_digest,
+    write_file,
+)
+from server.ops.backup.restored_copy import mark_copy
+from server.ops.backup.schedule import record_outcome
+from server.ops.backup.unpacking import OF_THE_DISK, RestoreWriter, is_empty
+from server.store.database import Database
+from server.store.federation import receipts
+from server.store.schema import head
+
+TRUST = "trust"
+
+
+def make_backup(
+    config: Config, target: Path, passphrase_file: Path | None, pool: BackupPool | None = None
+) -> str:
+    """Writes the archive and returns what it holds, as a sentence. An existing file stays.
+
+    With a pool, a folder beside the archive, all but database and keys is put there.
+    """
+    if target.exists():
+        raise BackupFailed(f"{target} đã có; đặt tên tệp khác.")
+    part = target.with_name(f".{target.name}.part")
+    listed: dict[str, str] = {}
+    try:
+        with tempfile.TemporaryDirectory(dir=config.data_dir) as work:
+            database = copy_database(config, Path(work))
+            with tarfile.open(part, "w") as archive:
+                _add(archive, f"database/{database.name}", database, listed)
+                for name, path in files(config):
+                    if pool is None:
+                        _add(archive, name, path, listed)
+                    else:
+                        with suppress(FileNotFoundError):  # as in _add
+                            listed[name] = pool.store(name, path)
+                if passphrase_file:
+                    _add_keys(archive, config, passphrase_file, listed)
+                _add_list(archive, listed, pool)
+        _sync(part)
+        part.replace(target)
+    finally:
+        part.unlink(missing_ok=True)
+    keys = "có khóa, đã mã hóa" if passphrase_file else "không có khóa, hãy sao riêng thư mục khóa"
+    elsewhere = ""
+    if urlsplit(config.blob_url).scheme != "file":
+        elsewhere = (
+            f" Tài liệu và văn bản ở {config.blob_url} không nằm trong tệp này: sao lưu kho."
+        )
+    if config.recording_url:
+        elsewhere += f" {say('vault.backup_elsewhere', url=config.recording_url)}"
+    if not passphrase_file:
+        elsewhere += f" {say('vault.backup_keys')}"
+    return f"Đã sao lưu {len(listed)} tệp vào {target} ({keys}).{elsewhere}"
+
+
+def restore_backup(config: Config, source: Path, passphrase_file: Path | None) -> str:
+    """Unpacks into an empty installation, checking every file; nothing is left when one fails."""
+    if not is_empty(config.data_dir):
+        raise BackupFailed(f"{config.data_dir} không trống; khôi phục vào một thư mục mới.")
+    # Never into a folder that the operator keeps: a root taken out there must not come back.
+    trust = (config.data_dir / TRUST).resolve()
+    try:
+        with RestoreWriter(config.data_dir) as unpacking, open_archive(source) as archive:
+            listed = archive.listed
+            work = config.data_dir / ".restoring"
+            folders = dict(copied_folders(config)) | {TRUST: trust}
+            # Keys first, for a mistyped passphrase not to cost hours of copying.
+            for name in sorted(listed, key=lambda name: name != KEYS):
+                kind, _, rest = name.partition("/")
+                path = folders.get(kind, work) / (rest or name)
+                with archive.file(name) as file:
+                    require_digest(name, unpacking.write_file(path, file), listed[name])
+                if name == KEYS and passphrase_file:
+                    _restore_keys(
+                        config, decrypt_keys(path.read_bytes(), passphrase_file), unpacking
+                    )
+            # The database last: we do not empty one of PostgreSQL again.
+            for name in listed:
+                if name.startswith("database/"):
+                    restore_database(config, work / name.removeprefix("database/"))
+                    _mark(config, archive.made_at)
+        shutil.rmtree(work)
+    except (OSError, tarfile.TarError, BackupFailed) as error:
+        why = explain_error(error) or str(error)
+        raise BackupFailed(f"Chưa khôi phục được: {why}") from error
+    told = "" if passphrase_file and KEYS in listed else f" Chép khóa vào {config.keys_dir}."
+    if trust.exists() and trust != config.signing.trust_dir:
+        told += f" {say('backup.trust', here=trust, used=config.signing.trust_dir)}"
+    asks = "" if config.demo else f" {say('copy.next', command=start_command())}"
+    return f"Đã khôi phục {len(listed)} tệp vào {config.data_dir}.{told}{asks}"
+
+
+def _mark(config: Config, made_at: datetime) -> None:
+    with closing(Database(config.database_url)) as database:
+        database.write_blocking(mark_copy, made_at)
+        database.write_blocking(
+            record_outcome, "", made_at
+        )  # it knows only of the backup before itself
+        database.write_blocking(receipts.begin_series, made_at, datetime.now(UTC))
+
+
+def check_backup(source: Path, passphrase_file: Path | None, scratch: Path) -> None:
+    """Restores the database into `scratch` and reads all else. Raises BackupFailed."""
+    with open_archive(source) as archive, tempfile.TemporaryDirectory(dir=scratch) as work:
+        for name, digest in archive.listed.items():
+            path = Path(work) / Path(name).name
+            with archive.file(name) as file:
+                aside = name.startswith("database/") or name == KEYS
+                found = write_file(path, file) if aside else file_sha256(file)
+            if found != digest:
+                archive.forget(name)  # the next backup copies it anew
+            require_digest(name, found, digest)
+            if name.startswith("database/"):
+                check_database_copy(path)
+            elif name == KEYS and passphrase_file:
+                decrypt_keys(path.read_bytes(), passphrase_file)
+
+
+def copied_folders(config: Config) -> Iterator[tuple[str, Path]]:
+    """What is copied file by file. Blobs in S3 are backed up where they are."""
+    blobs = urlsplit(config.blob_url)
+    if blobs.scheme == "file":
+        yield "blobs", Path(unquote(blobs.path))
+    yield "recordings", config.recording_dir
+
+
+def files(config: Config) -> Iterator[tuple[str, Path]]:
+    """All of them, by their names in a backup."""
+    for kind, folder in copied_folders(config):
+        for path in _files(folder, config.keys_dir):
+            yield f"{kind}/{path.relative_to(folder).as_posix()}", path
+    for path in sorted(config.signing.trust_dir.glob("[!.]*")):  # links too, as it is read
+        if path.suffix.lower() in FILE_SUFFIXES and path.is_file():
+            yield f"{TRUST}/{path.name}", path
+
+
+def _files(folder: Path, keys: Path | None = None, above: tuple[Path, ...] = ()) -> Iterator[Path]:
+    """Through links, as the server reads them, but never to the `keys`.
+
+    A folder that cannot be read, or a link to nothing, raises OSError: it is not left out silently.
+    """
+    if (real := folder.resolve()) in above:
+        return
+    try:
+        found = sorted(folder.iterdir())
+    except FileNotFoundError:
+        return  # nothing was written there yet, or it has just been destroyed
+    for path in found:
+        if path.is_symlink():
+            path.stat()
+            to = path.resolve()
+            if keys and (to.is_relative_to(keys) or keys.is_relative_to(to)):
+                continue
+        if path.is_file():
+            yield path
+        elif path.is_dir() and path.name != OF_THE_DISK:
+            yield from _files(path, keys, (*above, real))
+
+
+def _add(archive: tarfile.TarFile, name: str, path: Path, listed: dict[str, str]) -> None:
+    """The file as long as it is now: a recording may be growing while we read it."""
+    try:
+        file = path.open("rb")
+    except FileNotFoundError:
+        return  # a part that was just renamed into place
+    with file:
+        reader = HashingReader(file)
+        archive.addfile(_entry(name, os.fstat(file.fileno()).st_size), reader)
+    listed[name] = reader.hash.hexdigest()
+
+
+def _add_bytes(archive: tarfile.TarFile, name: str, data: bytes) -> None:
+    archive.addfile(_entry(name, len(data)), io.BytesIO(data))
+
+
+def _entry(name: str, size: int) -> tarfile.TarInfo:
+    entry = tarfile.TarInfo(name)
+    entry.size, entry.mode, entry.mtime = size, 0o600, int(datetime.now(UTC).timestamp())
+    return entry
+
+
+def _add_list(archive: tarfile.TarFile, listed: dict[str, str], pool: BackupPool | None) -> None:
+    made = datetime.now(UTC).isoformat()
+    facts = {"format": FORMAT, "schema": head(), "made_at": made, "files": listed}
+    if pool is not None:
+        facts["pool"] = pool.folder.name
+    _add_bytes(archive, LIST, json.dumps(facts, indent=1).encode())
+
+
+def _add_keys(
+    archive: tarfile.TarFile, config: Config, passphrase_file: Path, listed: dict[str, str]
+) -> None:
+    # They come back into one folder: of two with one name, the one that the server reads.
+    deepest_first = sorted(_files(config.keys_dir), key=lambda path: -len(path.parts))
+    found = {path.name: path for path in deepest_first}
+    if missing := sorted(set(FILES) - found.keys()):
+        told = {"folder": config.keys_dir, "missing": ", ".join(missing)}
+        raise BackupFailed(say("backup.no_keys", **told))
+    inner = io.BytesIO()
+    with tarfile.open(fileobj=inner, mode="w") as keys:
+        for name, path in found.items():
+            _add_bytes(keys, name, path.read_bytes())
+    sealed = encrypt_keys(passphrase_file, inner.getvalue())
+    _add_bytes(archive, KEYS, sealed)
+    listed[KEYS] = hashlib.sha256(sealed).hexdigest()
+
+
+def _restore_keys(config: Config, packed: bytes, unpacking: RestoreWriter) -> None:
+    with tarfile.open(fileobj=io.BytesIO(packed)) as keys:
+        for entry in keys.getmembers():
+            unpacking.write_file(config.keys_dir / Path(entry.name).name, member(keys, entry.name))
+
+
+def _sync(path: Path) -> None:
+    with path.open("rb") as file:
+        os.fsync(file.fileno())

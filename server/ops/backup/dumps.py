@@ -1,0 +1,121 @@
+"""Database dumps: copies a live database to a file, verifies and restores it."""
+
+import os
+import re
+import shlex
+import sqlite3
+import subprocess
+from contextlib import closing
+from pathlib import Path
+
+from server.base.command_errors import explain_error
+from server.base.texts import say
+from server.config import Config
+from server.ops.backup.reader import BackupFailed, write_file
+from server.store.database import Database
+from server.store.ops.integrity import check_integrity
+from server.store.schema import upgrade
+
+SQLITE, POSTGRES = "chibo.db", "chibo.dump"  # names of copies
+_VERSION = re.compile(r"FROM stdin;\n(\w+)\n")
+
+
+class ProgramFailed(BackupFailed):
+    """A PostgreSQL client program failed. The message includes its output."""
+
+
+def copy_database(config: Config, work: Path) -> Path:
+    """A consistent copy: SQLite's backup API, or pg_dump's single snapshot."""
+    database = Database(config.database_url)
+    try:
+        if database.sqlite:
+            target = work / SQLITE
+            file = Path(str(database.url.database)).resolve().as_uri()  # names may hold # and %
+            source = sqlite3.connect(f"{file}?mode=ro", uri=True)
+            with source, sqlite3.connect(target) as copy:
+                source.backup(copy)
+            copy.close()
+            source.close()
+            return target
+        target = work / POSTGRES
+        _run("pg_dump", ["--format=custom", f"--file={target}"], database)
+        return target
+    except sqlite3.Error as error:  # the disk is full, or the file damaged
+        raise BackupFailed(explain_error(error) or str(error)) from error
+    finally:
+        database.close()
+
+
+def schema_version_of(copy: Path) -> str:
+    """Of which schema a copy is. Raises BackupFailed if it is no database of ours, or not whole."""
+    try:
+        if copy.name == POSTGRES:
+            wanted = ["--file=-", "--data-only", "--table=alembic_version", str(copy)]
+            found = _VERSION.findall(_call("pg_restore", wanted, {}))
+        else:  # nobody writes there, and nothing is to be written beside it
+            file = f"{copy.resolve().as_uri()}?mode=ro&immutable=1"
+            with closing(sqlite3.connect(file, uri=True)) as conn:
+                found = [row[0] for row in conn.execute("SELECT version_num FROM alembic_version")]
+                if conn.execute("PRAGMA quick_check(1)").fetchone() != ("ok",):
+                    found = []
+    except (sqlite3.Error, ProgramFailed) as error:
+        raise BackupFailed(say("backup.no_database", file=copy)) from error
+    if not found:
+        raise BackupFailed(say("backup.no_database", file=copy))
+    return str(found[0])
+
+
+def roll_back_database(database: Database, copy: Path) -> None:
+    """Restores a database that is in use to the state of the copy."""
+    if not database.sqlite:
+        command = shlex.join(["pg_restore", *_where(database), str(copy)])
+        raise BackupFailed(say("upgrade.by_hand", command=command))
+    with sqlite3.connect(copy) as source, sqlite3.connect(str(database.url.database)) as target:
+        source.backup(target)
+    source.close()
+    target.close()
+
+
+def restore_database(config: Config, copy: Path) -> None:
+    with closing(Database(config.database_url)) as database:
+        if database.sqlite != (copy.suffix == ".db"):
+            raise BackupFailed("bản sao lưu là của loại cơ sở dữ liệu khác.")
+        if database.sqlite:
+            with copy.open("rb") as file:
+                write_file(Path(str(database.url.database)), file)
+        else:
+            _run("pg_restore", ["--exit-on-error", str(copy)], database)
+        upgrade(database)  # it may have been made by an earlier version
+
+
+def _where(database: Database) -> list[str]:
+    """The whole address, with what it says of certificates and sockets, but for the password:
+    other users can read command lines."""
+    url = database.url.set(drivername="postgresql")._replace(password=None)
+    return ["--no-owner", f"--dbname={url.render_as_string()}"]
+
+
+def _run(program: str, arguments: list[str], database: Database) -> None:
+    password = database.url.password
+    env = {"PGPASSWORD": str(password)} if password else {}
+    _call(program, [*_where(database), *arguments], env)
+
+
+def _call(program: str, arguments: list[str], env: dict[str, str]) -> str:
+    """What it printed."""
+    command, env = [program, *arguments], os.environ | env
+    try:
+        return subprocess.run(command, env=env, check=True, capture_output=True, text=True).stdout
+    except FileNotFoundError:
+        raise BackupFailed(f"cần chương trình {program} của PostgreSQL.") from None
+    except subprocess.CalledProcessError as error:
+        raise ProgramFailed(f"{program}: {error.stderr.strip()[:300]}") from None
+
+
+def check_database_copy(copy: Path) -> None:
+    if copy.suffix != ".db":
+        _call("pg_restore", [f"--file={os.devnull}", str(copy)], {})
+        return
+    with closing(Database(f"sqlite:///{copy}")) as database:
+        if found := database.write_blocking(check_integrity):
+            raise BackupFailed(say("backup.damaged", what=found))

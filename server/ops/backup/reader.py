@@ -1,0 +1,110 @@
+"""Reads a backup archive: its listing, and each file from the tar or the pool."""
+
+import json
+import os
+import re
+import shutil
+import tarfile
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import datetime
+from pathlib import Path
+from typing import IO
+
+from server.base.texts import say
+from server.ops.backup.hashing import CHUNK, HashingReader
+from server.ops.backup.pool import BackupPool
+from server.store.schema import head
+
+FORMAT = 1
+LIST = "backup.json"
+KEYS = "keys.age"
+
+
+class BackupFailed(Exception):
+    """A backup or restore failed and left its target unchanged.
+
+    The message is for the operator.
+    """
+
+
+class BackupUnreadable(BackupFailed):
+    """The file was read, and is cut short or no backup at all."""
+
+
+class BackupArchive:
+    def __init__(self, tar: tarfile.TarFile, source: Path) -> None:
+        self.tar = tar
+        facts = json.load(member(tar, LIST))
+        if facts.get("format") != FORMAT or not "0" <= str(facts.get("schema")) <= head():
+            raise BackupFailed(
+                "bản sao lưu là của phiên bản chương trình mới hơn; hãy nâng cấp trước."
+            )
+        self.listed: dict[str, str] = facts["files"]
+        self.made_at = datetime.fromisoformat(facts["made_at"])
+        for name in (*self.listed, facts.get("pool", "")):
+            if name.startswith("/") or ".." in Path(name).parts:
+                raise BackupFailed(f"tên tệp không hợp lệ: {name}")
+        if wrong := [d for d in self.listed.values() if not re.fullmatch("[0-9a-f]{64}", d)]:
+            raise BackupFailed(f"mã đối chiếu không hợp lệ: {wrong[0]}")
+        self._pool = BackupPool(source.parent / facts["pool"]) if "pool" in facts else None
+
+    def file(self, name: str) -> IO[bytes]:
+        if self._pool is None or name.startswith("database/") or name == KEYS:
+            return member(self.tar, name)
+        try:
+            return self._pool.path(self.listed[name]).open("rb")
+        except FileNotFoundError:
+            raise BackupFailed(say("backup.pool", name=name, folder=self._pool.folder)) from None
+
+    def forget(self, name: str) -> None:
+        if self._pool is not None:
+            self._pool.path(self.listed[name]).unlink(missing_ok=True)
+
+
+@contextmanager
+def open_archive(source: Path) -> Iterator[BackupArchive]:
+    """Opens a backup. Raises BackupUnreadable, also for later reads in the block."""
+    try:
+        with tarfile.open(source) as tar:
+            yield BackupArchive(tar, source)
+    except (tarfile.ReadError, EOFError) as error:
+        raise BackupUnreadable(say("backup.cut_short", file=source)) from error
+
+
+def read_listing(source: Path) -> dict[str, str]:
+    """The file names and digests in a backup. Raises BackupUnreadable or OSError.
+
+    It also reads backups of a later version, which exist after an upgrade was rolled back.
+    """
+    try:
+        with tarfile.open(source) as tar:
+            return dict(json.load(member(tar, LIST))["files"])
+    except (tarfile.TarError, BackupFailed, EOFError, ValueError, KeyError, TypeError) as error:
+        raise BackupUnreadable(f"{source}: {error}") from error
+
+
+def require_digest(name: str, found: str, digest: str) -> None:
+    if found != digest:
+        raise BackupFailed(f"{name} trong bản sao lưu đã bị thay đổi.")
+
+
+def member(archive: tarfile.TarFile, name: str) -> IO[bytes]:
+    try:
+        file = archive.extractfile(name)
+    except KeyError:
+        file = None
+    if file is None:
+        raise BackupFailed(f"thiếu {name}.")
+    return file
+
+
+def write_file(path: Path, data: IO[bytes]) -> str:
+    """Writes a new file, durably; its SHA-256."""
+    path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+    reader = HashingReader(data)
+    with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
+        shutil.copyfileobj(reader, file, CHUNK)
+        file.flush()
+        os.fsync(file.fileno())
+    return reader.hash.hexdigest()

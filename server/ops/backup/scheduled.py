@@ -1,0 +1,171 @@
+"""Scheduled backups: creates one, verifies it by a test restore, prunes old ones."""
+
+import fcntl
+import fnmatch
+import shutil
+import tarfile
+from collections.abc import Iterator
+from contextlib import closing, contextmanager, suppress
+from datetime import datetime
+from pathlib import Path
+
+from server.base.command_errors import explain_error
+from server.base.machine import format_size
+from server.base.texts import say
+from server.base.times import VIETNAM
+from server.config import Config
+from server.ops.backup.backup import check_backup, copied_folders, files, make_backup
+from server.ops.backup.pool import BackupPool
+from server.ops.backup.reader import BackupFailed, BackupUnreadable, read_listing
+from server.ops.backup.schedule import backups_to_keep, record_outcome
+from server.store.accounts import accounts
+from server.store.archive import stored_files
+from server.store.database import Connection, Database
+from server.store.schema import current, head
+
+STAMPS = ("%Y%m%d-%H%M", "%Y%m%d-%H%M%S")  # the second for another one in the same minute
+SPARE = 1024**3  # bytes that a backup leaves on its disk
+
+
+def back_up(config: Config, now: datetime) -> str:
+    """What was done, as a sentence. Raises BackupFailed, which the alarms then tell of."""
+    if config.upkeep.backup_dir is None:
+        raise BackupFailed(say("backup.no_folder"))
+    with closing(Database(config.database_url)) as database, _alone(config):
+        row = database.write_blocking(accounts.installation_row)
+        if row is None:
+            raise BackupFailed(say("backup.empty"))
+        try:
+            said = _Series(config, database, config.upkeep.backup_dir, str(row["id"])).add(now)
+        except (BackupFailed, OSError, tarfile.TarError) as error:
+            why = explain_error(error) or str(error)
+            database.write_blocking(record_outcome, why, now)
+            raise BackupFailed(why) from error
+        database.write_blocking(record_outcome, "", now)
+        return said
+
+
+def record_manual_backup(config: Config, now: datetime) -> None:
+    """Records a manual backup, so that an operator's own schedule raises no alarm."""
+    with closing(Database(config.database_url)) as database:
+        database.write_blocking(_note, now)
+
+
+def _note(conn: Connection, now: datetime) -> None:
+    if current(conn) == head():  # before an upgrade there is nowhere to write it
+        record_outcome(conn, "", now)
+
+
+@contextmanager
+def _alone(config: Config) -> Iterator[None]:
+    with (config.data_dir / ".backup").open("w") as file:
+        try:
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise BackupFailed(say("backup.at_it")) from None
+        yield
+
+
+class _Series:
+    """The backups of one installation; another may keep its own in the same folder."""
+
+    def __init__(self, config: Config, database: Database, folder: Path, installation: str) -> None:
+        self.config, self.database, self.folder = config, database, folder
+        self.name = f"chibo-{installation[:6]}"
+
+    def add(self, now: datetime) -> str:
+        config, passphrase = self.config, self.config.upkeep.backup_passphrase_file
+        self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
+        for left in self.folder.glob(f".{self.name}-*.part"):
+            left.unlink()
+        earlier, unreadable = self._earlier()
+        pool = BackupPool(
+            self.folder / f"{self.name}-files", read_listing(earlier[-1]) if earlier else None
+        )
+        pool.folder.mkdir(exist_ok=True, mode=0o700)
+        self._require_room(pool)
+        first, second = (f"{self.name}-{now.astimezone(VIETNAM):{one}}.tar" for one in STAMPS)
+        target = self.folder / (second if (self.folder / first).exists() else first)
+        said = make_backup(config, target, passphrase, pool)
+        try:
+            check_backup(target, passphrase, pool.folder)
+        except BaseException:
+            target.unlink()
+            raise
+        if unreadable:  # told once, and only now: the old ones must not cost us a new one
+            aside = [path.replace(path.with_suffix(".damaged")).name for path in unreadable]
+            raise BackupFailed(say("backup.old_damaged", files=", ".join(aside)))
+        self._require_folders(target, earlier)
+        return f"{said} {say('backup.checked', left=self._thin(pool, now))}"
+
+    def made(self) -> dict[datetime, Path]:
+        """Under any other name than we gave it, a file is the operator's."""
+        found = {}
+        for path in self.folder.glob(f"{self.name}-*-*.tar"):
+            stamp = path.stem.removeprefix(f"{self.name}-")
+            form = STAMPS[len(stamp) > len("20261203-0230")]
+            with suppress(ValueError):
+                found[datetime.strptime(stamp, form).replace(tzinfo=VIETNAM)] = path
+        return found
+
+    def _earlier(self) -> tuple[list[Path], list[Path]]:
+        """The whole ones, oldest first, and the damaged ones. One that we may not read, or not
+        now, stops the thinning, and not the backup."""
+        whole, unreadable = [], []
+        for _, path in sorted(self.made().items()):
+            try:
+                read_listing(path)
+            except BackupUnreadable:
+                unreadable.append(path)
+            except OSError:
+                continue
+            else:
+                whole.append(path)
+        return whole, unreadable
+
+    def _require_folders(self, new: Path, earlier: list[Path]) -> None:
+        """A folder that has lost all that should last of an earlier backup is a disk that is not
+        mounted. Thinned night by night, the backups would lose its files as well."""
+        stored = {f"blobs/{name}" for name in self.database.write_blocking(stored_files.names)}
+        there = read_listing(new)
+        for names in map(read_listing, earlier):  # one at a time: years of segments make long lists
+            lasting = {
+                "blobs": stored.intersection(names),
+                # Manifests outlast the moving and the destruction of a recording.
+                "recordings": set(fnmatch.filter(names, "recordings/*/manifest.jsonl")),
+            }
+            for kind, folder in copied_folders(self.config):
+                if lasting[kind] and not any(name in there for name in lasting[kind]):
+                    self._drop_repeat(new, earlier[-1])
+                    raise BackupFailed(say("backup.folder_away", folder=folder))
+
+    def _drop_repeat(self, new: Path, last: Path) -> None:
+        """It is tried again every hour: of one day, what the next holds too need not stay."""
+        days = {time.date() for time, path in self.made().items() if path in (new, last)}
+        if len(days) == 1 and read_listing(last).keys() <= read_listing(new).keys():
+            last.unlink()
+
+    def _require_room(self, pool: BackupPool) -> None:
+        new = (path for name, path in files(self.config) if not pool.unchanged_digest(name, path))
+        needed = sum(path.stat().st_size for path in new) + SPARE
+        if (free := shutil.disk_usage(self.folder).free) < needed:
+            raise BackupFailed(
+                say("backup.no_room", needed=format_size(needed), free=format_size(free))
+            )
+
+    def _thin(self, pool: BackupPool, now: datetime) -> int:
+        """How many are left. Nothing that one of them names is removed.
+
+        Those of a clock that was ahead stay, and take the place of no day that has been.
+        """
+        made = self.made()
+        ahead = {time for time in made if time > now}
+        stay = backups_to_keep(made.keys() - ahead, self.config.upkeep.backup_keep) | ahead
+        used = {digest for time in stay for digest in read_listing(made[time]).values()}
+        for path in set(self.folder.glob("*.tar")) - set(made.values()):
+            with suppress(BackupUnreadable, PermissionError):  # else one that the operator keeps
+                used.update(read_listing(path).values())
+        for time in made.keys() - stay:
+            made[time].unlink()
+        pool.prune(used)
+        return len(stay)

@@ -1,0 +1,57 @@
+"""File writing for a restore, with rollback of only what a failed restore wrote."""
+
+from contextlib import suppress
+from pathlib import Path
+from typing import IO, Self
+
+from server.ops.backup.reader import write_file
+
+OF_THE_DISK = "lost+found"  # at the top of every ext4 file system, and root's alone
+
+
+def is_empty(folder: Path) -> bool:
+    """Whether no file is there: new disks may be mounted at it and below it."""
+    return not folder.exists() or all(
+        one.name == OF_THE_DISK or (one.is_dir() and is_empty(one)) for one in folder.iterdir()
+    )
+
+
+class RestoreWriter:
+    """Writes the restored files, and removes them if the block fails.
+
+    `data` is empty at the start. Attachments, recordings and keys may have folders outside
+    it.
+    """
+
+    def __init__(self, data: Path) -> None:
+        self._data = data
+        self._folders: list[Path] = []  # that were not there
+        self._files: list[Path] = []
+
+    def __enter__(self) -> Self:
+        self._make(self._data)
+        return self
+
+    def __exit__(self, failure: type[BaseException] | None, *_: object) -> None:
+        if failure is None:
+            return
+        for file in (*self._files, *self._data.iterdir()):  # with SQLite's own
+            with suppress(OSError):
+                if not file.is_symlink():
+                    file.unlink()
+        for folder in reversed(self._folders):
+            with suppress(OSError):
+                folder.rmdir()
+
+    def write_file(self, path: Path, data: IO[bytes]) -> str:
+        """Writes a new file; its SHA-256."""
+        self._make(path.parent)
+        if not path.exists():  # else it is refused, and stays
+            self._files.append(path)
+        return write_file(path, data)
+
+    def _make(self, folder: Path) -> None:
+        if not folder.exists():
+            self._make(folder.parent)
+            folder.mkdir(mode=0o700)
+            self._folders.append(folder)

@@ -1,0 +1,48 @@
+"""Rotation of the installation's signing key (`chibo rotate-key`)."""
+
+from contextlib import closing
+from datetime import datetime
+
+from server.base.fingerprints import fingerprint
+from server.base.keys import rotate
+from server.base.times import to_text
+from server.config import Config
+from server.store.database import Connection, Database
+from server.store.meeting import sessions
+from server.store.ops import heartbeats
+from server.store.schema import require_current
+from voting.signing import from_base64url
+
+
+class RotationRefused(Exception):
+    """The key cannot be changed now. The message says what to do first."""
+
+
+def rotate_key(config: Config, now: datetime) -> str:
+    """What was done, as one sentence. Raises RotationRefused, KeysUnusable."""
+    with closing(Database(config.database_url)) as database:
+        database.write_blocking(_require_calm, now)
+    change = rotate(config.keys_dir, to_text(now))
+    return (
+        f"Đã đổi khóa. Mã đối chiếu cũ: {fingerprint(from_base64url(change.former))}. "
+        f"Mã đối chiếu mới: {fingerprint(from_base64url(change.spki))}. "
+        "Khởi động lại chibo: các máy đã ghép sẽ được báo, có chữ ký của khóa cũ. "
+        "Đọc mã đối chiếu mới cho người quản trị các bên để đối chiếu."
+    )
+
+
+def require_stopped(conn: Connection, now: datetime) -> None:
+    require_current(conn)
+    if heartbeats.is_server_running(conn, now):
+        raise RotationRefused("Hãy dừng chibo trước khi đổi khóa.")
+
+
+def _require_calm(conn: Connection, now: datetime) -> None:
+    require_stopped(conn, now)
+    going_on = sessions.titles(conn, sessions.NOT_ENDED)
+    if going_on:
+        names = ", ".join(f"“{title}”" for title in going_on)
+        raise RotationRefused(
+            f"Nhật ký của {names} đã nêu khóa hiện nay. Đổi khóa khi không còn buổi nào đã triệu "
+            "tập mà chưa kết thúc."
+        )

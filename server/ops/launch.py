@@ -1,0 +1,412 @@
+"""Start-up of an installation: its processes, their settings and readiness probes."""
+
+import asyncio
+import errno
+import json
+import os
+import socket
+import ssl
+import urllib.error
+import urllib.request
+from collections.abc import Awaitable, Callable, Mapping
+from contextlib import closing, suppress
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from getpass import getuser
+from http.client import HTTPException
+from pathlib import Path
+from typing import Any, BinaryIO, TypeVar
+from urllib.parse import urlsplit
+
+import structlog
+
+from server.accounts.identity.installation import first_administrator_link, register_installation
+from server.base import machine
+from server.base.errors import Unavailable
+from server.base.keys import ensure_secret, write_secret
+from server.base.texts import say
+from server.config import Config, is_here
+from server.ops.backup.restored_copy import require_original
+from server.ops.supervisor import (
+    CHIBO,
+    NotHealthy,
+    Probe,
+    Program,
+    Supervisor,
+    bind_errno,
+    die_with_parent,
+    stop_event,
+)
+from server.ops.upgrade import upgrade_database
+from server.store.blobs import open_blobs
+from server.store.database import Database
+from server.store.installation_keys import open_keys
+from server.store.schema import current
+from signaling.client.localhost import is_local, local_address, reachable
+from signaling.config import default_workers
+from voting.signing import PrivateKey, to_base64url
+
+T = TypeVar("T")
+log = structlog.get_logger()
+START_SECONDS = 60.0  # a cold start on a slow disk
+API_KEY = "chibo"
+FORBIDDEN = (errno.EACCES, errno.EPERM)  # to open a port below 1024
+
+
+class CannotStart(Exception):
+    """The installation cannot start. The message is for the operator."""
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """One installation: its settings as environment variables, and whether it runs media."""
+
+    env: Mapping[str, str]
+    media: bool
+    at_work: bool = True  # or only looked at: the secrets may be missing
+
+    @property
+    def config(self) -> Config:
+        return Config.load(self.env, at_work=self.at_work)
+
+
+def with_secrets(env: Mapping[str, str]) -> dict[str, str]:
+    """The settings plus the secrets that were not given; they are made at the first start."""
+    config = Config.load(env, at_work=False)
+    keys = config.keys_dir
+    full = {"CHIBO_KEYS": str(keys), **env}
+    with closing(Database(config.database_url)) as database:
+        _reached(lambda: open_keys(config, database), database)
+    if _kind(env) != "cell":
+        return full  # holds no sessions: neither media nor recorder
+    if not (env.get("CHIBO_SERVICE_KEY") or env.get("CHIBO_SERVICE_KEY_FILE")):
+        full["CHIBO_SERVICE_KEY"] = ensure_secret(keys / "service.key")
+    if not (env.get("LIVEKIT_API_SECRET") or env.get("LIVEKIT_API_SECRET_FILE")):
+        full["LIVEKIT_API_SECRET"] = ensure_secret(keys / "livekit.key")
+    full.setdefault("LIVEKIT_API_KEY", API_KEY)
+    full.setdefault("CHIBO_RECORDER_KEY_FILE", str(keys / "recorder.pem"))
+    full.setdefault("CHIBO_RECORDER_SPKI_FILE", str(keys / "recorder.spki"))
+    _recorder_key(Path(full["CHIBO_RECORDER_KEY_FILE"]), Path(full["CHIBO_RECORDER_SPKI_FILE"]))
+    return full
+
+
+def _recorder_key(private: Path, public: Path) -> None:
+    if not private.exists():
+        write_secret(private, PrivateKey.generate().to_pem())
+    spki = to_base64url(PrivateKey.from_pem(private.read_bytes()).public.spki)
+    if not public.exists() or public.read_text("ascii").strip() != spki:
+        public.write_text(spki, "ascii")
+
+
+def programs(plan: Plan) -> list[Program]:
+    """The processes of one installation."""
+    config = plan.config
+    kind = config.installation_kind
+    local = f"{'https' if config.tls_cert else 'http'}://{reachable(config.host)}:{config.port}"
+    env = {
+        **plan.env,
+        "CHIBO_APP_URL": local,
+        "CHIBO_RECORDING_DIR": str(config.recording_dir),
+        "LIVEKIT_API_SECRET": config.livekit_api_secret.value,
+        "LIVEKIT_INTERNAL_URL": config.livekit_internal_url,
+        "CHIBO_MEDIA_TLS_CERT": plan.env.get("CHIBO_MEDIA_TLS_CERT") or config.tls_cert,
+        "CHIBO_MEDIA_TLS_KEY": plan.env.get("CHIBO_MEDIA_TLS_KEY") or config.tls_key,
+    }
+    ready = readiness_probe(local, ("database",))
+    found = [Program(f"{kind}/app", ("app",), env, ready, hangs=unresponsive_probe(local))]
+    if plan.media:
+        ready = readiness_probe(local, ("media",))
+        port = int(env.get("CHIBO_MEDIA_PORT") or 7880)
+        host = env.get("CHIBO_MEDIA_HOST") or "127.0.0.1"
+        url = f"{'https' if env['CHIBO_MEDIA_TLS_CERT'] else 'http'}://{reachable(host)}:{port}"
+        held, hangs = ((host, port), unresponsive_probe(url)) if port else (None, None)
+        found.append(Program(f"{kind}/media", ("media",), env, ready, held, hangs))
+    if kind == "cell":
+        # The recorder's links to the engine are inside this machine or network.
+        internal = env | {"LIVEKIT_INTERNAL_URL": _socket_url(config.livekit_internal_url)}
+        ready, hangs = (
+            readiness_probe(local, ("recorder",)),
+            missing_heartbeat_probe(local, "recorder"),
+        )
+        found.append(Program(f"{kind}/recorder", ("recorder",), internal, ready, hangs=hangs))
+    ready, hangs = readiness_probe(local, ("worker",)), missing_heartbeat_probe(local, "worker")
+    found.append(Program(f"{kind}/worker", ("worker",), env, ready, hangs=hangs))
+    if config.words.recognises:
+        found.append(Program(f"{kind}/scribe", ("scribe",), env, _not_waited_for))
+    return found
+
+
+async def _not_waited_for() -> bool:
+    return True
+
+
+def _body(url: str, timeout: float) -> bytes | None:
+    """Of the answer, whatever its status; None if there is none."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # this machine asks itself
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    direct = urllib.request.ProxyHandler({})
+    opener = urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=context))
+    try:
+        try:
+            answer = opener.open(url, timeout=timeout)
+        except urllib.error.HTTPError as error:
+            answer = error
+        with answer:
+            return bytes(answer.read())
+    except (OSError, ValueError, HTTPException):
+        return None
+
+
+def fetch_readiness(url: str, timeout: float) -> dict[str, Any] | None:
+    """The application's /readyz response, or None if chibo does not answer there."""
+    body = _body(f"{url}/readyz", timeout) or b""
+    try:
+        said = json.loads(body)
+    except ValueError:
+        return None
+    return said if isinstance(said, dict) and isinstance(said.get("checks"), dict) else None
+
+
+def readiness_probe(url: str, checks: tuple[str, ...]) -> Probe:
+    """Ready when the application's /readyz says "ok" to each of the checks."""
+
+    def ask() -> bool:
+        said = fetch_readiness(url, 3)
+        return said is not None and all(said["checks"].get(check) == "ok" for check in checks)
+
+    async def ready() -> bool:
+        return await asyncio.to_thread(ask)
+
+    return ready
+
+
+def unresponsive_probe(url: str) -> Probe:
+    """A probe that is true when the process does not answer /healthz at all."""
+
+    async def hangs() -> bool:
+        return await asyncio.to_thread(_body, f"{url}/healthz", 3) is None
+
+    return hangs
+
+
+def missing_heartbeat_probe(url: str, check: str) -> Probe:
+    """A probe that is true when /readyz has the database up but this process away."""
+
+    async def hangs() -> bool:
+        said = await asyncio.to_thread(fetch_readiness, url, 3)
+        checks = said["checks"] if said else {}
+        return checks.get("database") == "ok" and checks.get(check) == "away"
+
+    return hangs
+
+
+def prepare_database(config: Config) -> str | None:
+    """Brings the database up to date; the first administrator's link if there is none yet."""
+    config.data_dir.mkdir(parents=True, exist_ok=True)
+    database, now = Database(config.database_url), _now()
+    try:
+        _reached(lambda: database.write_blocking(current), database)
+        if said := upgrade_database(config, database):
+            print(said, flush=True)
+        database.write_blocking(require_original, config)
+        keys = open_keys(config, database)
+        database.write_blocking(register_installation, config, keys, now)
+        if config.demo:
+            return None
+        return database.write_blocking(first_administrator_link, config, keys, now)
+    finally:
+        database.close()
+
+
+def _reached(ask: Callable[[], T], database: Database) -> T:
+    """What was asked. Raises CannotStart when the database cannot be asked anything."""
+    try:
+        return ask()
+    except Unavailable as refusal:
+        reason = str(getattr(refusal.__cause__, "orig", refusal.__cause__)).strip()
+        place = database.url.render_as_string(hide_password=True)
+        raise CannotStart(
+            say("serve.database_away", place=place, reason=reason.partition("\n")[0])
+        ) from None
+
+
+def check_ports(plans: list[Plan]) -> None:
+    """Raises CannotStart naming every port that cannot be opened, and why."""
+    if found := port_problems(plans):
+        raise CannotStart(" ".join(found.values()))
+
+
+def port_problems(plans: list[Plan]) -> dict[int, str]:
+    """One message for each errno that binding the ports of these plans gives."""
+    found: dict[int, list[str]] = {}
+    for plan in plans:
+        config = plan.config
+        wanted = [(config.host, config.port, socket.SOCK_STREAM, "CHIBO_PORT")]
+        if plan.media:
+            host = plan.env.get("CHIBO_MEDIA_HOST") or "127.0.0.1"
+            workers = int(plan.env.get("CHIBO_MEDIA_WORKERS") or default_workers())
+            for name, default, kind, count in (
+                ("CHIBO_MEDIA_PORT", 7880, socket.SOCK_STREAM, 1),
+                ("CHIBO_MEDIA_TCP_PORT", 7881, socket.SOCK_STREAM, workers),
+                ("CHIBO_MEDIA_UDP_PORT", 7882, socket.SOCK_DGRAM, workers),
+            ):
+                first = int(plan.env.get(name) or default)
+                for port in range(first, first + count) if first else ():
+                    wanted.append((host, port, kind, name))
+        for host, port, kind, name in wanted:
+            if why := bind_errno(host, port, kind):
+                found.setdefault(why, []).append(f"{port} ({name})")
+    return {why: _of_ports(why, ", ".join(ports)) for why, ports in found.items()}
+
+
+def _of_ports(why: int, ports: str) -> str:
+    if why in FORBIDDEN:
+        by_service = "_but_service" if machine.has_service() else ""
+        return say(f"serve.port_forbidden{by_service}", ports=ports, user=getuser())
+    if why == errno.EADDRNOTAVAIL:
+        return say("serve.port_elsewhere", ports=ports)
+    return say("serve.port_taken", ports=ports)
+
+
+async def run_until_stopped(
+    plans: list[Plan], output: BinaryIO | None, after: Callable[[], Awaitable[None]] | None = None
+) -> int:
+    """Starts everything, says so, and stays until SIGINT or SIGTERM. The exit status.
+
+    Raises CannotStart when a process does not come up.
+    """
+    check_ports(plans)
+    stop = stop_event()
+    supervisor = Supervisor([program for plan in plans for program in programs(plan)], output)
+    await supervisor.start()
+
+    async def starting() -> None:
+        await supervisor.wait_until_ready(START_SECONDS)
+        await asyncio.gather(supervisor.kill_hung_children(), *([after()] if after else []))
+
+    begun, told = asyncio.create_task(starting()), asyncio.create_task(stop.wait())
+    try:
+        await asyncio.wait((begun, told), return_when=asyncio.FIRST_COMPLETED)
+        if begun.done():
+            await begun
+        await told
+    except NotHealthy as error:
+        code = "gave_up" if error.ended else "too_slow"
+        said = say(f"serve.{code}", names=str(error), seconds=int(START_SECONDS))
+        raise CannotStart(said) from None
+    finally:
+        begun.cancel()
+        await asyncio.gather(begun, return_exceptions=True)
+        await supervisor.stop()
+    return 0
+
+
+def serve() -> tuple[list[Plan], str | None]:
+    """The plan of `chibo serve`: one installation, from the environment.
+
+    Raises CannotStart, or OSError with a file, for what no waiting would mend.
+    """
+    plan = plan_from_environment(os.environ)
+    for file in filter(None, (plan.config.tls_cert, plan.config.tls_key)):
+        Path(file).read_bytes()
+    check_ports([plan])  # before a new link makes that of a running server useless
+    asyncio.run(check_storage(plan.config))
+    return [plan], prepare_database(plan.config)
+
+
+def plan_from_environment(environ: Mapping[str, str], *, at_work: bool = True) -> Plan:
+    """The plan for these settings. With `at_work`, missing keys are created."""
+    given = {k: v for k, v in environ.items() if _ours(k)}
+    own = runs_engine(given)
+    env = with_public_media(given) if own else given
+    return Plan(with_secrets(env) if at_work else env, own, at_work)
+
+
+def with_public_media(env: Mapping[str, str]) -> dict[str, str]:
+    """Makes the media engine reachable from outside if the public URL is not local.
+
+    The advertised address may be a NAT router's, which the recorder on this machine often
+    cannot reach, so the machine's own address is advertised too.
+    """
+    full = dict(env)
+    public = urlsplit(env.get("CHIBO_PUBLIC_URL", "")).hostname
+    if public and not is_here(public):
+        full["CHIBO_MEDIA_HOST"] = env.get("CHIBO_MEDIA_HOST") or "0.0.0.0"
+    seen = [word.strip() for word in env.get("CHIBO_MEDIA_NODE_IP", "").split(",") if word.strip()]
+    everywhere = full.get("CHIBO_MEDIA_HOST") in ("0.0.0.0", "::")
+    if seen and everywhere and not any(is_local(address) for address in seen):
+        full["CHIBO_MEDIA_NODE_IP"] = ",".join([*seen, local_address()])
+    return full
+
+
+async def announce(env: Mapping[str, str], link: str | None) -> None:
+    """Prints the echo test's output until it succeeds, and the one-time link once.
+
+    The test runs in a child process, so that its memory is freed afterwards.
+    """
+    client = await asyncio.create_subprocess_exec(
+        *CHIBO,
+        "announce",
+        env={**os.environ, **env},
+        stdin=asyncio.subprocess.DEVNULL,
+        stdout=asyncio.subprocess.PIPE,
+        preexec_fn=die_with_parent(os.getpid()),
+    )
+    assert client.stdout is not None
+    try:
+        while line := await client.stdout.readline():
+            print(line.decode().rstrip(), flush=True)
+            if link:
+                print(say("serve.first_link", url=link), flush=True)
+                link = None
+        if link:  # the client ended without a word
+            print(say("serve.first_link", url=link), flush=True)
+        await client.wait()
+    finally:
+        if client.returncode is None:
+            with suppress(ProcessLookupError):
+                client.kill()
+        await client.wait()
+
+
+async def check_storage(config: Config) -> None:
+    """Raises CannotStart if the blob store denies access: wrong keys do not heal.
+
+    A store that is unreachable or full is only logged. Requests that need it fail until it
+    is back.
+    """
+    try:
+        await open_blobs(config.blob_url).check()
+    except Unavailable as refusal:
+        place = config.blob_url if config.blob_url.startswith("s3:") else str(config.data_dir)
+        if refusal.code == "storage_refused":
+            raise CannotStart(say("launch.storage_refused", place=place)) from None
+        log.warning("storage", problem=refusal.code, place=place)
+
+
+def runs_engine(env: Mapping[str, str]) -> bool:
+    """Whether `serve` runs our own media engine.
+
+    LIVEKIT_URL alone names somebody else's. Beside a host for ours to listen on it is the address
+    at which browsers find it, unless our processes are sent elsewhere by LIVEKIT_INTERNAL_URL.
+    """
+    if _kind(env) != "cell":
+        return False
+    ours = env.get("CHIBO_MEDIA_HOST") and not env.get("LIVEKIT_INTERNAL_URL")
+    return bool(ours) or not env.get("LIVEKIT_URL")
+
+
+def _kind(env: Mapping[str, str]) -> str:
+    return env.get("CHIBO_KIND") or "cell"
+
+
+def _ours(name: str) -> bool:
+    return name.startswith(("CHIBO_", "LIVEKIT_", "AWS_"))
+
+
+def _socket_url(url: str) -> str:
+    return url.replace("http", "ws", 1)
+
+
+def _now() -> datetime:
+    return datetime.now(UTC)

@@ -1,0 +1,64 @@
+"""Recovery from the permanent loss of the key files (`chibo replace-lost-keys`).
+
+The installation keeps its id, its people and its records. Whatever only the old keys
+could decrypt is lost, which includes every second factor, and a password alone must not
+be enough to enrol a new one. So everybody enrols again: the administrator by the
+one-time link that `chibo serve` then prints, the others by invitation.
+"""
+
+from datetime import datetime
+
+from server.base.fingerprints import fingerprint
+from server.base.keys import FILES, ROTATIONS, Keyring, KeysUnusable, create_key_files
+from server.base.texts import say
+from server.config import Config
+from server.ops.key_rotation import RotationRefused, require_stopped
+from server.recordings.keys import age_key
+from server.store.accounts import accounts, people
+from server.store.database import Connection, Database
+from server.store.meeting import sessions
+
+
+def replace_lost_keys(config: Config, now: datetime) -> str:
+    """What was done, and what is left to people. Raises RotationRefused."""
+    database = Database(config.database_url)
+    try:
+        installation, going_on = database.write_blocking(_forget, config, now)
+    finally:
+        database.close()
+    age_key.preserve_derived_key(config.keys_dir)
+    for name in (*FILES, ROTATIONS):
+        (config.keys_dir / name).unlink(missing_ok=True)  # of another installation, or not whole
+    create_key_files(config.keys_dir, installation)
+    print_ = fingerprint(Keyring.open(config.keys_dir).seal.public.spki)
+    again = f"Triệu tập lại: {', '.join(going_on)}; nhật ký đã mở nêu khóa cũ. " if going_on else ""
+    return (
+        f"Đã làm khóa mới. Mã đối chiếu: {print_}. Mật khẩu và mã đăng nhập cũ không dùng được "
+        "nữa: khởi động lại chibo, người quản trị mở đường dẫn được in ra rồi mời lại từng người. "
+        "Ghép lại với cấp trên: bên đó gõ mã đối chiếu nghe đọc. "
+        f"{say('vault.lost_keys')} "
+        f"{again}Máy đã từng vào họp sẽ báo chữ ký sai cho đến khi xóa dữ liệu của trang này."
+    )
+
+
+def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[str]]:
+    """The installation's id, and the sessions whose logs name the key that is gone."""
+    require_stopped(conn, now)
+    row = accounts.installation_row(conn)
+    if row is None:
+        raise RotationRefused("Cơ sở dữ liệu còn trống: chỉ cần chạy chibo serve.")
+    if _held(config) == row["id"]:
+        raise RotationRefused("Khóa vẫn còn đủ. Muốn đổi khóa, hãy chạy: chibo rotate-key")
+    accounts.forget_secrets(conn, now)
+    people.write_audit(conn, now, None, "keys.replace", "")
+    return str(row["id"]), sessions.titles(conn, sessions.NOT_ENDED)
+
+
+def _held(config: Config) -> str:
+    """Whose keys are there, if they can be used."""
+    if not any((config.keys_dir / name).exists() for name in FILES):
+        return ""
+    try:
+        return Keyring.open(config.keys_dir).installation_id
+    except (KeysUnusable, ValueError):
+        return ""

@@ -1,0 +1,91 @@
+"""Alerting policy: notify when an alarm begins, once a day, and when it ends. Pure.
+
+The state is kept per receiver, so that one that fails is retried and the others get no
+duplicates.
+"""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Literal
+
+from server.ops.condition import OF_FULL_DISK, Alarm
+
+PENDING_FOR = timedelta(
+    seconds=60
+)  # what passes sooner, a process that is started again, is no news
+REPEAT_INTERVAL = timedelta(days=1)
+_BACKUPS = ("backup_none", "backup_late", "backup_bad")
+_KEPT = (  # what only the database can tell
+    *_BACKUPS,
+    *("worker_away", "scribe_away", "scribe_fails", "upload_waits", "disk_short", "alarm_unsent"),
+    *("report_waiting", "committee_away", "history_differs", "archive_damaged", "overloaded"),
+)
+# While the first stands the others are not raised, and are not over for that.
+HIDES = {
+    "disk_full": (*OF_FULL_DISK, "disk_low", "disk_short"),
+    "disk_low": ("disk_short",),
+    "certificate_expired": ("certificate_soon",),
+    "backup_bad": _BACKUPS,
+    "database_away": _KEPT,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class AlertState:
+    """One alarm's state for a receiver: when it began, was last sent, and cleared."""
+
+    since: datetime
+    told_at: datetime | None = None
+    gone_at: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class AlertNotification:
+    """One notification about an alarm. `alarm` is None when it has ended."""
+
+    code: str
+    what: Literal["began", "stands", "over"]
+    since: datetime
+    alarm: Alarm | None = None
+
+
+def due_notifications(
+    told: Mapping[str, AlertState], alarms: Iterable[Alarm], now: datetime
+) -> tuple[list[AlertNotification], dict[str, AlertState]]:
+    """The notifications that are due, and the state to store once they are sent.
+
+    Time differences are absolute, so a timestamp from a clock that was ahead suppresses
+    nothing.
+    """
+    found: list[AlertNotification] = []
+    after: dict[str, AlertState] = {}
+    standing = {alarm.code: alarm for alarm in alarms}
+    for code, alarm in standing.items():
+        one = told.get(code) or AlertState(now)
+        told_at = one.told_at
+        if told_at is None and abs(now - one.since) >= PENDING_FOR:
+            found.append(AlertNotification(code, "began", one.since, alarm))
+            told_at = now
+        elif told_at is not None and abs(now - told_at) >= REPEAT_INTERVAL:
+            found.append(AlertNotification(code, "stands", one.since, alarm))
+            told_at = now
+        after[code] = AlertState(one.since, told_at)
+    hidden = {other for code in standing for other in HIDES.get(code, ())}
+    for code, one in told.items():
+        if code in standing or one.told_at is None:
+            continue  # nobody heard that it began
+        gone_at = None if code in hidden else one.gone_at or now
+        if gone_at and abs(now - gone_at) >= PENDING_FOR:
+            found.append(AlertNotification(code, "over", one.since))
+        else:
+            after[code] = AlertState(one.since, one.told_at, gone_at)
+    return found, after
+
+
+def state_after_failed_send(
+    before: Mapping[str, AlertState], after: Mapping[str, AlertState]
+) -> dict[str, AlertState]:
+    """The state after a failed send: as before, plus the start times of new alarms."""
+    new = {code: AlertState(one.since) for code, one in after.items() if code not in before}
+    return {**before, **new}

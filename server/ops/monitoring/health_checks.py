@@ -1,0 +1,234 @@
+"""Health checks: probes the database, media engine, storage, disks and certificates."""
+
+import asyncio
+import time
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from functools import cache
+from pathlib import Path
+
+import aiohttp
+import structlog
+
+from server.base.errors import Unavailable
+from server.base.machine import free_bytes
+from server.base.probe_state import RECORDER_SILENCE, ProbeState
+from server.config import Config
+from server.ops.backup.schedule import backup_status
+from server.ops.condition import BackupStatus, HealthStatus
+from server.ops.monitoring import unsent_alerts
+from server.ops.monitoring.alert_receivers import receivers
+from server.ops.tls.certificates import CertificateReport, inspect_certificate, served_certificates
+from server.recordings.storage import disk_space
+from server.recordings.transcription import health as transcription_health
+from server.store import key_values, leases
+from server.store.archive import sessions as sessions_store
+from server.store.core import CoreServices
+from server.store.database import FULL, Connection
+from server.store.ops import heartbeats
+from server.store.schema import SchemaBehind, require_current
+from signaling.client.localhost import tls_context
+from signaling.shared import overload
+
+TIMEOUT = 2.0  # seconds; a probe must never wait longer than its caller
+RECORDER_STATUS_LASTS = timedelta(
+    seconds=25
+)  # by another process, which writes it down now and then
+STORAGE_EVERY = timedelta(seconds=15)
+CERTIFICATES_EVERY = timedelta(minutes=1)  # also when no file changed: what we trust may have
+STORAGE_WORDS = {"disk_full": "full", "storage_refused": "refused"}
+log = structlog.get_logger()
+# Reading the authorities holds up the process, and anybody may ask /readyz.
+_tls = cache(tls_context)
+
+
+async def check_health(services: CoreServices, probes: ProbeState, now: datetime) -> HealthStatus:
+    """The health status as this process sees it. Never raises; takes seconds at most."""
+    config = services.config
+    cell = config.installation_kind == "cell"
+    probes.listening_since = probes.listening_since or now
+    probes.detect_clock_step(
+        services.clock(), time.monotonic()
+    )  # `now` may have waited on a busy machine
+    database, media, storage, certificates = await asyncio.gather(
+        _database(services),
+        _media(config, probes, now),
+        _storage(services, probes, now),
+        _certificates(config, probes, now),
+    )
+    kept = _Kept()
+    if database != "away":
+        with suppress(Exception):  # gone meanwhile, or of another schema
+            async with asyncio.timeout(TIMEOUT):
+                kept = await services.database.read(_kept, config, now)
+    told = [receiver.name for receiver in receivers(config)]
+    seen = max((t for t in (probes.recorder_seen, kept.recorder_at) if t), default=None)
+    scribe = kept.scribe or transcription_health.TranscriberHeartbeat(now)
+    return HealthStatus(
+        database=database,
+        media=media,
+        storage=storage,
+        recorder=_recorder(probes, kept, now) if cell else "ok",
+        recorder_silent=now - (seen or probes.listening_since),
+        scribe_silent=now - max(scribe.at, probes.listening_since),
+        scribe_problem=scribe.text or scribe.captions,
+        worker=kept.worker,
+        disks=_free(config),
+        disk_needed=kept.disk_needed,
+        upload_waits=kept.upload_waits,
+        certificate_ends=min(
+            (one.expires_at for one in certificates if one.expires_at), default=None
+        ),
+        certificate_faults=dict(fault for one in certificates for fault in one.faults(now)),
+        backups=None if config.demo else kept.backups,
+        damaged=kept.damaged,
+        waiting_since=kept.waiting_since,
+        committee_away=kept.committee_away,
+        history_differs=kept.history_differs,
+        unsent={name: kept.unsent[name] for name in told if name in kept.unsent},
+        clock_jumped=probes.jumped,
+        overloaded_at=max(filter(None, (probes.overloaded_at, kept.overloaded_at)), default=None),
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class _Kept:
+    """Health data from the database. The defaults apply while it is unreachable."""
+
+    worker: str = "unknown"
+    recorder_at: datetime | None = None
+    recorder_problem: str = ""
+    scribe: transcription_health.TranscriberHeartbeat | None = None  # also where none is wanted
+    damaged: int = 0
+    waiting_since: datetime | None = None
+    committee_away: datetime | None = None
+    history_differs: bool = False
+    disk_needed: int = 0
+    upload_waits: datetime | None = None
+    overloaded_at: datetime | None = None
+    backups: BackupStatus | None = None
+    unsent: Mapping[str, datetime] = field(default_factory=dict)
+
+
+def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
+    """`worker` is idle when some live, and none has been able to take the work upon itself."""
+    alive = heartbeats.any_alive(conn, "worker", now)
+    worker = "ok" if leases.is_held(conn, "worker") else "idle" if alive else "away"
+    recorder, committee = key_values.get(conn, "recorder"), key_values.get(conn, "committee_away")
+    waiting = [t for t in (key_values.waiting_since(conn), key_values.unsealed_since(conn)) if t]
+    upload, overloaded = key_values.get(conn, "upload_waits"), key_values.get(conn, "overloaded")
+    return _Kept(
+        worker=worker,
+        recorder_at=recorder[1] if recorder else None,
+        recorder_problem=recorder[0]["problem"] if recorder else "",
+        scribe=transcription_health.last_heartbeat(conn) if config.words.recognises else None,
+        damaged=sessions_store.count_damaged(conn),
+        waiting_since=min(waiting, default=None),
+        committee_away=committee[1] if committee else None,
+        history_differs=key_values.get(conn, "history_differs") is not None,
+        disk_needed=disk_space.bytes_needed(conn, bool(config.recording_url), now),
+        upload_waits=upload[1] if upload else None,
+        overloaded_at=overloaded[1] if overloaded else None,
+        backups=backup_status(conn),
+        unsent=unsent_alerts.failed_receivers(conn),
+    )
+
+
+async def _database(services: CoreServices) -> str:
+    try:
+        async with asyncio.timeout(TIMEOUT):
+            await services.database.read(require_current)
+    except SchemaBehind:
+        return "old schema"
+    except Exception:
+        return "away"
+    return "full" if services.database.trouble == FULL else "ok"
+
+
+async def _storage(services: CoreServices, probes: ProbeState, now: datetime) -> str:
+    """Probes the blob store, which attachments and reports need but a session does not.
+
+    The result is cached, because the probe writes a file.
+    """
+    if probes.storage and now - probes.storage[0] < STORAGE_EVERY:
+        return probes.storage[1]
+    word = "ok"
+    try:
+        async with asyncio.timeout(TIMEOUT):
+            await services.blobs.check()
+    except Unavailable as refusal:
+        word = STORAGE_WORDS.get(refusal.code, "away")
+    except TimeoutError:
+        word = "away"
+    probes.storage = (now, word)
+    return word
+
+
+def _recorder(probes: ProbeState, kept: _Kept, now: datetime) -> str:
+    """Heard by this process, or lately by another."""
+    if probes.recorder_seen and now - probes.recorder_seen < RECORDER_SILENCE:
+        return "refused" if probes.recorder_problem() else "ok"
+    if (
+        probes.recorder_seen is None
+        and kept.recorder_at
+        and now - kept.recorder_at < RECORDER_STATUS_LASTS
+    ):
+        return "refused" if kept.recorder_problem else "ok"
+    return "away"
+
+
+async def _media(config: Config, probes: ProbeState, now: datetime) -> str:
+    """A cell's installation needs the media server; whether it answers. That its port takes
+    connections says nothing: `chibo serve` holds it open for an engine that is dead."""
+    if config.installation_kind != "cell":
+        return "ok"
+    url = config.livekit_internal_url
+    try:
+        async with (
+            asyncio.timeout(TIMEOUT),
+            aiohttp.ClientSession() as http,
+            http.get(
+                f"{url.rstrip('/')}/healthz",
+                ssl=_tls(url) if url.startswith("https") else True,
+                allow_redirects=False,
+            ) as answer,
+        ):
+            probes.record_overload(answer.headers.get(overload.HEADER, ""), now)
+            return "ok" if answer.status < 500 else "away"  # LiveKit knows no such page
+    except (aiohttp.ClientError, OSError, TimeoutError):
+        return "away"
+
+
+def _free(config: Config) -> dict[str, int]:
+    """Bytes left where the data and, in a cell's installation, the recordings lie."""
+    places = {"data": config.data_dir}
+    if config.installation_kind == "cell":
+        places["recordings"] = config.recording_dir
+    found = {}
+    for name, folder in places.items():
+        with suppress(OSError):
+            found[name] = free_bytes(folder)
+    return found
+
+
+async def _certificates(
+    config: Config, probes: ProbeState, now: datetime
+) -> list[CertificateReport]:
+    """Examined anew when a file has changed."""
+    all_met = served_certificates(config)
+    times = [_changed(file) for one in all_met for file in (one.cert, one.key) if file]
+    known = probes.certificates
+    if known and known[1] == times and now - known[0] < CERTIFICATES_EVERY:
+        return known[2]
+    found = await asyncio.to_thread(lambda: [inspect_certificate(one) for one in all_met])
+    probes.certificates = now, times, found
+    return found
+
+
+def _changed(file: Path) -> int:
+    try:
+        return file.stat().st_mtime_ns
+    except OSError:
+        return 0

@@ -1,0 +1,189 @@
+"""Monitor: checks health periodically and alerts operators before users notice.
+
+One runs in the application and one in the worker, so that each detects the other's
+failure. A lease decides which of them sends alerts.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from dataclasses import asdict
+from datetime import datetime
+from typing import Any
+
+import structlog
+
+from server.base.errors import Unavailable
+from server.base.probe_state import ProbeState
+from server.ops.condition import Alarm, HealthStatus, evaluate_alarms
+from server.ops.monitoring import unsent_alerts
+from server.ops.monitoring.alert_receivers import AlertReceiver, receivers
+from server.ops.monitoring.alerting import (
+    AlertNotification,
+    AlertState,
+    due_notifications,
+    state_after_failed_send,
+)
+from server.ops.monitoring.health_checks import check_health
+from server.store import key_values, leases
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.ops import heartbeats
+
+EVERY = 10.0  # seconds
+LEASE = 30
+log = structlog.get_logger()
+
+
+class Monitor:
+    """Runs the health checks and sends the alerts.
+
+    `others` adds what the process cannot check of itself, e.g. whether the application
+    answers. `speaks` says whether this one alerts while the database cannot decide it; only
+    one of the two may.
+    """
+
+    def __init__(
+        self,
+        services: CoreServices,
+        probes: ProbeState,
+        *,
+        speaks: bool,
+        others: Callable[[HealthStatus], Awaitable[HealthStatus]] | None = None,
+    ) -> None:
+        self.services, self.probes = services, probes
+        self.receivers = receivers(services.config)
+        self._speaks = speaks
+        self._others = others
+        self._holder = f"{services.config.seat}/{services.config.instance}"
+        self._told: dict[str, dict[str, AlertState]] | None = (
+            None  # by receiver; None: not read yet
+        )
+        self._unsent: dict[str, datetime] = {}  # receivers that news did not reach, since when
+        self._unkept = False
+        self._task: asyncio.Task[None] | None = None
+
+    def start(self) -> None:
+        self._task = asyncio.create_task(self._run())
+
+    async def stop(self) -> None:
+        if self._task is None:
+            return
+        self._task.cancel()
+        await asyncio.gather(self._task, return_exceptions=True)
+        try:
+            await self.services.database.write(leases.release, "watchman", self._holder)
+        except Unavailable:
+            log.warning("lease_stays", name="watchman")
+
+    async def _run(self) -> None:
+        while True:
+            await asyncio.sleep(EVERY)
+            try:
+                await self.run_once(self.services.clock())
+            except Exception:
+                log.exception("watchman_failed")
+
+    async def run_once(self, now: datetime) -> None:
+        """Runs one health check and sends the due alerts, if this monitor has the lease."""
+        await self._take_turn(now)
+        if not self._speaks or not self.receivers:
+            return
+        seen = await check_health(self.services, self.probes, now)
+        if self._others:
+            seen = await self._others(seen)
+        await self.send_alerts(evaluate_alarms(seen, now), now)
+
+    async def _take_turn(self, now: datetime) -> None:
+        """Also tries whether the database takes writes, which `/readyz` then knows."""
+        try:
+            speaks = await self.services.database.write(self._beat, now)
+        except Unavailable:
+            return  # nobody can take over either: whoever spoke goes on
+        if speaks and not self._speaks:
+            self._told = None  # another has spoken meanwhile
+        self._speaks = speaks
+
+    def _beat(self, conn: Connection, now: datetime) -> bool:
+        heartbeats.beat(conn, "watch", self.services.config.instance, now)
+        if seen := self.probes.recorder_seen:
+            key_values.put(conn, "recorder", {"problem": self.probes.recorder_problem()}, seen)
+        if overloaded := self.probes.overloaded_at:
+            kept = key_values.get(conn, "overloaded")
+            if kept is None or kept[1] < overloaded:
+                key_values.put(conn, "overloaded", {}, overloaded)
+        config = self.services.config
+        return leases.acquire(conn, "watchman", self._holder, LEASE, config.seat)
+
+    async def send_alerts(self, alarms: list[Alarm], now: datetime) -> None:
+        """Sends the due alerts to each receiver. A failed one is retried in a later run."""
+        told = await self._known()
+        for receiver in self.receivers:
+            before = told.get(receiver.name, {})
+            found, after = due_notifications(before, alarms, now)
+            missed = self._unsent.get(receiver.name)
+            if found and await self._sent(receiver, found, alarms):
+                self._unsent.pop(receiver.name, None)
+            elif found:
+                self._unsent.setdefault(receiver.name, now)
+                after = state_after_failed_send(before, after)
+            if after != before or self._unsent.get(receiver.name) != missed:
+                told[receiver.name], self._unkept = after, True
+        if self._unkept:
+            try:
+                await self.services.database.write(self._keep, told, now)
+                self._unkept = False
+            except Unavailable:
+                log.warning("alarms_not_kept")  # remembered here until it can be written
+
+    def _keep(
+        self, conn: Connection, told: dict[str, dict[str, AlertState]], now: datetime
+    ) -> None:
+        key_values.put(conn, "alarms", _as_json(told), now)
+        unsent_alerts.record_failed_receivers(conn, self._unsent, now)
+
+    async def _sent(
+        self, receiver: AlertReceiver, found: list[AlertNotification], alarms: list[Alarm]
+    ) -> bool:
+        try:
+            await receiver.send(found, alarms)
+        except Exception as error:
+            log.warning("alarm_not_sent", receiver=receiver.kind, reason=str(error))
+            return False
+        log.info("alarm_sent", receiver=receiver.kind, alarms=[one.code for one in found])
+        return True
+
+    async def _known(self) -> dict[str, dict[str, AlertState]]:
+        if self._told is None:
+            try:
+                kept = await self.services.database.read(key_values.get, "alarms")
+                self._unsent = await self.services.database.read(unsent_alerts.failed_receivers)
+            except Unavailable:
+                self._told = {}  # told again rather than not at all
+                return self._told
+            self._told = _from_json(kept[0]) if kept else {}
+        return self._told
+
+
+def _as_json(told: dict[str, dict[str, AlertState]]) -> Any:
+    def text(value: Any) -> Any:
+        return value.isoformat() if isinstance(value, datetime) else value
+
+    return {
+        name: {code: {k: text(v) for k, v in asdict(one).items()} for code, one in alarms.items()}
+        for name, alarms in told.items()
+    }
+
+
+def _from_json(kept: Any) -> dict[str, dict[str, AlertState]]:
+    def time(text: str | None) -> datetime | None:
+        return datetime.fromisoformat(text) if text else None
+
+    return {
+        name: {
+            code: AlertState(
+                datetime.fromisoformat(one["since"]), time(one["told_at"]), time(one["gone_at"])
+            )
+            for code, one in alarms.items()
+        }
+        for name, alarms in kept.items()
+    }

@@ -1,0 +1,23 @@
+"""Records which alert receivers could not be reached, and since when.
+
+The failure must then be reported elsewhere.
+"""
+
+from collections.abc import Mapping
+from datetime import datetime
+
+from server.store import key_values
+from server.store.database import Connection
+
+
+def record_failed_receivers(
+    conn: Connection, unsent: Mapping[str, datetime], now: datetime
+) -> None:
+    told = {receiver: since.isoformat() for receiver, since in unsent.items()}
+    key_values.put(conn, "unsent", told, now)
+
+
+def failed_receivers(conn: Connection) -> dict[str, datetime]:
+    found = key_values.get(conn, "unsent")
+    told = found[0] if found else {}
+    return {receiver: datetime.fromisoformat(since) for receiver, since in told.items()}

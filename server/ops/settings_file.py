@@ -1,0 +1,208 @@
+"""Reads and edits the settings file, a systemd EnvironmentFile (systemd.exec(5)).
+
+It holds `NAME=value` lines and may be edited with any editor on any system. What
+editors add is ignored. An ambiguous line is refused with its line number.
+"""
+
+import codecs
+import os
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, MutableMapping
+from dataclasses import dataclass
+from pathlib import Path
+
+from server.base.texts import say
+from server.ops.setting_names import closest_setting, is_known_setting
+
+DEFAULT = Path("/etc/chibo/chibo.env")
+# Longer marks first: that of UTF-32 begins as that of UTF-16 does.
+MARKS = (
+    (codecs.BOM_UTF32_LE, "utf-32"),
+    (codecs.BOM_UTF32_BE, "utf-32"),
+    (codecs.BOM_UTF8, "utf-8-sig"),
+    (codecs.BOM_UTF16_LE, "utf-16"),
+    (codecs.BOM_UTF16_BE, "utf-16"),
+)
+INVISIBLE = " \t\u00a0\u200b\u200c\u200d\u2060\ufeff"  # what people paste with a line
+_NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
+_EXPORT = re.compile(r"export[ \t\u00a0]+")
+_TYPOGRAPHIC = "“”„‟‘’‚‛«»"
+_WRAPPED = re.compile(r"""'[^']*'|"(?:[^"\\]|\\.)*\"""")
+_PLAIN = re.compile(r"[A-Za-z0-9_./:@%+,=?&~\-]*")
+
+
+class BadSettings(Exception):
+    """A sentence with the file and the line."""
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """One setting, and the number of its line, counted from 0.
+
+    `altered`: quotes or backslashes were taken out of it that were probably meant to stay.
+    """
+
+    name: str
+    value: str
+    line: int
+    altered: bool
+
+
+def apply(env: MutableMapping[str, str], named: str | None, *, by_default: bool) -> Path | None:
+    """Adds the settings of the file to `env`, where what is there already wins.
+
+    `named` is the file of the command line. Without one, and without CHIBO_SETTINGS, the usual
+    file is read if it is there and the command wants it. Processes started from here inherit
+    everything and read no file. Returns which was read; raises BadSettings or OSError.
+    """
+    told = named if named is not None else env.get("CHIBO_SETTINGS")
+    env["CHIBO_SETTINGS"] = ""
+    file = Path(told) if told else DEFAULT
+    if told == "" or (told is None and not (by_default and _there(file, env))):
+        return None
+    for name, value in read(file).items():
+        env.setdefault(name, value)
+    return file.resolve()
+
+
+def _there(file: Path, env: Mapping[str, str]) -> bool:
+    """A service's user may be given the settings by systemd, and not the right to read them."""
+    if not os.path.exists(file):
+        return False
+    return os.access(file, os.R_OK) or not env.get("CHIBO_DATA")
+
+
+def read(file: Path) -> dict[str, str]:
+    """Raises BadSettings or OSError."""
+    return {
+        entry.name: entry.value
+        for entry in parse_entries(decode_text(file.read_bytes(), file), file)
+    }
+
+
+def decode_text(data: bytes, file: Path) -> str:
+    """The text with line ends of one kind. Raises BadSettings if it is not Unicode."""
+    encoding = next((name for mark, name in MARKS if data.startswith(mark)), "utf-8")
+    try:
+        text = data.decode(encoding)
+    except UnicodeDecodeError as error:
+        line = data[: error.start].count(b"\n") + 1
+        raise BadSettings(say("settings.encoding", file=file, line=line)) from None
+    return text.replace("\r\n", "\n").replace("\r", "\n")
+
+
+def parse_entries(text: str, file: Path) -> Iterator[Entry]:
+    """Raises BadSettings for the first line that is no setting, or none of ours."""
+    for number, line in enumerate(text.split("\n")):
+        line = line.strip(INVISIBLE)
+        if not line or line[0] in "#;":
+            continue
+        try:
+            name, value = _setting(line, _value)
+        except _Refused as refusal:
+            said = say(f"settings.{refusal.code}", file=file, line=number + 1, **refusal.more)
+            raise BadSettings(said) from None
+        typed = line.partition("=")[2].strip(INVISIBLE)
+        yield Entry(name, value, number, value != _as_typed(typed))
+
+
+def parse_assignments(words: Iterable[str]) -> dict[str, str]:
+    """`NAME=value` of the command line, which a shell has unquoted. Raises BadSettings."""
+    found: dict[str, str] = {}
+    for number, word in enumerate(words, 1):
+        word = word.strip(INVISIBLE + "\r\n")
+        try:
+            if "\n" in word or "\r" in word:
+                found |= _lines(word)
+            elif word:
+                name, value = _setting(word, _as_typed)
+                found[name] = value
+        except _Refused as refusal:
+            said = say(f"argument.{refusal.code}", number=number, **refusal.more)
+            raise BadSettings(said) from None
+    return found
+
+
+def _lines(text: str) -> dict[str, str]:
+    """A whole file in one argument will do; one value over several lines could not be written."""
+    try:
+        return {
+            one.name: one.value
+            for one in parse_entries(decode_text(text.encode(), DEFAULT), DEFAULT)
+        }
+    except BadSettings:
+        raise _Refused("lines") from None
+
+
+class _Refused(Exception):
+    def __init__(self, code: str, **more: str) -> None:
+        self.code, self.more = code, more
+
+
+def _setting(line: str, value_of: Callable[[str], str]) -> tuple[str, str]:
+    name, equals, rest = line.partition("=")
+    name = _EXPORT.sub("", name, count=1).strip(INVISIBLE)
+    if not equals or not _NAME.fullmatch(name) or "\0" in line:
+        raise _Refused("no_setting")
+    if name.upper().startswith("CHIBO_") and not is_known_setting(name):
+        meant = closest_setting(name.upper())
+        raise _Refused("unknown_like" if meant else "unknown", name=name, meant=meant)
+    value = value_of(rest.strip(INVISIBLE))
+    if value[:1] in _TYPOGRAPHIC and value[-1:] in _TYPOGRAPHIC and value:
+        raise _Refused("typographic", name=name)
+    return name, value
+
+
+def _as_typed(text: str) -> str:
+    """Only one pair of quotes around the whole is no part of the value."""
+    return _value(text) if _WRAPPED.fullmatch(text) else text
+
+
+def _value(text: str) -> str:
+    """What systemd makes of the text after the equals sign.
+
+    Quotes count where the value begins, and again after a closing one. Systemd lets a value go on
+    in the next line and takes a comment behind it for a part of it; we refuse both.
+    """
+    found, quote, begun, escaped = "", "", False, False
+    for at, char in enumerate(text):
+        if escaped:
+            found += char if not quote or char in '"\\`$' else "\\" + char
+            escaped = False
+        elif char == "\\" and quote != "'":
+            escaped, begun = True, True
+        elif quote:
+            if char == quote:
+                quote, begun = "", False
+            else:
+                found += char
+        elif char in "'\"" and not begun:
+            quote = char
+        elif char == "#" and text[at - 1 : at] in tuple(INVISIBLE):
+            raise _Refused("comment")
+        elif begun or char not in INVISIBLE:
+            found += char
+            begun = True
+    if quote or escaped:
+        raise _Refused("open_end")
+    return found
+
+
+def quote_value(value: str) -> str:
+    """The value as both this and systemd read it back."""
+    if _PLAIN.fullmatch(value):
+        return value
+    return '"' + re.sub(r'(["\\`$])', r"\\\1", value) + '"'
+
+
+def apply_changes(text: str, changes: Mapping[str, str | None], file: Path) -> str:
+    """The file's text with these settings set, or taken out where None; all else stays as it is."""
+    lines: list[str | None] = list(text.split("\n"))
+    left = {name: value for name, value in changes.items() if value is not None}
+    for entry in parse_entries(text, file):
+        if entry.name in changes:
+            new = left.pop(entry.name, None)
+            lines[entry.line] = None if new is None else f"{entry.name}={quote_value(new)}"
+    body = "\n".join(line for line in lines if line is not None).rstrip("\n")
+    added = [f"{name}={quote_value(value)}" for name, value in left.items()]
+    return "\n".join([body, *added] if body else added) + "\n"

@@ -1,0 +1,1 @@
+"""`chibo setup` and `chibo check`."""

@@ -1,0 +1,200 @@
+"""The checks of `chibo setup` and `chibo check`.
+
+Each gives one sentence, and a fault includes the next step.
+"""
+
+import asyncio
+import ssl
+from collections.abc import Iterator, Mapping
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+
+from cryptography import x509
+
+from server.base import machine
+from server.base.machine import format_size
+from server.base.texts import say
+from server.base.times import stamp_vi
+from server.config import Config
+from server.ops.alarm_texts import describe_alarm, describe_code
+from server.ops.condition import CERTIFICATE_SOON, DISK_LOW, Alarm
+from server.ops.launch import FORBIDDEN, Plan, port_problems
+from server.ops.monitoring.alert_receivers import receivers
+from server.ops.setting_names import SECRETS
+from server.ops.settings_file import decode_text, parse_entries
+from server.ops.setup.finding import FAULT, GOOD, NOTE, CheckResult, fault, good, note
+from server.ops.setup.media_check import describe_test, probe_installation, ready_message
+from server.ops.setup.stored_state import read_stored_status
+from server.ops.tls import validation
+from server.ops.tls.certificates import ServedCertificate, inspect_certificate, served_certificates
+from server.ops.tls.connection_errors import Unreachable
+from server.recordings.storage.disk_space import PER_PERSON_MINUTE
+from server.session.law.recording import MIN_DISK_FREE
+from signaling.client.localhost import local_address
+from signaling.config import SOCKET_BUFFER
+
+CAMERAS = 25  # of the session that the handbook and DISK_LOW reckon with
+# Alarms of the running server about what `of_machine` has looked at itself.
+MACHINE_ALARMS = ("disk_full", "disk_low", "certificate_")
+
+
+def check_machine(config: Config) -> Iterator[CheckResult]:
+    """The checks that apply both before the server starts and while it runs."""
+    yield _name(config)
+    user = machine.service_user(config.data_dir)
+    for one in served_certificates(config):
+        yield from _certificate(one, user, datetime.now(UTC))
+    if not machine.is_clock_synchronised():
+        yield note("clock", now=stamp_vi(datetime.now(UTC)))
+    if config.installation_kind == "cell" and (kept := machine.media_buffer()) < SOCKET_BUFFER:
+        yield note("media_buffer", kilobytes=kept >> 10, bytes=SOCKET_BUFFER)
+    if not receivers(config):
+        yield note("no_alarms")
+    yield from _data(config.data_dir)
+    yield from _disks(config)
+
+
+def check_settings_file(file: Path, environ: Mapping[str, str]) -> Iterator[CheckResult]:
+    """Values in use that are not what their lines show. Never the value: it may be a password.
+
+    Systemd reads such a line as we do, so it is neither refused nor read otherwise.
+    """
+    last = {one.name: one for one in parse_entries(decode_text(file.read_bytes(), file), file)}
+    for one in last.values():
+        if one.altered and environ.get(one.name) == one.value:
+            found = fault if one.name in SECRETS else note  # those must be right to the letter
+            yield found("altered", file=file, line=one.line + 1, name=one.name)
+
+
+def _name(config: Config) -> CheckResult:
+    found = machine.resolve_host(config.hostname)
+    if not found:
+        return CheckResult(FAULT, str(Unreachable("no_name", config.public_url)))
+    told = {"host": config.hostname, "addresses": ", ".join(found)}
+    if machine.has_local_address(found):
+        return good("name", **told)
+    return note("name_elsewhere", own=local_address(), **told)
+
+
+def _data(folder: Path) -> Iterator[CheckResult]:
+    """Root may have left it there, running an earlier version."""
+    user = machine.service_user(folder)
+    for each in (folder, folder / "chibo.db"):
+        if each.exists() and not machine.has_permission(user, "w", each):
+            yield fault("data", folder=folder, user=user)
+            return
+
+
+def _certificate(one: ServedCertificate, user: str, now: datetime) -> Iterator[CheckResult]:
+    """The files, as the server will read them."""
+    for file in filter(None, (one.cert, one.key)):
+        if file.exists() and not machine.has_permission(user, "r", file):
+            told = {"file": file, "user": user, "name": file.name}
+            yield CheckResult(FAULT, say("answer.not_for_service", **told))
+            return
+    found = inspect_certificate(one)
+    faults = list(found.faults(now))
+    yield from (CheckResult(FAULT, sentence) for _, sentence in faults)
+    if not found.chain:
+        return
+    own = found.chain[0]
+    if len(found.chain) == 1 and own.issuer != own.subject:
+        yield note("alone", file=one.cert)
+    if own.not_valid_before_utc <= now < own.not_valid_after_utc:
+        yield _lasting(own, now)
+
+
+def _lasting(own: x509.Certificate, now: datetime) -> CheckResult:
+    left, until = validation.days_left(own, now), validation.last_day(own)
+    if left < CERTIFICATE_SOON.days:
+        return note("ends_soon", days=left, until=until)
+    return good("certificate", days=left, until=until)
+
+
+def _disks(config: Config) -> Iterator[CheckResult]:
+    """How long a disk lasts is said only of the one that is recorded on."""
+    data, recordings = config.data_dir, config.recording_dir
+    records, inside = config.installation_kind == "cell", recordings.is_relative_to(data)
+    yield _disk(data, recorded_on=records and inside)
+    if not inside:
+        yield _disk(recordings, recorded_on=records)
+
+
+def _disk(folder: Path, *, recorded_on: bool) -> CheckResult:
+    free = machine.free_bytes(folder)
+    told = {
+        "folder": folder,
+        "free": format_size(free),
+        "lasts": _lasts(free) if recorded_on else "",
+    }
+    if free < MIN_DISK_FREE:
+        return fault("disk_full", **told)
+    return note("disk_low", **told) if free < DISK_LOW else good("disk", **told)
+
+
+def _lasts(free: int) -> str:
+    """By the figures of the chair's and the secretary's screens."""
+    minutes = (free - MIN_DISK_FREE) // (CAMERAS * PER_PERSON_MINUTE)
+    unit, count = ("minutes", minutes) if minutes < 180 else ("hours", minutes // 60)
+    return say(f"check.lasts_{unit}", count=count, cameras=CAMERAS)
+
+
+def check_free_ports(plan: Plan) -> Iterator[CheckResult]:
+    """Checks that the ports are free. Call it only while the server is stopped."""
+    for why, sentence in port_problems([plan]).items():
+        if why not in FORBIDDEN or not machine.has_service():  # which may open them
+            yield CheckResult(FAULT, sentence)
+
+
+def check_components(config: Config, said: dict[str, Any]) -> Iterator[CheckResult]:
+    """The running installation: its parts, the certificate that it shows, and a room."""
+    for mark, codes in ((FAULT, said.get("why", [])), (NOTE, said.get("warnings", []))):
+        for code in codes:
+            if not code.startswith(MACHINE_ALARMS):
+                yield CheckResult(mark, _alarm(config, code))
+    if set(said["checks"].values()) == {"ok"}:
+        yield good("parts")
+    if config.tls:
+        yield from _shown(config)
+
+
+def _alarm(config: Config, code: str) -> str:
+    """Of which /readyz, being open to all, gives only the code."""
+    if code == "backup_none" and config.upkeep.backup_dir:
+        return say("check.backup_awaited", folder=config.upkeep.backup_dir)
+    if code == "backup_bad" and (problem := read_stored_status(config).backup_problem):
+        words = describe_alarm(Alarm(code, params={"problem": problem}))
+        return f"{words.title}: {words.todo}"
+    return describe_code(code)
+
+
+def _shown(config: Config) -> Iterator[CheckResult]:
+    """A certificate that was renewed on disk, and not taken up by whoever ends TLS."""
+    parts = urlsplit(config.public_url)
+    try:
+        place = (parts.hostname or "", parts.port or 443)
+        pem = ssl.get_server_certificate(place, timeout=5)
+    except OSError:
+        return  # the test client says why
+    now, own = datetime.now(UTC), x509.load_pem_x509_certificate(pem.encode())
+    files = served_certificates(config)
+    if not files:
+        told = {"file": config.public_url} | validation.message_params(own, config.hostname)
+        codes = list(validation.faults(own, config.hostname, now))
+        yield from (CheckResult(FAULT, say(f"answer.certificate_{code}", **told)) for code in codes)
+        if not codes:
+            yield _lasting(own, now)
+    elif own not in [cert for one in files for cert in inspect_certificate(one).chain[:1]]:
+        yield note("renewed", until=validation.last_day(own))
+
+
+def check_media_room(config: Config, said: dict[str, Any]) -> CheckResult:
+    """As a browser would come, and hear. Whether that is enough for a session, /readyz says."""
+    try:
+        heard = asyncio.run(probe_installation(config))
+        told = describe_test(config, heard) if said.get("why") else ready_message(config, heard)
+        return CheckResult(GOOD, told.replace("\n", "\n  "))
+    except Unreachable as problem:
+        return CheckResult(FAULT, str(problem))

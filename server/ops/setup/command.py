@@ -1,0 +1,222 @@
+"""The commands `chibo setup` and `chibo check`."""
+
+import argparse
+import os
+import pwd
+import shlex
+import shutil
+import sys
+from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
+
+from server.base import machine
+from server.base.texts import say
+from server.base.times import hour_vi
+from server.config import Config
+from server.ops.launch import Plan, fetch_readiness, plan_from_environment
+from server.ops.setting_names import is_path
+from server.ops.settings_file import (
+    DEFAULT,
+    apply_changes,
+    decode_text,
+    parse_assignments,
+    parse_entries,
+)
+from server.ops.setup import backups, checks, messages, send_check
+from server.ops.setup.finding import FAULT, CheckResult, fault
+from server.ops.setup.questions import QUESTIONS, collect_answers
+from server.ops.setup.stored_state import read_stored_status
+from signaling.config import default_workers
+
+ANSWERS = 10  # seconds
+
+
+def add_flags(command: argparse.ArgumentParser) -> None:
+    for question in QUESTIONS:
+        command.add_argument(f"--{question.flag}", help=say(f"ask.{question.flag}"), metavar="…")
+    command.add_argument("more", nargs="*", metavar="TÊN=GIÁ_TRỊ", help=say("setup.more"))
+
+
+def set_up(options: argparse.Namespace) -> int:
+    """Writes the settings file when every answer will do; 1 if something else is left to mend."""
+    named = getattr(options, "settings", None) or os.environ.get("CHIBO_SETTINGS")
+    file = Path(named or DEFAULT).resolve()
+    text = decode_text(file.read_bytes(), file) if file.exists() else f"# {say('setup.head')}\n"
+    before = {entry.name: entry.value for entry in parse_entries(text, file)}
+    more = parse_assignments(options.more)
+    # The server starts in another folder than this command.
+    more |= {name: os.path.abspath(v) for name, v in more.items() if v and is_path(name)}
+    given = {each.flag: getattr(options, each.flag.replace("-", "_")) for each in QUESTIONS}
+    ask = _typed if sys.stdin.isatty() else None
+    if ask:
+        print(say("setup.intro", file=file))
+    after = {**collect_answers({**before, **more}, given, ask), **more}
+    os.environ.update({n: v for n, v in after.items() if n.startswith("SSL_CERT_")})  # as at work
+    config = Config.load(after, at_work=False)
+    user = machine.service_user(config.data_dir)
+    changes = {
+        name: after.get(name) or None
+        for name in {**before, **after}
+        if after.get(name, "") != before.get(name)
+    }
+    save(file, apply_changes(text, changes, file), user)
+    make_folder(config.data_dir, user)
+    print(say("setup.written", file=file))
+    plan = plan_from_environment(after, at_work=False)
+    findings = [*checks.check_settings_file(file, after), *run_offline_checks(config)]
+    runs = _has_begun(config) or fetch_readiness(config.app_url, ANSWERS) is not None
+    if not runs:
+        findings += checks.check_free_ports(plan)
+    well = print_findings(findings)
+    print(say("setup.open_ports", ports=firewall_ports(plan)))
+    start = start_command(file, runs)
+    copy = _of_copy(config, file, start)
+    print(copy or say("setup.start" if well else "setup.mend", command=start))
+    return 0 if well else 1
+
+
+def run_offline_checks(config: Config) -> Iterator[CheckResult]:
+    """The checks that need no running server."""
+    yield from checks.check_machine(config)
+    yield from backups.check_backups(config)
+    yield from messages.check_mail_server(config)
+
+
+def _typed(question: str, usual: str) -> str:
+    try:
+        return input(f"{question}{f' [{usual}]' if usual else ''}: ")
+    except EOFError:  # Ctrl-D
+        raise KeyboardInterrupt from None
+
+
+def save(file: Path, text: str, user: str) -> None:
+    """Whole or not at all. It may hold passwords: only root and the server's user can read it."""
+    make_folder(file.parent, user, readable=True)
+    new = file.with_name(f".{file.name}.new")
+    new.unlink(missing_ok=True)
+    with open(
+        os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w", encoding="utf-8"
+    ) as out:
+        out.write(text)
+        out.flush()
+        os.fsync(out.fileno())
+    _share(new, user, 0o640)
+    new.replace(file)
+
+
+def _share(path: Path, user: str, mode: int) -> None:
+    """Root's, and readable by the server's user."""
+    who = pwd.getpwnam(user)
+    if who.pw_uid != os.geteuid():
+        os.chown(path, -1, who.pw_gid)
+        path.chmod(mode)
+
+
+def make_folder(folder: Path, user: str, *, readable: bool = False) -> None:
+    """A new folder of the server's user, or one of root's that this user can read."""
+    for each in reversed((folder, *folder.parents)):
+        if each.exists():
+            continue
+        each.mkdir(mode=0o700)
+        if readable:
+            _share(each, user, 0o750)
+        else:
+            shutil.chown(each, user)
+
+
+def print_findings(findings: Iterable[CheckResult]) -> bool:
+    """Prints the results as they arrive. True if none is a fault."""
+    well = True
+    for finding in findings:
+        print(finding, flush=True)
+        well = well and finding.mark != FAULT
+    return well
+
+
+def firewall_ports(plan: Plan) -> str:
+    """What a firewall is to let in."""
+    config, env = plan.config, plan.env
+    proxied = config.tls and not config.tls_cert
+    tcp = [] if proxied else [str(config.port)]
+    if not plan.media:
+        return f"TCP {', '.join(tcp or ['443'])}"
+    if proxied:
+        tcp.append("443")
+    else:
+        tcp.append(env.get("CHIBO_MEDIA_PORT") or "7880")
+    more = int(env.get("CHIBO_MEDIA_WORKERS") or default_workers()) - 1
+
+    def span(name: str, usual: int) -> str:
+        first = int(env.get(name) or usual)
+        return f"{first}-{first + more}" if more else str(first)
+
+    tcp.append(span("CHIBO_MEDIA_TCP_PORT", 7881))
+    return f"TCP {', '.join(tcp)}; UDP {span('CHIBO_MEDIA_UDP_PORT', 7882)}"
+
+
+def start_command(file: Path, runs: bool) -> str:
+    if file == DEFAULT and machine.has_service():
+        return f"systemctl {'restart' if runs else 'enable --now'} chibo && journalctl -fu chibo"
+    return _with_settings("serve", file)
+
+
+def check(environ: Mapping[str, str], file: Path | None) -> int:
+    """The machine, and the installation if it runs. 1 if something is to be mended."""
+    config = Config.load(environ, at_work=False)
+    well = print_findings(
+        checks.check_settings_file(file, environ) if file and file.is_file() else ()
+    )
+    well = print_findings(run_offline_checks(config)) and well
+    said = fetch_readiness(config.app_url, ANSWERS)
+    if said is None:
+        print_findings(_why_silent(config, environ, file))
+        return 1
+    well = print_findings(checks.check_components(config, said)) and well
+    (config.keys_dir / "installation.id").read_bytes()  # or `planned` would make new keys
+    well = (
+        print_findings([checks.check_media_room(plan_from_environment(environ).config, said)])
+        and well
+    )
+    return 0 if well else 1
+
+
+def _has_begun(config: Config) -> bool:
+    """Then the ports that are taken are its own."""
+    return machine.is_serving(config.recording_dir, machine.service_user(config.data_dir))
+
+
+def _why_silent(
+    config: Config, environ: Mapping[str, str], file: Path | None
+) -> Iterator[CheckResult]:
+    if _has_begun(config):
+        yield fault("starting", url=config.app_url)
+        return
+    yield from checks.check_free_ports(plan_from_environment(environ, at_work=False))
+    usual = file in (None, DEFAULT)
+    start = machine.start_command() if usual else _with_settings("serve", file)
+    if copy := _of_copy(config, file, start):
+        yield CheckResult(FAULT, copy)
+    else:
+        yield fault("not_running", url=config.app_url, command=start)
+
+
+def _of_copy(config: Config, file: Path | None, start: str) -> str:
+    """What comes before the start of a restored copy; empty for an original."""
+    if (made := read_stored_status(config).copy_of) is None:
+        return ""
+    take_over = _with_settings("take-over", file)
+    return say("check.copy", made=hour_vi(made), take_over=take_over, command=start)
+
+
+def _with_settings(command: str, file: Path | None) -> str:
+    named = "" if file in (None, DEFAULT) else f" --settings {shlex.quote(str(file))}"
+    return f"chibo {command}{named}"
+
+
+def send(environ: Mapping[str, str], named: Iterable[str]) -> int:
+    """Test messages alone, whether or not the server runs. 1 if one did not go out."""
+    return (
+        0
+        if print_findings(send_check.send_test_messages(Config.load(environ, at_work=False), named))
+        else 1
+    )

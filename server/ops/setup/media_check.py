@@ -1,0 +1,178 @@
+"""Echo test: a client joins a room of the media server and receives its own audio.
+
+It joins as an ordinary participant, like the recorder or a member's phone. It uses two
+connections, because no participant is sent its own audio.
+"""
+
+import asyncio
+import secrets
+from dataclasses import dataclass
+
+import httpx
+
+from server.base.texts import say
+from server.config import Config
+from server.meeting.live.media import member_token
+from server.ops.alarm_texts import describe_code
+from server.ops.launch import fetch_readiness
+from server.ops.tls.connection_errors import Unreachable, explain, explain_status
+from signaling.client.assets import Asset, Frame
+from signaling.client.connection import Connection
+from signaling.client.errors import ClientError
+from signaling.client.interface import QuietHandler, RemoteTrack
+from signaling.client.localhost import tls_context
+from signaling.client.publication import Publication
+from signaling.client.transport import now_ns
+from signaling.wire.rtp import parse
+
+TIMEOUT_SECONDS = 20.0  # seconds; a busy machine at its first start takes some
+RETRY_SECONDS = 3.0  # seconds between two tries
+CLOCK, FRAME = 48_000, 960  # Opus: 20 ms
+FRAMES = 50
+OPUS_FRAME = 0xF8  # RFC 6716 §3.1: one frame of 20 ms; what follows decodes to noise
+AUDIBLE = 30  # -dBov: an engine may keep silence to itself
+
+
+@dataclass(frozen=True, slots=True)
+class EchoTestResult:
+    """A successful test.
+
+    `url` is the address used. `instead_of` says why the public one was not.
+    """
+
+    url: str = ""
+    instead_of: str = ""
+
+
+async def retry_until_success(config: Config) -> None:
+    """Retries the test until it succeeds. Prints each new failure, then the success."""
+    said = ""
+    while True:
+        try:
+            heard = await probe_installation(config)
+            answer = await asyncio.to_thread(fetch_readiness, config.app_url, TIMEOUT_SECONDS) or {}
+            if not (why := answer.get("why")):
+                print(ready_message(config, heard), flush=True)
+                return
+            reason = " ".join(map(describe_code, why))
+        except Unreachable as problem:
+            reason = str(problem)
+        if reason != said:
+            print(say("serve.not_ready", reason=reason), flush=True)
+            said = reason
+        await asyncio.sleep(RETRY_SECONDS)
+
+
+def ready_message(config: Config, heard: EchoTestResult) -> str:
+    """For the operator: where it is, and how that was tried."""
+    return f"{say('serve.ready', url=config.public_url)}\n{describe_test(config, heard)}"
+
+
+def describe_test(config: Config, heard: EchoTestResult) -> str:
+    if heard.instead_of:
+        return say("serve.tried_inside", url=heard.url, reason=heard.instead_of)
+    code = "tried" if config.installation_kind == "cell" else "tried_pages"
+    return say(f"serve.{code}", url=heard.url)
+
+
+async def probe_installation(config: Config) -> EchoTestResult:
+    """Opens the pages and a room as a browser would. Raises Unreachable with the cause.
+
+    From behind a router a machine often cannot reach its own public address. Then the inner one is
+    tried, and `instead_of` says so.
+    """
+    here = config.app_url
+    instead = ""
+    try:
+        await _pages(config.public_url)
+    except Unreachable as problem:
+        if not problem.only_here:
+            raise
+        instead = str(problem)
+        await _pages(here)
+    if config.installation_kind != "cell":
+        return EchoTestResult(here if instead else config.public_url, instead)
+    try:
+        await run_echo_test(config, config.livekit_url)
+        return EchoTestResult(config.livekit_url, instead)
+    except Unreachable as problem:
+        if not problem.only_here:
+            raise
+        instead = str(problem)
+    await run_echo_test(config, config.livekit_internal_url)
+    return EchoTestResult(config.livekit_internal_url, instead)
+
+
+async def _pages(url: str) -> None:
+    secure = url.startswith("https")
+    try:
+        async with httpx.AsyncClient(
+            verify=tls_context(url) if secure else True, trust_env=False
+        ) as http:
+            answer = await http.get(f"{url}/healthz", timeout=5)
+            ours = answer.json() == {"status": "ok"}
+    except (httpx.TransportError, OSError) as error:
+        raise explain(error, url) from error
+    except ValueError:
+        raise _not_ours(answer.status_code, url) from None
+    if not ours:
+        raise _not_ours(answer.status_code, url)
+
+
+def _not_ours(number: int, url: str) -> Unreachable:
+    problem = explain_status(number, url)
+    return problem if problem.code == "proxy_alone" else Unreachable("other_pages", url)
+
+
+async def run_echo_test(config: Config, url: str) -> None:
+    """Publishes sound in a room of its own and waits until it comes back. Raises Unreachable."""
+    room = f"chibo-check-{secrets.token_hex(8)}"
+    sound = Asset("audio", CLOCK, FRAMES * FRAME, 0, 0, tuple(_noise()))
+    ear = _Ear({frame.data for frame in sound.frames})
+    speaker = Connection(
+        QuietHandler(),
+        [Publication(sound, "microphone", muted=False)],
+        now_ns(),
+        auto_subscribe=False,
+    )
+    listener = Connection(ear, [], now_ns(), auto_subscribe=True)
+    heard = asyncio.create_task(ear.heard.wait())
+    joined = [
+        asyncio.create_task(each.run(url, member_token(config, room, name)))
+        for name, each in (("speaker", speaker), ("listener", listener))
+    ]
+    try:
+        done, _ = await asyncio.wait(
+            [heard, *joined], timeout=TIMEOUT_SECONDS, return_when=asyncio.FIRST_COMPLETED
+        )
+        if heard in done:
+            return
+        for task in done:
+            await task
+        raise Unreachable("no_sound", url)
+    except ClientError as error:
+        if speaker.joined and listener.joined:
+            raise Unreachable("no_sound", url) from error
+        raise explain(error, url) from error
+    finally:
+        for each in (heard, *joined):
+            each.cancel()
+        await asyncio.gather(heard, *joined, return_exceptions=True)
+
+
+class _Ear(QuietHandler):
+    def __init__(self, expected: set[bytes]) -> None:
+        self.heard = asyncio.Event()
+        self._expected = expected
+
+    def on_rtp(self, track: RemoteTrack, packet: bytes, arrival_ns: int) -> None:
+        parsed = parse(packet)
+        if parsed is not None and parsed.payload in self._expected:
+            self.heard.set()
+
+
+def _noise() -> list[Frame]:
+    return [
+        Frame(n * FRAME, True, AUDIBLE, bytes([OPUS_FRAME]) + secrets.token_bytes(16))
+        for n in range(FRAMES)
+    ]

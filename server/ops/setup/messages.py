@@ -1,0 +1,43 @@
+"""Checks that messages can be sent, with the senders that summonses and alerts use."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from server.accounts.messages import mail
+from server.accounts.messages.failures import NotSent
+from server.base.settings.messages import MailServer
+from server.base.texts import catalogue, say
+from server.config import Config
+from server.ops.setup.finding import FAULT, CheckResult, good
+from server.ops.setup.timeouts import run_with_timeout
+
+LOGS_IN = 25.0  # seconds, all in all; more than a summons waits for one answer
+
+
+def check_mail_server(config: Config) -> Iterator[CheckResult]:
+    """Connects and logs in; sends nothing."""
+    if (server := config.mail) is None:
+        return
+    try:
+        run_with_timeout(LOGS_IN, partial(_log_in, server))
+    except TimeoutError:
+        yield send_failure(NotSent("mail_slow", at=_place(server)))
+    except NotSent as error:
+        yield send_failure(error)
+    else:
+        yield good("mail_login" if server.user else "mail", at=_place(server))
+
+
+def _log_in(server: MailServer) -> None:
+    with mail.SmtpConnection(server) as line:
+        line.open()
+
+
+def _place(server: MailServer) -> str:
+    return f"{server.host}:{server.port}"
+
+
+def send_failure(error: NotSent) -> CheckResult:
+    """The cause as the secretary reads it, and the step that only an administrator can take."""
+    code = f"remedy.{error.code}"
+    return CheckResult(FAULT, f"{error} {say(code if code in catalogue() else 'remedy.other')}")

@@ -1,0 +1,234 @@
+"""The questions of `chibo setup`, in order. Each answer is validated at once.
+
+Settings are passed in and out in the form of the settings file. Nothing is written
+here.
+"""
+
+import os
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from ipaddress import ip_address
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from server.base import machine
+from server.base.texts import say
+from server.config import KINDS, Config, ConfigError
+from server.ops.tls import validation
+
+Settings = Mapping[str, str]
+Ask = Callable[[str, str], str]  # the question and the usual answer; what was typed
+DATA = "/var/lib/chibo"
+NONE, YES = ("-", "không", "khong", "no", "n"), ("có", "co", "yes", "y")
+BESIDE = "127.0.0.1"  # a proxy on the same machine
+LETSENCRYPT = Path("/etc/letsencrypt/live")
+OF_HTTPS = ("CHIBO_HOST", "CHIBO_PORT", "CHIBO_TLS_CERT", "CHIBO_TLS_KEY")
+
+
+class BadAnswer(Exception):
+    """A sentence with the next step."""
+
+    def __init__(self, code: str, **params: object) -> None:
+        super().__init__(say(f"answer.{code}", **params))
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """`flag` gives the answer on the command line, and is the code of the question's text."""
+
+    flag: str
+    setting: str
+    read: Callable[[str, Settings], str] = lambda text, _: text  # raises BadAnswer
+    usual: Callable[[Settings], str] = lambda _: ""
+    asked: Callable[[Settings], bool] = lambda _: True
+    needed: bool = False
+    wanted: bool = False  # a person is asked until they say it; who gives flags may leave it out
+
+
+def collect_answers(
+    before: Settings, given: Mapping[str, str | None], ask: Ask | None
+) -> dict[str, str]:
+    """The settings after all questions. `given` are flags; without `ask` the rest stays usual.
+
+    Raises BadAnswer for a flag that will not do, or an answer that is needed and not given.
+    """
+    found = dict(before)
+    for question in QUESTIONS:
+        flag = given.get(question.flag)
+        if flag is None and not question.asked(found):
+            continue
+        usual = found.get(question.setting) or question.usual(found)
+        if flag is None and ask is not None:
+            value = _asked(question, found, usual, ask)
+        else:
+            value = _read(question, usual if flag is None else flag, found)
+        found = _with(found, question.setting, value)
+    return found
+
+
+def _asked(question: Question, found: Settings, usual: str, ask: Ask) -> str:
+    """Asks until the answer will do."""
+    while True:
+        text = ask(say(f"ask.{question.flag}"), usual).strip() or usual
+        try:
+            if (value := _read(question, text, found)) or not question.wanted:
+                return value
+            raise BadAnswer("wanted")
+        except BadAnswer as problem:
+            print(problem)
+
+
+def _read(question: Question, text: str, found: Settings) -> str:
+    text = text.strip()
+    if text.lower() in NONE:
+        text = ""
+    if text:
+        return question.read(text, found)
+    if question.needed:
+        raise BadAnswer("missing", flag=question.flag)
+    return ""
+
+
+def _with(found: Settings, name: str, value: str) -> dict[str, str]:
+    """Who ends TLS decides where we listen, so that the former place does not stay."""
+    changed = bool(value) != bool(found.get(name))
+    left = OF_HTTPS if name == "CHIBO_TRUSTED_PROXIES" and changed else ()
+    new = {key: old for key, old in found.items() if key not in left} | {name: value}
+    if name == "CHIBO_TRUSTED_PROXIES" and value != BESIDE:
+        new.setdefault("CHIBO_HOST", "0.0.0.0")
+    return new
+
+
+def _kind(text: str, _: Settings) -> str:
+    if text.lower() not in KINDS:
+        raise BadAnswer("kind")
+    return text.lower()
+
+
+def _address(text: str, _: Settings) -> str:
+    """What people type: a name alone will do."""
+    url = text if "://" in text else f"https://{text}"
+    try:
+        public = Config.load({"CHIBO_PUBLIC_URL": url}, at_work=False).public_url
+    except ConfigError:
+        raise BadAnswer("address", text=text) from None
+    host = urlsplit(public).hostname or ""
+    named = host == "localhost" or bool(set(host) & set(".:"))
+    if not named or not public.startswith("https"):
+        raise BadAnswer("address", text=text)
+    return public
+
+
+def _proxies(text: str, _: Settings) -> str:
+    return BESIDE if text.lower() in YES else _ips(text, {})
+
+
+def _ips(text: str, _: Settings) -> str:
+    try:
+        return ",".join(str(ip_address(word.strip())) for word in text.split(","))
+    except ValueError:
+        raise BadAnswer("ip", text=text) from None
+
+
+def _readable(text: str, found: Settings) -> bytes:
+    """The file, if the server too will be able to read it."""
+    path = Path(text)
+    try:
+        data = path.read_bytes()
+    except FileNotFoundError:
+        raise BadAnswer("no_file", file=path) from None
+    except OSError as error:
+        raise BadAnswer("unreadable", file=path, reason=error.strerror) from None
+    user = machine.service_user(data_folder(found))
+    if not machine.has_permission(user, "r", path):
+        raise BadAnswer("not_for_service", file=path, user=user, name=path.name)
+    return data
+
+
+def _certificate(text: str, found: Settings) -> str:
+    try:
+        own = validation.read_chain(_readable(text, found))[0]
+    except ValueError:
+        raise BadAnswer("no_certificate", file=text) from None
+    host = host_of(found)
+    for fault in validation.faults(own, host, datetime.now(UTC)):
+        raise BadAnswer(f"certificate_{fault}", file=text, **validation.message_params(own, host))
+    return os.path.abspath(text)
+
+
+def _key(text: str, found: Settings) -> str:
+    data = _readable(text, found)
+    own = validation.read_chain(Path(found["CHIBO_TLS_CERT"]).read_bytes())[0]
+    try:
+        fits = validation.matches_key(own, data)
+    except ValueError:
+        raise BadAnswer("no_key", file=text) from None
+    if not fits:
+        raise BadAnswer("other_key", file=text, certificate=found["CHIBO_TLS_CERT"])
+    return os.path.abspath(text)
+
+
+def _port(text: str, _: Settings) -> str:
+    if not text.isdecimal() or not 0 < int(text) < 65536:
+        raise BadAnswer("port", text=text)
+    return text
+
+
+def _outside(found: Settings) -> str:
+    """The address that the public name has, when it is not this machine's: a router's."""
+    addresses = machine.resolve_host(host_of(found))
+    return "" if machine.has_local_address(addresses) else ",".join(addresses)
+
+
+def _issued(file: str) -> Callable[[Settings], str]:
+    """Where Let's Encrypt's client puts them."""
+
+    def usual(found: Settings) -> str:
+        path = LETSENCRYPT / host_of(found) / file
+        return str(path) if os.path.exists(path) else ""
+
+    return usual
+
+
+def _own_tls(found: Settings) -> bool:
+    return not found.get("CHIBO_TRUSTED_PROXIES")
+
+
+def _usual_port(found: Settings) -> str:
+    return str(urlsplit(found["CHIBO_PUBLIC_URL"]).port or 443) if _own_tls(found) else "8000"
+
+
+def host_of(found: Settings) -> str:
+    return urlsplit(found["CHIBO_PUBLIC_URL"]).hostname or ""
+
+
+def data_folder(found: Settings) -> Path:
+    return Path(found.get("CHIBO_DATA") or DATA)
+
+
+QUESTIONS = (
+    Question("kind", "CHIBO_KIND", _kind, lambda _: "cell", needed=True),
+    Question("address", "CHIBO_PUBLIC_URL", _address, needed=True),
+    Question(
+        "data", "CHIBO_DATA", lambda text, _: os.path.abspath(text), lambda _: DATA, needed=True
+    ),
+    Question("proxy", "CHIBO_TRUSTED_PROXIES", _proxies),
+    Question(
+        "cert", "CHIBO_TLS_CERT", _certificate, _issued("fullchain.pem"), _own_tls, needed=True
+    ),
+    Question("key", "CHIBO_TLS_KEY", _key, _issued("privkey.pem"), _own_tls, needed=True),
+    Question("port", "CHIBO_PORT", _port, _usual_port, needed=True),
+    Question(
+        "seen-at",
+        "CHIBO_MEDIA_NODE_IP",
+        _ips,
+        _outside,
+        lambda found: found["CHIBO_KIND"] == "cell" and bool(_outside(found)),
+    ),
+    Question("name", "CHIBO_NAME"),
+    Question("operator", "CHIBO_OPERATOR", wanted=True),
+    Question("place", "CHIBO_PLACE"),
+    Question("helper", "CHIBO_HELPER_NAME"),
+    Question("helper-phone", "CHIBO_HELPER_PHONE"),
+)

@@ -1,0 +1,113 @@
+"""Test messages (`chibo check --send`): one to each recipient named.
+
+They are neither recorded nor retried.
+"""
+
+import ssl
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from datetime import UTC, datetime
+from functools import partial
+from urllib.parse import urlsplit
+
+import httpx
+
+from server.accounts.messages import mail, sms
+from server.accounts.messages.failures import NotSent
+from server.base.names import normalise_phone
+from server.base.settings.messages import mail_address
+from server.base.texts import say
+from server.config import Config
+from server.ops.condition import Alarm
+from server.ops.monitoring.alert_receivers import AlertReceiver, WebhookRefused, receivers
+from server.ops.monitoring.alerting import AlertNotification
+from server.ops.setup.finding import FAULT, GOOD, CheckResult, fault
+from server.ops.setup.messages import send_failure
+from server.ops.setup.timeouts import run_async_with_timeout, run_with_timeout
+from server.ops.tls.connection_errors import causes
+
+ALARM = "alarm"
+SENDS = 45.0  # seconds for one message, all in all; more than any sender waits for one answer
+
+
+def send_test_messages(config: Config, named: Iterable[str]) -> Iterator[CheckResult]:
+    """Once to each, however often and in whichever spelling they are named."""
+    for way, to in dict.fromkeys(map(_way, named)):
+        if way == ALARM:
+            yield from _alarms(config)
+        elif way:
+            yield _message(config, way, to)
+        else:
+            yield CheckResult(FAULT, say("trial.nobody", to=to))
+
+
+def _way(text: str) -> tuple[str, str]:
+    if text.strip().lower() == ALARM:
+        return ALARM, ""
+    if address := mail_address(text):
+        return "email", address
+    if number := normalise_phone(text):
+        return "sms", number
+    return "", text
+
+
+def _message(config: Config, way: str, to: str) -> CheckResult:
+    try:
+        (_letter if way == "email" else _short)(config, to)
+    except NotSent as error:
+        return _failed(to, send_failure(error).text)
+    except TimeoutError:
+        return _failed(to, say("trial.slow", seconds=round(SENDS)))
+    return CheckResult(GOOD, say(f"trial.{way}_sent", to=to))
+
+
+def _letter(config: Config, to: str) -> None:
+    if config.mail is None:
+        raise NotSent("email_unset")
+    told = {"name": config.name, "url": config.public_url}
+    words = say("trial.subject", **told), say("trial.letter", **told)
+    for error in run_with_timeout(SENDS, partial(mail.send, config.mail, [to], *words)).values():
+        raise error
+
+
+def _short(config: Config, to: str) -> None:
+    """With a link, as a summons has: some gateways refuse those."""
+    if config.sms is None:
+        raise NotSent("sms_unset")
+    run_async_with_timeout(
+        SENDS, sms.send(config.sms, to, say("trial.short", url=config.public_url))
+    )
+
+
+def _alarms(config: Config) -> Iterator[CheckResult]:
+    # The subject is that of any alarm, with the installation's name: so the name carries the mark.
+    found = receivers(replace(config, name=say("trial.marked", name=config.name)))
+    if not found:
+        yield fault("no_alarms")
+    hook = urlsplit(config.upkeep.webhook).hostname  # the rest of the address is its password
+    for one in found:
+        yield _alarm(one, f"webhook {hook}" if one.kind == "webhook" else one.name)
+
+
+def _alarm(receiver: AlertReceiver, to: str) -> CheckResult:
+    try:
+        run_async_with_timeout(
+            SENDS,
+            receiver.send([AlertNotification("test", "began", datetime.now(UTC), Alarm("test"))]),
+        )
+    except NotSent as error:
+        why = send_failure(error).text
+    except TimeoutError:
+        why = say("trial.slow", seconds=round(SENDS))
+    except WebhookRefused as error:
+        why = say("trial.webhook_refused", said=str(error))
+    except (httpx.HTTPError, httpx.InvalidURL, OSError, UnicodeError) as error:
+        distrusted = any(isinstance(one, ssl.SSLCertVerificationError) for one in causes(error))
+        why = say("trial.webhook_certificate" if distrusted else "trial.webhook_away")
+    else:
+        return CheckResult(GOOD, say("trial.alarm_sent", to=to))
+    return CheckResult(FAULT, say("trial.alarm_failed", to=to, why=why))
+
+
+def _failed(to: str, why: str) -> CheckResult:
+    return CheckResult(FAULT, say("trial.failed", to=to, why=why))

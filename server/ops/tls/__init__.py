@@ -1,0 +1,1 @@
+"""Checks of TLS certificates and explanations of connection errors."""

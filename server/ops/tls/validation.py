@@ -1,0 +1,75 @@
+"""Validates a TLS certificate, to find faults before a browser does."""
+
+from collections.abc import Iterator
+from datetime import datetime
+
+from cryptography import x509
+from cryptography.exceptions import UnsupportedAlgorithm
+from cryptography.hazmat.primitives.serialization import (
+    Encoding,
+    PublicFormat,
+    load_pem_private_key,
+)
+
+from server.base.times import date_vi
+
+
+def read_chain(pem: bytes) -> list[x509.Certificate]:
+    """The server's own certificate first. Raises ValueError if there is none."""
+    return x509.load_pem_x509_certificates(pem)
+
+
+def covers_host(certificate: x509.Certificate, host: str) -> bool:
+    """As browsers see it: alternative names only, and a star stands for one label (RFC 6125)."""
+    try:
+        names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+    except x509.ExtensionNotFound:
+        return False
+    if host in map(str, names.get_values_for_type(x509.IPAddress)):
+        return True
+    above = host.partition(".")[2]
+    known = {name.lower() for name in names.get_values_for_type(x509.DNSName)}
+    return host in known or (bool(above) and f"*.{above}" in known)
+
+
+def matches_key(certificate: x509.Certificate, key: bytes) -> bool:
+    """Whether this is the certificate's key. Raises ValueError if it is no key that we can read."""
+    try:
+        ours = load_pem_private_key(key, None).public_key()
+    except (TypeError, UnsupportedAlgorithm) as error:  # it has a passphrase, or is too old
+        raise ValueError(str(error)) from None
+    form = Encoding.DER, PublicFormat.SubjectPublicKeyInfo
+    return ours.public_bytes(*form) == certificate.public_key().public_bytes(*form)
+
+
+def faults(certificate: x509.Certificate, host: str, now: datetime) -> Iterator[str]:
+    """Codes of what keeps browsers out; without a host, whatever it names will do."""
+    if host and not covers_host(certificate, host):
+        yield "other_name"
+    if now >= certificate.not_valid_after_utc:
+        yield "expired"
+    if now < certificate.not_valid_before_utc:
+        yield "not_yet"
+
+
+def message_params(certificate: x509.Certificate, host: str) -> dict[str, str]:
+    """The parameters for the messages about a certificate's faults."""
+    return {"host": host, "names": names_of(certificate), "until": last_day(certificate)}
+
+
+def last_day(certificate: x509.Certificate) -> str:
+    """In Vietnam, as the alarms give it."""
+    return date_vi(certificate.not_valid_after_utc)
+
+
+def names_of(certificate: x509.Certificate) -> str:
+    """For people."""
+    try:
+        names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+    except x509.ExtensionNotFound:
+        return certificate.subject.rfc4514_string()
+    return ", ".join(str(name.value) for name in names)
+
+
+def days_left(certificate: x509.Certificate, now: datetime) -> int:
+    return (certificate.not_valid_after_utc - now).days

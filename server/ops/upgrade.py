@@ -1,0 +1,98 @@
+"""Upgrades the database to this program's version, and rolls an upgrade back."""
+
+import tempfile
+from contextlib import closing
+from datetime import UTC, datetime
+from pathlib import Path
+
+from server.base.texts import say
+from server.base.times import date_vi
+from server.config import Config
+from server.ops.backup.dumps import (
+    POSTGRES,
+    SQLITE,
+    copy_database,
+    roll_back_database,
+    schema_version_of,
+)
+from server.store.database import Database
+from server.store.meeting import sessions
+from server.store.ops import heartbeats
+from server.store.schema import current, head, migration_lock, upgrade
+
+
+class UpgradeRefused(Exception):
+    """A sentence: what stands in the way, and what to do first."""
+
+
+def require_idle(database: Database) -> None:
+    """Raises UpgradeRefused unless this program could take over now and disturb nobody."""
+    found = database.write_blocking(current)
+    if found is not None:
+        _require(database, found, "disturbs")
+
+
+def upgrade_database(config: Config, database: Database, *, at_once: bool = False) -> str:
+    """Upgrades the database. Returns what was done and how to undo it, or "".
+
+    Refuses during a session unless `at_once`: a failure would keep its members waiting.
+    """
+    with migration_lock(
+        database
+    ):  # from the first look on, lest the copy be of what another has upgraded
+        found = database.write_blocking(current)
+        if found is None or found == head() or config.demo:
+            upgrade(database)
+            return ""
+        _require(database, found, "" if at_once else "session")
+        kept = _keep(config, _former(config))
+        upgrade(database)
+    return say("upgrade.done", found=found, ours=head(), file=kept)
+
+
+def _require(database: Database, found: str, session: str) -> None:
+    """Refuses a newer database; and while a session is held, by the sentence `session`, if any."""
+    if found > head():
+        raise UpgradeRefused(say("upgrade.newer", found=found, ours=head()))
+    if session and (titles := database.write_blocking(sessions.titles, sessions.GOING_ON)):
+        raise UpgradeRefused(say(f"upgrade.{session}", titles=", ".join(titles)))
+
+
+def roll_back_upgrade(config: Config, *, at_once: bool = False) -> str:
+    """Restores the database from before the last upgrade. Newer data is kept in a file.
+
+    Refuses if a session was held since, unless `at_once`: the server would lose it.
+    """
+    sqlite = config.database_url.startswith("sqlite:")
+    kept = _former(config) / (SQLITE if sqlite else POSTGRES)
+    if not kept.exists():
+        raise UpgradeRefused(say("upgrade.no_way_back", folder=_former(config)))
+    before = schema_version_of(kept)
+    with closing(Database(config.database_url)) as database:
+        if before >= (
+            found := database.write_blocking(current) or ""
+        ):  # gone back, or never upgraded
+            raise UpgradeRefused(say("upgrade.is_back", found=found))
+        if database.write_blocking(heartbeats.is_server_running, datetime.now(UTC)):
+            raise UpgradeRefused(say("upgrade.stop_first"))
+        upgraded = datetime.fromtimestamp(kept.stat().st_mtime, UTC)
+        if not at_once and (titles := database.write_blocking(sessions.held_since, upgraded)):
+            told = {"day": date_vi(upgraded), "titles": ", ".join(titles)}
+            raise UpgradeRefused(say("upgrade.held_since", **told))
+        aside = f"after-upgrade-{datetime.now(UTC):%Y%m%d-%H%M%S-%f}"
+        newer = _keep(config, config.data_dir / aside)
+        roll_back_database(database, kept)
+        return say("upgrade.back", found=database.write_blocking(current), file=newer)
+
+
+def _keep(config: Config, folder: Path) -> Path:
+    """A copy of the database in the folder. Until it is whole, the one before stays there."""
+    with tempfile.TemporaryDirectory(dir=config.data_dir, prefix=".copying-") as work:
+        copy = copy_database(config, Path(work))
+        schema_version_of(copy)
+        folder.mkdir(mode=0o700, exist_ok=True)
+        return copy.replace(folder / copy.name)
+
+
+def _former(config: Config) -> Path:
+    return config.data_dir / "before-upgrade"

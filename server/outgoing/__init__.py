@@ -1,1 +1,0 @@
-"""What people are told by e-mail and SMS."""

@@ -1,0 +1,1 @@
+"""What officers of the upper committee do: board, verdicts, figures, dispatches and exports."""

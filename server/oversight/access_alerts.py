@@ -1,0 +1,99 @@
+"""HTTP handlers that report last month's unusual access and searches.
+
+Unusual access is shown to the administrators of both cell and committee.
+"""
+
+import json
+from contextlib import suppress
+from datetime import timedelta
+
+from server.accounts.access.anomalies import (
+    AccessEntry,
+    AccessThresholds,
+    UnusualAccess,
+    find_unusual_access,
+)
+from server.accounts.access.audit_log import READER_CHAIN_PREFIX, build_access_log
+from server.accounts.access.audit_models import ReadingRecord, UnusualReading, UnusualReadings
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.http.call import Call
+from server.store.accounts import audit_log
+from server.store.accounts.rulings import rules_on
+from server.store.database import Connection
+from server.store.federation import peers as store
+
+REVIEW_PERIOD = timedelta(days=30)
+
+
+async def list_unusual_access(call: Call) -> UnusualReadings:
+    """On this server, and for a cell also what its committee's officers read of it."""
+    found, limits = await call.services.database.read(_found, call)
+    committee = await call.services.database.read(store.committee)
+    theirs = None
+    if committee is not None:
+        to = PeerAddress(committee["id"], committee["url"])
+        async with PeerClient(call.services.keys, call.services.clock) as client:
+            with suppress(PeerUnavailable, PeerRefused):  # the page says that it is not known
+                theirs = await client.get(to, "/api/peer/readings", UnusualReadings)
+    return _shown(found, limits).model_copy(
+        update={"has_committee": committee is not None, "committee": theirs}
+    )
+
+
+async def peer_unusual_access(call: Call) -> UnusualReadings:
+    """For another installation: what touches a session that it reported."""
+    found, limits = await call.services.database.read(_found, call)
+    theirs = await call.services.database.read(audit_log.reported_by, call.principal.peer_id or "")
+    return _shown([one for one in found if one.sessions & theirs], limits)
+
+
+async def list_searches(call: Call) -> ReadingRecord:
+    """The last month's searches and sheets on this server, also those that found nothing."""
+
+    def read(conn: Connection) -> ReadingRecord:
+        since = call.now - REVIEW_PERIOD
+        chains = {row["session_id"] for row in audit_log.entries_since(conn, since)}
+        records = [
+            build_access_log(audit_log.list_entries(conn, one))
+            for one in chains
+            if one.startswith(READER_CHAIN_PREFIX)
+        ]
+        lines = [line for record in records for line in record.lines if line.at >= since]
+        return ReadingRecord(
+            lines=sorted(lines, key=lambda line: line.at),
+            intact=all(record.intact for record in records),
+        )
+
+    return await call.services.database.read(read)
+
+
+def _found(conn: Connection, call: Call) -> tuple[list[UnusualAccess], AccessThresholds]:
+    rules = rules_on(conn, call.actor.today)
+    limits = AccessThresholds(
+        rules.number("reading.many_dossiers"),
+        rules.number("reading.many_minutes"),
+        rules.number("reading.night_from"),
+        rules.number("reading.night_to"),
+    )
+    looks = []
+    for row in audit_log.entries_since(conn, call.now - REVIEW_PERIOD):
+        told = json.loads(row["body"])
+        if not row["session_id"].startswith(READER_CHAIN_PREFIX):
+            who, glance = (told["account"], told["name"]), told["act"] == "searched"
+            looks.append(AccessEntry(row["at"], *who, row["session_id"], glance))
+    return find_unusual_access(looks, limits), limits
+
+
+def _shown(found: list[UnusualAccess], limits: AccessThresholds) -> UnusualReadings:
+    return UnusualReadings(
+        found=[
+            UnusualReading(
+                kind=one.kind, name=one.name, first=one.first, last=one.last, dossiers=one.dossiers
+            )
+            for one in found
+        ],
+        many=limits.many,
+        minutes=limits.minutes,
+        night_from=limits.night_from,
+        night_to=limits.night_to,
+    )

@@ -1,0 +1,1 @@
+"""Figures and anomalies across sessions, on screen and as spreadsheets."""

@@ -1,0 +1,119 @@
+"""HTTP handlers for session statistics of one cell, or of all in a month or year.
+
+They serve JSON for the screen and spreadsheets for download.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import datetime
+
+from starlette.responses import Response
+
+from server.accounts.access import audit_log
+from server.base.access_scope import AccessScope, Cell
+from server.base.errors import BadInput, NotFound
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.base.times import VIETNAM
+from server.federation.committee import dossiers
+from server.http.call import Call
+from server.oversight.desk import sheets
+from server.oversight.desk.anomalies import BASELINE_PERIOD, AnomalyThresholds, find_anomalies
+from server.oversight.desk.figures import Kept
+from server.oversight.desk.models import Anomaly, History, SessionSummary
+from server.store.accounts import assignments
+from server.store.accounts.rulings import rules_on
+from server.store.database import Connection, RowMapping
+from server.store.oversight import summaries
+
+MAX_SESSIONS = 50_000  # sessions read for one answer, with those that they are compared with
+_PERIOD = re.compile(r"(2[0-9]{3})(?:-(0[1-9]|1[0-2]))?")
+
+
+async def show_cell(call: Call) -> History:
+    cell = call.path["peer_id"], call.path["cell_id"]
+    return await call.services.database.read(_of_cell, call, cell)
+
+
+async def show_period(call: Call) -> History:
+    return await call.services.database.read(_of_period, call)
+
+
+async def show_session(call: Call) -> History:
+    """That session alone; none in the seconds before the worker has read its log."""
+    session_id, read = (
+        (await dossiers.access_dossier(call))["session_id"],
+        call.services.database.read,
+    )
+    cell = await read(assignments.cell_of, session_id)
+    assert cell is not None
+    whole = await read(_of_cell, call, cell)
+    return History(
+        name=whole.name, sessions=[one for one in whole.sessions if one.session_id == session_id]
+    )
+
+
+async def export_cell(call: Call) -> Response:
+    return await _sheet(call, await show_cell(call), "chi-bo")
+
+
+async def export_period(call: Call) -> Response:
+    return await _sheet(call, await show_period(call), call.path["period"])
+
+
+async def _sheet(call: Call, history: History, name: str) -> Response:
+    if (form := call.path["form"]) not in sheets.SHEET_FORMATS:
+        raise NotFound
+    await audit_log.log_cross_session_access(call, "tabled", history.name)
+    kind, write = sheets.SHEET_FORMATS[form]
+    headers = {
+        "Content-Disposition": f'attachment; filename="so-lieu-{name}.{form}"',
+        "Cache-Control": "no-store",
+    }
+    data = await in_thread_pool(lambda: write(sheets.rows_of(history.sessions)))
+    return Response(data, headers=headers, media_type=kind)
+
+
+def _sight(conn: Connection, call: Call) -> AccessScope:
+    return assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+
+
+def _of_cell(conn: Connection, call: Call, cell: Cell) -> History:
+    if (name := assignments.cells(conn, cell[0]).get(cell)) is None:
+        raise NotFound
+    rows = summaries.cell_summaries(conn, _sight(conn, call), cell)
+    return History(name=name, sessions=_summarise(conn, call, rows))
+
+
+def _of_period(conn: Connection, call: Call) -> History:
+    if not (named := _PERIOD.fullmatch(call.path["period"])):
+        raise BadInput("period_unknown")
+    year, first, last = int(named[1]), int(named[2] or 1), int(named[2] or 12)
+    begin = datetime(year, first, 1, tzinfo=VIETNAM)
+    end = datetime(year + last // 12, last % 12 + 1, 1, tzinfo=VIETNAM)
+    rows = summaries.summaries_between(
+        conn, _sight(conn, call), begin - BASELINE_PERIOD, end, MAX_SESSIONS + 1
+    )
+    if len(rows) > MAX_SESSIONS:
+        raise BadInput("period_too_large")
+    return History(
+        name=say("desk.month" if named[2] else "desk.year", month=first, year=year),
+        sessions=[one for one in _summarise(conn, call, rows) if one.starts_at >= begin],
+    )
+
+
+def _summarise(conn: Connection, call: Call, rows: Sequence[RowMapping]) -> list[SessionSummary]:
+    limits = AnomalyThresholds.from_rules(rules_on(conn, call.actor.today))
+    earlier, shown = defaultdict[Cell, list[Kept]](list), []
+    unreadable = [Anomaly(kind="unreadable", sentence=say("desk.anomaly.unreadable"), at=None)]
+    for row in rows:
+        figures, found = None, unreadable
+        if row["figures"] is not None:
+            kept = Kept.model_validate(row["figures"])
+            before = earlier[row["peer_id"], row["cell_id"]]
+            figures, found = kept.figures, find_anomalies(kept, before, limits)
+            before.append(kept)
+        named = {name: row[name] for name in summaries.NAMED}
+        shown.append(SessionSummary(**named, figures=figures, anomalies=found))
+    return shown

@@ -1,0 +1,109 @@
+"""Computes a session's stored statistics: counts, timestamps and absences. Pure."""
+
+from datetime import datetime, timedelta
+
+from pydantic import Field
+
+from server.base.model import Model
+from server.base.times import from_text
+from server.meeting.followup.session_summary import Roll, roll_of
+from server.oversight.desk.models import SessionFigures
+from server.session.law.scoring import score_sheet
+from server.session.log.state import Attendance, Member, State
+from voting.kinds import PARTIAL, least_minutes
+
+
+class Kept(Model):
+    """The figures, and what anomalies are reckoned from."""
+
+    figures: SessionFigures
+    opened_at: datetime
+    roll_at: datetime | None
+    ended_at: datetime
+    least_minutes: int  # by the session's own rules, as the next
+    least_lead_hours: int
+    roll: Roll | None = None  # for the calendar
+    whole_cell: bool = True  # was summoned: only such sessions are compared
+    recorded: bool = True
+    unexcused: list[str] = Field(default=[])  # members, by their id at the cell
+    left: list[datetime] = Field(default=[])  # when each went who did not come back
+    gaps: list[tuple[datetime, int]] = Field(default=[])  # of the recording, with their seconds
+    undiscussed: list[tuple[datetime, int, int]] = Field(default=[])  # vote, item, its seconds
+
+
+def compute_figures(state: State) -> Kept:
+    """Of a session that was opened and has ended."""
+    opened, ended = state.opened_at, state.ended_at
+    assert opened is not None
+    assert ended is not None
+    own = [member for member in state.members.values() if _expected(member)]
+    came = {member.line.id for member in own if member.attended}
+    paused = sum(((one.end or ended) - one.start for one in state.recesses), timedelta())
+    last_paper = max((from_text(one.uploaded_at) for one in state.documents), default=None)
+    figures = SessionFigures(
+        expected=len(own),
+        attended=len(came),
+        minutes=(ended - opened - paused) // timedelta(minutes=1),
+        speakers=len(came & {person for person, _ in _spoken(state)}),
+        lead_hours=(state.starts_at - last_paper) // timedelta(hours=1) if last_paper else None,
+        **_outcome(state, ended),
+    )
+    return Kept(
+        figures=figures,
+        opened_at=opened,
+        roll_at=state.roll_at,
+        ended_at=ended,
+        roll=roll_of(state),
+        least_minutes=least_minutes(state.convened.kind, state.rules),
+        whole_cell=state.convened.kind not in PARTIAL,
+        recorded=not state.convened.one_room,
+        least_lead_hours=state.rules.number("materials.lead_days") * 24,
+        unexcused=[one.line.member_id for one in own if one.attendance is Attendance.ABSENT],
+        left=sorted(one.since for one in own if one.attendance is Attendance.LEFT and one.since),
+        gaps=[(gap.start, _seconds(gap.start, gap.end or ended)) for gap in state.recorder.gaps],
+        undiscussed=_undiscussed(state),
+    )
+
+
+def _outcome(state: State, ended: datetime) -> dict[str, int]:
+    """The score is reckoned from the log at its end; what only people can judge stays theirs."""
+    claim, found = state.work.score, dict[str, int]()
+    lines = (
+        score_sheet(state, ended, claim.points if claim else {})
+        if claim or state.convened.tasks
+        else ()
+    )
+    if claim:
+        reckoned = sum(min(line.points, line.most) for line in lines)
+        found |= {"score_claimed": claim.total, "score_reckoned": reckoned}
+    for line in lines:
+        if line.key == "tasks" and line.whole:
+            found |= {"tasks_due": line.whole, "tasks_done": line.part}
+    return found
+
+
+def _expected(member: Member) -> bool:
+    line = member.line
+    excused = line.exempt or line.temporary == "elsewhere" or member.barred is not None
+    return line.temporary != "here" and (member.attended or not excused)
+
+
+def _spoken(state: State) -> list[tuple[str | None, datetime]]:
+    """In a meeting room people speak without asking for the floor; the secretary writes it down."""
+    noted = [(one.person, one.at) for one in state.notes if one.kind not in ("task", "conclusion")]
+    return [*noted, *((turn.person, turn.began_at) for turn in state.turns)]
+
+
+def _undiscussed(state: State) -> list[tuple[datetime, int, int]]:
+    """Votes before anybody had spoken: a matter is often discussed under an item before its own."""
+    first = min((at for _, at in _spoken(state)), default=None)
+    found = []
+    for motion in state.motions.values():
+        item, at = state.items.get(motion.item), motion.opened_at
+        if item and at and motion.result and (first is None or at < first):
+            found.append((at, item.line.number, _seconds(item.started_at or at, at)))
+    return found
+
+
+def _seconds(begin: datetime, end: datetime) -> int:
+    return round((end - begin).total_seconds())

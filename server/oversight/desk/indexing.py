@@ -1,0 +1,110 @@
+"""Worker job that indexes the statistics and search passages of every ended session.
+
+It also backfills older sessions.
+"""
+
+import json
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from datetime import timedelta
+from typing import Any
+
+import structlog
+
+from server.base.errors import Unavailable
+from server.base.search_passage import Passage
+from server.base.threads import in_thread_pool
+from server.base.user_text import one_line
+from server.documents.issuing.kinds import SessionHistory
+from server.documents.issuing.search_passages import index_issued
+from server.documents.issuing.signature_status import (
+    RequiredDocuments,
+    required_documents,
+    update_signature_summary,
+)
+from server.documents.reports.bundle import LOG, PackageUnusable, unpack_report
+from server.documents.search.log_passages import passages_of
+from server.oversight.desk.figures import compute_figures
+from server.session.log.chain import Entry
+from server.session.minutes.facts import fold_ended_log
+from server.store.blobs import BlobMissing
+from server.store.core import CoreServices
+from server.store.database import Connection, RowMapping
+from server.store.documents import issuing, search_index
+from server.store.federation import peers
+from server.store.meeting import events
+from server.store.oversight import summaries
+
+INDEX_VERSION = 3  # raised when figures or passages are made otherwise: all are then made again
+BATCH_SIZE = 20  # sessions, before the worker's other jobs have it to themselves again
+RETRY_DELAY = timedelta(minutes=10)  # until a report whose file was away is looked for again
+log = structlog.get_logger()
+
+
+@dataclass(frozen=True, slots=True)
+class IndexEntry:
+    figures: Any = None
+    passages: list[Passage] = field(default_factory=list)
+    petitions: dict[str, str] = field(default_factory=dict)
+    owed: RequiredDocuments | None = None
+
+
+class Indexer:
+    def __init__(self, services: CoreServices) -> None:
+        self.services = services
+        self._after, self._since = 0, services.clock()  # receipts up to that one were looked at
+
+    async def index(self) -> None:
+        database = self.services.database
+        for row in await database.read(
+            summaries.own_sessions_without_summary, INDEX_VERSION, BATCH_SIZE
+        ):
+            await self._keep(row, await database.read(events.entries_after, row["session_id"], 0))
+        if self.services.clock() - self._since > RETRY_DELAY:
+            self._after, self._since = 0, self.services.clock()
+        last = await database.read(peers.next_number) - 1
+        rows = await database.read(
+            summaries.reports_without_summary, INDEX_VERSION, self._after, BATCH_SIZE
+        )
+        for row in rows:
+            self._after = row["version"]
+            try:
+                package = await in_thread_pool(
+                    unpack_report, await self.services.blobs.get(row["blob"])
+                )
+            except (BlobMissing, PackageUnusable, Unavailable):
+                log.warning("report_not_indexed", session=row["session_id"])
+                continue
+            lines = package.files.get(LOG, b"").splitlines()
+            await self._keep(row, (Entry(**json.loads(line)) for line in lines))
+        if not rows:
+            self._after = last
+
+    async def _keep(self, row: RowMapping, entries: Iterable[Entry]) -> None:
+        session_id = row["session_id"]
+        found = await in_thread_pool(_derived, session_id, entries)
+
+        def write(conn: Connection) -> None:
+            summaries.put(conn, row, INDEX_VERSION, found.figures)
+            summaries.put_petitions(conn, session_id, found.petitions if row["peer_id"] else {})
+            search_index.put(conn, session_id, found.passages)
+            index_issued(conn, row["peer_id"], session_id)
+            if row["peer_id"] and found.owed:
+                issuing.put_owed(conn, session_id, found.owed.versions, found.owed.due)
+                update_signature_summary(conn, row["peer_id"], session_id)
+
+        await self.services.database.write(write)
+
+
+def _derived(session_id: str, entries: Iterable[Entry]) -> IndexEntry:
+    try:
+        lines = [entry.logged() for entry in entries]
+        told = fold_ended_log(session_id, lines)
+        state, owed = told.whole, required_documents(SessionHistory(told.whole, told.ended))
+        asked = {one_line(one.id)[:40]: one_line(one.text) for one in state.work.petitions.values()}
+        return IndexEntry(
+            compute_figures(state).model_dump(mode="json"), passages_of(state, lines), asked, owed
+        )
+    except Exception as error:  # another server wrote it; the desk says that it cannot be read
+        log.warning("log_not_indexed", session=session_id, reason=type(error).__name__)
+        return IndexEntry()

@@ -1,0 +1,45 @@
+"""API models for session statistics and anomalies."""
+
+from datetime import datetime
+
+from server.base.model import Model
+
+
+class Anomaly(Model):
+    """A reason to listen, and no judgement."""
+
+    kind: str
+    sentence: str  # with its arithmetic
+    at: datetime | None  # the moment in the recording
+
+
+class SessionFigures(Model):
+    """None: the session has no such figure."""
+
+    expected: int  # the cell's own members, without those excused from attending who stayed away
+    attended: int
+    minutes: int  # from opening to end, without recesses
+    speakers: int  # of those who attended: had the floor, or an opinion written down
+    lead_hours: int | None  # of the last paper before the summoned hour; below 0 after it
+    score_claimed: int | None = None
+    score_reckoned: int | None = None
+    tasks_due: int | None = None
+    tasks_done: int | None = None
+
+
+class SessionSummary(Model):
+    session_id: str
+    peer_id: str
+    cell_id: str
+    cell_name: str
+    title: str
+    starts_at: datetime
+    figures: SessionFigures | None  # None: its log cannot be read
+    anomalies: list[Anomaly]
+
+
+class History(Model):
+    """Of one cell, or of all in a month or year; the oldest first."""
+
+    name: str
+    sessions: list[SessionSummary]

@@ -1,0 +1,79 @@
+"""CSV and XLSX export of statistics, safe against formula injection. Pure."""
+
+import csv
+import io
+from collections.abc import Callable, Sequence
+from datetime import date
+
+from server.base.texts import say
+from server.base.times import VIETNAM
+from server.base.user_text import one_line
+from server.oversight.desk.models import SessionFigures, SessionSummary
+
+Value = str | int | date | None
+Rows = Sequence[Sequence[Value]]
+FIGURES = tuple(SessionFigures.model_fields)
+WIDTHS = (30, 12, 40, *(13 for _ in FIGURES), 90)
+FORMULA_PREFIXES = tuple("=+-@＝＋－＠")
+
+
+def rows_of(sessions: Sequence[SessionSummary]) -> Rows:
+    head = [say(f"desk.column.{name}") for name in ("cell", "day", "title", *FIGURES, "anomalies")]
+    return [head, *map(_row, sessions)]
+
+
+def _row(one: SessionSummary) -> list[Value]:
+    return [
+        one_line(one.cell_name),
+        one.starts_at.astimezone(VIETNAM).date(),
+        one_line(one.title),
+        *(getattr(one.figures, name, None) for name in FIGURES),
+        " ".join(found.sentence for found in one.anomalies),
+    ]
+
+
+def as_csv(rows: Rows) -> bytes:
+    """Encode as CSV with a byte order mark, by which Excel recognises UTF-8."""
+    out = io.StringIO()
+    csv.writer(out, quoting=csv.QUOTE_NONNUMERIC).writerows(
+        map(_escape_formula, row) for row in rows
+    )
+    return out.getvalue().encode("utf-8-sig")
+
+
+def _escape_formula(value: Value) -> Value:
+    """Escape formulas, also after semicolons, where a Vietnamese Excel splits cells."""
+    if not isinstance(value, str):
+        return value
+    parts = value.split(";")
+    return ";".join(
+        f"'{part}" if part.lstrip(' "').startswith(FORMULA_PREFIXES) else part for part in parts
+    )
+
+
+def as_xlsx(rows: Rows, widths: Sequence[int] = WIDTHS) -> bytes:
+    import xlsxwriter  # few requests need it
+
+    out, last = io.BytesIO(), len(rows[0]) - 1
+    options = {"in_memory": True, "default_date_format": "dd/mm/yyyy"}
+    with xlsxwriter.Workbook(out, options) as book:
+        sheet = book.add_worksheet(say("desk.sheet"))
+        sheet.set_row(0, 48, book.add_format({"bold": True, "text_wrap": True, "valign": "top"}))
+        for column, width in enumerate(widths):
+            sheet.set_column(column, column, width)
+        for number, row in enumerate(rows):
+            for column, value in enumerate(row):
+                if isinstance(value, str):
+                    # The library takes what stands between <r> and </r> for its own markup.
+                    sheet.write_string(number, column, value + " " * value.endswith("</r>"))
+                else:
+                    sheet.write(number, column, value)
+        sheet.freeze_panes(1, 1)
+        sheet.autofilter(0, 0, len(rows) - 1, last)
+    return out.getvalue()
+
+
+SHEET_FORMATS: dict[str, tuple[str, Callable[[Rows], bytes]]] = {
+    "csv": ("text/csv; charset=utf-8", as_csv),
+    "xlsx": ("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", as_xlsx),
+}

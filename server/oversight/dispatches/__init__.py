@@ -1,0 +1,1 @@
+"""Permits, findings and visits that officers send down to cells."""

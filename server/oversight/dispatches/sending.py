@@ -1,0 +1,171 @@
+"""HTTP handlers with which officers send dispatches to cells or about one dossier."""
+
+import hashlib
+from datetime import timedelta
+from typing import Any
+
+from starlette.requests import Request
+
+from server.base.access_scope import Cell
+from server.base.errors import BadInput, Conflict, Forbidden, NotFound
+from server.base.model import Done
+from server.base.names import title_order
+from server.federation.committee import dossiers
+from server.http.authorise import require_step_up
+from server.http.call import Call
+from server.meeting.convening.attachments import parse_upload
+from server.meeting.convening.page_images import render_attachment
+from server.store.accounts import assignments, audit_log
+from server.store.blobs import BlobMissing
+from server.store.database import Connection
+from server.store.federation import dispatch_envelopes, peers
+from server.store.federation import dispatch_models as m
+from server.store.federation import dispatches as store
+
+MAX_ENCLOSURE_BYTES = 10 * 1024 * 1024  # bytes: a cell's line has two minutes to fetch it
+MOMENT_MARGIN = timedelta(days=1)  # a recording begins in the waiting room, and by another clock
+
+
+async def list_tasks(call: Call) -> m.DeskTasks:
+    def read(conn: Connection) -> m.DeskTasks:
+        sight = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+        return m.DeskTasks(tasks=[m.DeskTask(**row) for row in store.awaiting_answer(conn, sight)])
+
+    return await call.services.database.read(read)
+
+
+def followed_cells(conn: Connection, call: Call) -> dict[Cell, str]:
+    """Return the cells the officer may send to. A grant allows reading, but not sending."""
+    sight = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
+    enrolled = {row["id"] for row in peers.peers(conn) if row["confirmed_at"]}
+    cells = assignments.cells(conn)
+    return {one: cells[one] for one in cells if one[0] in enrolled and sight.assigned_to(one)}
+
+
+async def list_cells(call: Call) -> m.Addressees:
+    found = await call.services.database.read(followed_cells, call)
+    cells = [m.Addressee(peer_id=one[0], cell_id=one[1], name=found[one]) for one in found]
+    return m.Addressees(cells=sorted(cells, key=lambda one: title_order(one.name)))
+
+
+async def list_of_cell(call: Call) -> m.Threads:
+    def read(conn: Connection) -> m.Threads:
+        # What is about a session is read in its dossier, where each look is on record.
+        return m.Threads(
+            threads=dispatch_envelopes.build_threads(store.find(conn, **call.path, session_id=""))
+        )
+
+    return await call.services.database.read(read)
+
+
+async def list_of_session(call: Call) -> m.Threads:
+    row = await dossiers.access_dossier(call)
+    return await call.services.database.read(_of_session, row["session_id"])
+
+
+def _of_session(conn: Connection, session_id: str) -> m.Threads:
+    threads = dispatch_envelopes.build_threads(store.find(conn, session_id=session_id))
+    answered = {one.dispatch.about for one in threads}
+    asked = store.petitions(conn, session_id)
+    petitions = [m.OpenPetition(id=one, text=asked[one]) for one in asked if one not in answered]
+    return m.Threads(threads=threads, petitions=petitions)
+
+
+async def upload_enclosure(call: Call) -> m.Enclosure:
+    """A PDF, or photographs that become one, checked as a session's papers are."""
+    assert isinstance(call.request, Request)
+    async with parse_upload(call.request) as upload:
+        pdf, _ = await render_attachment([await file.read() for file in upload.files])
+    sha256 = hashlib.sha256(pdf).hexdigest()
+    await call.services.blobs.put(dispatch_envelopes.enclosure_blob(sha256), pdf)
+    return m.Enclosure(sha256=sha256)
+
+
+async def send(call: Call) -> Done:
+    """To all of those cells, or to none."""
+    body: m.SendBody = call.body
+    await _require_whole(call, body)
+    cells = {(one.peer_id, one.cell_id) for one in body.cells}
+    said = body.model_dump(exclude={"cells"})
+
+    def write(conn: Connection) -> None:
+        names = followed_cells(conn, call)
+        if cells - names.keys():
+            raise Forbidden("dispatch_cell")
+        for cell in sorted(cells):
+            if queue_dispatch(conn, call, cell, **said) and body.kind == "permit":
+                call.actor.audit(conn, "permit.issue", f"{names[cell]}: {body.number}")
+
+    await call.services.database.write(write)
+    return Done()
+
+
+async def _require_whole(call: Call, body: m.SendBody) -> None:
+    if not body.title:
+        raise BadInput("dispatch_empty")
+    if body.kind == "permit":
+        if len(body.number) < 2 or body.until is None or body.until < call.actor.today:
+            raise BadInput("dispatch_permit")
+        await require_step_up(call.services, call.principal, call.now)
+    if body.kind == "paper" and not body.file:
+        raise BadInput("dispatch_file")
+    if body.file:
+        try:
+            await call.services.blobs.get(dispatch_envelopes.enclosure_blob(body.file))
+        except BlobMissing:
+            raise BadInput("dispatch_file") from None
+
+
+async def send_remark(call: Call) -> m.Threads:
+    """A finding, the answer to a petition, or the conclusion; each names the report it is about."""
+    body: m.RemarkBody = call.body
+    row = await dossiers.access_dossier(call)
+    session_id = row["session_id"]
+    if not body.text:
+        raise BadInput("dispatch_empty")
+    if body.kind == "conclusion":
+        await require_step_up(call.services, call.principal, call.now)
+
+    def write(conn: Connection) -> m.Threads:
+        session = peers.followed_row(conn, row["peer_id"], session_id)
+        assert session is not None
+        first, last = session["starts_at"] - MOMENT_MARGIN, row["received_at"] + MOMENT_MARGIN
+        if body.moment and not first <= body.moment <= last:
+            raise BadInput("dispatch_moment")
+        said = body.model_dump(include={"kind", "text", "moment"})
+        said |= {"session_id": session_id, "title": session["title"], "report": row["sha256"]}
+        if body.kind == "conclusion":
+            said["rests_on"] = _grounds(conn, session_id, body.seen)
+        if body.kind == "petition_answer":
+            if (asked := store.petitions(conn, session_id).get(body.petition)) is None:
+                raise NotFound
+            said |= {"about": body.petition, "title": asked}
+        queue_dispatch(conn, call, (row["peer_id"], session["cell_id"]), **said)
+        return _of_session(conn, session_id)
+
+    return await call.services.database.write(write)
+
+
+def _grounds(conn: Connection, session_id: str, seen: list[str]) -> dict[str, str]:
+    """Return the digests of the findings and answers on which a conclusion rests.
+
+    Raises Conflict if the author has not seen one, such as an answer that came while they
+    were writing.
+    """
+    found = {
+        dispatch_envelopes.parse_dispatch(one).id: dispatch_envelopes.digest([one.body])
+        for kind in ("finding", "answer")
+        for one in store.find(conn, session_id=session_id, kind=kind)
+    }
+    if found.keys() - set(seen):
+        raise Conflict("dispatch_unseen")
+    return found
+
+
+def queue_dispatch(conn: Connection, call: Call, cell: Cell, **said: Any) -> bool:
+    """Signed in the caller's name, for the cell to fetch. False when it was sent before."""
+    services, by = call.services, audit_log.name_of(conn, call.principal.account_id or "")
+    said |= {"receiver": cell[0], "cell_id": cell[1], "issuer": services.config.name, "by": by}
+    return store.put(
+        conn, cell[0], dispatch_envelopes.sign_dispatch(services.keys, call.now, **said), call.now
+    )

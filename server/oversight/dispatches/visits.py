@@ -1,0 +1,124 @@
+"""Guest access for an officer to a running session, without an account at the cell.
+
+The committee sends a dispatch with the visitor's name and the hash of a key, and the
+officer's browser presents that key to the cell's server. The key gives no access until
+the chair admits the guest.
+"""
+
+from datetime import datetime
+from typing import Literal
+
+from pydantic import Field
+
+from server.base.errors import Conflict, Forbidden
+from server.base.model import Model
+from server.http.call import Call
+from server.meeting.live.media import guest_token
+from server.meeting.live.service import session_service
+from server.oversight.dispatches import sending
+from server.session.law import guests
+from server.session.law.case import Events
+from server.session.log import events as e
+from server.session.log.stages import RUNNING
+from server.session.log.state import State
+from server.session.view.models import MediaToken
+from server.store.accounts import assignments
+from server.store.accounts.rulings import rules_on
+from server.store.database import Connection
+from server.store.federation import dispatch_envelopes, peers
+from server.store.federation import dispatches as store
+
+
+class VisitBody(Model):
+    session_id: str
+
+
+class VisitLink(Model):
+    url: str
+
+
+class GuestBody(Model):
+    key: str = Field(max_length=100)
+    wish: Literal["look", "ask", "leave"] = "look"
+
+
+class GuestScreen(Model):
+    stage: str  # unknown: the committee's word has not come; then asking, in, out, ended
+    cell_name: str = ""
+    title: str = ""
+    item: str = ""
+    names: dict[str, str] = Field(default={})
+    media: MediaToken | None = None
+
+
+def _guest(key: str) -> str:
+    return dispatch_envelopes.digest([key])[:32]
+
+
+def _require_allowed(conn: Connection, call: Call) -> None:
+    """Each side by its own rules."""
+    if not rules_on(conn, call.actor.today).flag("guest.officer_allowed"):
+        raise Forbidden("guests_not_allowed")
+
+
+async def announce_visit(call: Call) -> VisitLink:
+    session_id = call.body.session_id
+    key = call.services.keys.mac("guest", f"{call.principal.account_id} {session_id}".encode())
+
+    def write(conn: Connection) -> VisitLink:
+        _require_allowed(conn, call)
+        cell = assignments.cell_of(conn, session_id)
+        if cell is None or cell not in sending.followed_cells(conn, call):
+            raise Forbidden("dispatch_cell")
+        session = peers.followed_row(conn, cell[0], session_id)
+        peer = peers.peer_by_id(conn, cell[0])
+        if not session or not peer or session["stage"] not in RUNNING:
+            raise Conflict("visit_not_running")
+        if not store.reported_cells(conn, cell[0]):
+            raise Conflict("visit_older_version")
+        said = {"session_id": session_id, "title": session["title"], "about": _guest(key)}
+        sending.queue_dispatch(conn, call, cell, kind="visit", **said)
+        return VisitLink(url=f"{peer['url']}/du-hop#{key}")
+
+    return await call.services.database.write(write)
+
+
+async def attend(call: Call) -> GuestScreen:
+    """Return the guest's screen. The first poll asks the chair for admission.
+
+    A guest who was turned away must ask again explicitly.
+    """
+    services, guest, wish = call.services, _guest(call.body.key), call.body.wish
+    found = await services.database.read(store.find, kind="visit", about=guest)
+    if not found:
+        return GuestScreen(stage="unknown")
+    visit = dispatch_envelopes.parse_dispatch(found[0])
+    await services.database.read(_require_allowed, call)
+
+    def decided(state: State, _: datetime) -> Events:
+        if wish == "leave":
+            return guests.leave(state, guest)
+        return guests.request_admission(
+            state, e.GuestAsked(guest, visit.by, visit.issuer, visit.id)
+        )
+
+    if wish != "look" or guest not in (await services.session.state(visit.session_id)).guests:
+        await session_service(services).log.append(
+            visit.session_id, e.SYSTEM, None, call.now, decided
+        )
+    return _screen(call, await services.session.state(visit.session_id), guest)
+
+
+def _screen(call: Call, state: State, guest: str) -> GuestScreen:
+    stage = guests.stage_of(state, guest) if state.stage in RUNNING else "ended"
+    shown = GuestScreen(stage=stage, cell_name=state.convened.cell_name, title=state.convened.title)
+    if stage != "in":
+        return shown
+    config, item = call.services.config, state.items.get(state.current or "")
+    token = guest_token(config, state.session, guest)
+    inside = {
+        "item": f"{item.line.number}. {item.line.title}" if item else "",
+        "names": {person: member.line.name for person, member in state.members.items()},
+        "media": MediaToken(url=config.livekit_url, token=token, ice_servers=[]),
+    }
+    return shown.model_copy(update=inside)

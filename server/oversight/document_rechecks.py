@@ -1,0 +1,36 @@
+"""Background job that verifies received documents and renews time stamps before they expire."""
+
+from datetime import datetime, timedelta
+
+from server.documents.issuing.record import sha256_of
+from server.documents.issuing.signing import renew_timestamp
+from server.federation.committee.document_check import verify_received_document
+from server.store.accounts import accounts
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.documents import issuing as store
+
+RETRY_DELAY = timedelta(days=1)
+
+
+async def recheck_next_document(services: CoreServices) -> None:
+    """Handles one document per call, because each takes a second of CPU time."""
+    now = services.clock()
+    row = await services.database.read(store.next_due_for_check, now)
+    if row is None:
+        return
+    # Postponed first, so that one that fails holds up no others.
+    await services.database.write(store.put, row, {"look_at": now + RETRY_DELAY})
+    if row["peer_id"] != store.OURS:
+        await verify_received_document(services, row)
+    elif not await renew_timestamp(services, row):
+        await services.database.write(_notify_administrators, services.clock())
+
+
+def _notify_administrators(conn: Connection, now: datetime) -> None:
+    notice = {"code": "stamps_ending", "params": {}, "created_at": now}
+    ids = {
+        sha256_of(f"stamps/{one}".encode())[:40]: one for one in accounts.administrator_ids(conn)
+    }
+    notices = [{"id": key, "account_id": one, **notice} for key, one in ids.items()]
+    store.replace_notices(conn, list(ids), notices)

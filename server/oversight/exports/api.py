@@ -1,0 +1,42 @@
+"""HTTP handlers for reading minutes and reports and for exporting a session."""
+
+from starlette.responses import Response
+
+from server.accounts.access import audit_log
+from server.base.errors import NotFound
+from server.documents.reports.bundle import FORMS, KINDS
+from server.http.call import Call
+from server.http.files import file_response, zip_response
+from server.oversight.exports.cell import write_export
+from server.oversight.exports.downloads import record_download
+from server.store.blobs import BlobMissing
+from server.store.documents import reports as store
+
+
+async def read_report(call: Call) -> Response:
+    """Minutes or report in one form, as they were sealed."""
+    kind, form = call.path["kind"], call.path["form"]
+    if kind not in KINDS or form not in FORMS:
+        raise NotFound
+    services, session_id = call.services, call.path["session_id"]
+    row = await services.database.read(store.file_row, session_id, kind, form)
+    if row is None:
+        raise NotFound("report_not_ready")
+    try:
+        data = await services.blobs.get(row["blob"])
+    except BlobMissing:
+        raise NotFound("report_not_ready") from None
+    await audit_log.log_access_once(call, "read", about=f"{kind}.{form}")
+    return file_response(f"{kind}.{form}", data)
+
+
+async def export_session(call: Call) -> Response:
+    """The session as it stands, for `chibo verify` and for keeping.
+
+    `?recording=1` puts the media in, and takes what playing it takes. Raises Forbidden.
+    """
+    session_id = call.path["session_id"]
+    with_recording = await record_download(call)
+    return zip_response(
+        await write_export(call.services, session_id, call.now, with_recording), session_id
+    )

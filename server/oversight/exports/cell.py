@@ -1,0 +1,140 @@
+"""Exports a session as one ZIP file with everything that `chibo verify` needs."""
+
+import asyncio
+import tempfile
+import zipfile
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from server.base.threads import in_long_task_pool
+from server.base.times import to_text
+from server.federation.cell.reports import package_blob
+from server.http.services import Services
+from server.recordings.playback.export import recording_files
+from server.recordings.statements import enrolled_key
+from server.session.log.chain import Entry
+from server.session.view.signed import sign_head
+from server.store.blobs import BlobMissing
+from server.store.database import Connection, RowMapping
+from server.store.federation import peer_keys
+from server.store.meeting import events as event_store
+from server.store.meeting import sessions as store
+from voting.signing import canonical_bytes, to_base64url
+
+FORMAT = "chibo-export/1"
+EPOCH = (1980, 1, 1, 0, 0, 0)  # the earliest time a ZIP can hold, so that files have none
+
+
+async def write_export(
+    services: Services, session_id: str, now: datetime, with_recording: bool
+) -> Path:
+    """Writes the export to a temporary file, which the caller removes.
+
+    Raises NotFound for a session without a log. The recording's manifest is always included, its
+    segments only when asked for: they may be gigabytes.
+    """
+    state = await services.session.state(session_id)
+    entries = await services.database.read(event_store.entries_after, session_id, 0)
+    entries = entries[: state.seq]
+    head = sign_head(services.keys, state)
+    about = {
+        "format": FORMAT,
+        "session": session_id,
+        "made_at": to_text(now),
+        "head": {
+            "seq": head.seq,
+            "hash": head.hash,
+            "time": to_text(head.time),
+            "key_id": head.key_id,
+            "signature": head.signature,
+        },
+    }
+    statements = await services.database.read(store.checkpoints, session_id)
+    keys = await services.database.read(_keys, services)
+    report = await _report(services, entries)
+
+    def write() -> Path:
+        files = {
+            "export.json": canonical_bytes(about),
+            "keys.json": canonical_bytes(keys),
+            "log.jsonl": _lines(_log_line(entry) for entry in entries),
+            "statements.jsonl": _lines(_statement(row) for row in statements),
+            **({"report.zip": report} if report else {}),
+        }
+        return _write(files)
+
+    path = await in_long_task_pool(write)
+    try:
+        with zipfile.ZipFile(path, "a") as archive:
+            await add_recording(archive, services, session_id, with_recording)
+    except BaseException:
+        path.unlink()
+        raise
+    return path
+
+
+async def add_recording(
+    archive: zipfile.ZipFile, services: Services, session_id: str, with_segments: bool
+) -> None:
+    """Media does not compress, and is stored as it is."""
+    async for name, data in recording_files(services, session_id, with_segments):
+        how = zipfile.ZIP_STORED if ".webm" in name else zipfile.ZIP_DEFLATED
+        await asyncio.to_thread(archive.writestr, zipfile.ZipInfo(name, EPOCH), data, how)
+
+
+def _keys(conn: Connection, services: Services) -> dict[str, Any]:
+    """Public keys, for checking only; trust in them comes from fingerprints read out elsewhere."""
+    recorder = enrolled_key(services.config.recorder_spki_file)
+    seal = services.keys.seal
+    return {
+        "installation": {
+            "id": services.keys.installation_id,
+            "key_id": seal.key_id,
+            "spki": to_base64url(seal.public.spki),
+            "rotations": [asdict(one) for one in services.keys.rotations],
+        },
+        "recorder": recorder and {"key_id": recorder.key_id, "spki": to_base64url(recorder.spki)},
+        "committees": list(peer_keys.committees(conn)),
+    }
+
+
+async def _report(services: Services, entries: Sequence[Entry]) -> bytes | None:
+    """The last version that this log says was sealed."""
+    sealed = max((one.seq for one in entries if one.type == "report-sealed"), default=0)
+    if not sealed:
+        return None
+    version = 1 + sum(one.type == "report-corrected" for one in entries[:sealed])
+    try:
+        return await services.blobs.get(package_blob(entries[0].session, version))
+    except BlobMissing:
+        return None
+
+
+def _log_line(entry: Entry) -> dict[str, Any]:
+    return {**entry.header(), "hash": entry.hash, "salt": entry.salt, "body": entry.body}
+
+
+def _statement(row: RowMapping) -> dict[str, Any]:
+    return {
+        "received_at": to_text(row["received_at"]),
+        "key_id": row["key_id"],
+        "signature": row["signature"],
+        "body": row["body"],
+    }
+
+
+def _lines(rows: Iterable[Mapping[str, Any]]) -> bytes:
+    return b"".join(canonical_bytes(dict(row)) + b"\n" for row in rows)
+
+
+def _write(files: Mapping[str, bytes]) -> Path:
+    with (
+        tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target,
+        zipfile.ZipFile(target, "w", zipfile.ZIP_DEFLATED, compresslevel=6) as archive,
+    ):
+        for name, data in files.items():
+            archive.writestr(zipfile.ZipInfo(name, EPOCH), data, zipfile.ZIP_DEFLATED)
+    return Path(target.name)

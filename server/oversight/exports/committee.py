@@ -1,0 +1,66 @@
+"""Exports what the committee holds of a session as a ZIP file for `chibo verify`.
+
+The log comes from the report and is covered by its signature, so the cell's server is
+not needed.
+"""
+
+import asyncio
+import io
+import json
+import os
+import tempfile
+import zipfile
+from pathlib import Path
+
+from server.base.errors import Unavailable
+from server.base.threads import in_thread_pool
+from server.documents.reports.bundle import LOG, unpack_report
+from server.http.services import Services
+from server.oversight.exports.cell import EPOCH, add_recording
+from server.recordings.committee.key_escrow import load_recorder_statements
+from server.store.blobs import BlobMissing
+from server.store.database import RowMapping
+from server.verify.recordings import STATEMENTS
+from server.verify.reports import PACKAGE, SIGNATURE
+from voting.signing import canonical_bytes, to_base64url
+
+
+async def export(services: Services, row: RowMapping, with_recording: bool) -> Path:
+    """Writes it to a temporary file, which the caller removes. Raises Unavailable."""
+    try:
+        data = await services.blobs.get(row["blob"])
+    except BlobMissing:
+        raise Unavailable("report_damaged") from None
+    package = await in_thread_pool(unpack_report, data)
+    statements, recorder = await load_recorder_statements(services, row["session_id"])
+    keys = _keys(services, data) | {"recorder": recorder}
+    with tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target:
+        try:
+            with zipfile.ZipFile(target, "w") as archive:
+                _write(archive, "keys.json", canonical_bytes(keys))
+                if statements:
+                    await asyncio.to_thread(_write, archive, STATEMENTS, statements)
+                await asyncio.to_thread(_write, archive, LOG, package.files[LOG])
+                await asyncio.to_thread(_write, archive, PACKAGE, data)
+                await add_recording(archive, services, row["session_id"], with_recording)
+        except BaseException:
+            await asyncio.to_thread(os.unlink, target.name)
+            raise
+    return Path(target.name)
+
+
+def _write(archive: zipfile.ZipFile, name: str, data: bytes) -> None:
+    archive.writestr(zipfile.ZipInfo(name, EPOCH), data, zipfile.ZIP_DEFLATED)
+
+
+def _keys(services: Services, package: bytes) -> dict[str, object]:
+    """The cell's as its report bears them; ours, by which countersignatures are checked."""
+    with zipfile.ZipFile(io.BytesIO(package)) as file:
+        seal = json.loads(file.read(SIGNATURE))
+    name = services.config.name
+    ours = [
+        {"name": name, "key_id": key.key_id, "spki": to_base64url(key.spki)}
+        for key in services.keys.public_keys
+    ]
+    sender = {"spki": seal["spki"], "rotations": seal.get("rotations", [])}
+    return {"installation": sender, "committees": ours}

@@ -1,0 +1,31 @@
+"""Access checks and audit logging for downloads of exports and dossiers.
+
+The cell and the upper committee both use them.
+"""
+
+from server.accounts.access import audit_log
+from server.accounts.access.assignments import stated_purpose
+from server.base.texts import say
+from server.http.authorise import require_step_up
+from server.http.call import Call
+
+
+async def wants_recording(call: Call) -> bool:
+    """Whether `?recording=1` is set, which needs step-up like playback. Raises Forbidden."""
+    if call.request.query_params.get("recording") != "1":
+        return False
+    await require_step_up(call.services, call.principal, call.now)
+    return True
+
+
+async def record_download(call: Call) -> bool:
+    """Writes the audit entry and returns whether the recording is included.
+
+    Downloading the recording counts as opening it. Raises Refused.
+    """
+    if not await wants_recording(call):
+        await audit_log.log_access(call, "exported")
+        return False
+    purpose = await stated_purpose(call)
+    await audit_log.log_access(call, "opened", about=say("access.downloaded"), purpose=purpose)
+    return True

@@ -1,0 +1,295 @@
+"""HTTP handlers for the peer API and for the administrator's peer enrolment page."""
+
+import contextlib
+import secrets
+from collections.abc import Mapping
+
+from starlette.responses import Response
+
+from server.accounts.access.audit_log import build_access_log as access_record
+from server.accounts.access.audit_models import AccessLine, AccessRecord, ReadingRecord
+from server.base.errors import BadInput, NotFound
+from server.base.fingerprints import fingerprint
+from server.base.model import Done
+from server.base.names import normalise_phone
+from server.base.user_text import one_line
+from server.federation.committee import inbox
+from server.federation.committee.chunks import read_upload
+from server.federation.peers import enrolment, key_rotation
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.models import (
+    Countersignature,
+    EnrolmentCode,
+    Peer,
+    PeerCard,
+    Peers,
+    ProposedKey,
+    RecordingsWaiting,
+    ReportReceipt,
+    ReportStatus,
+)
+from server.http.authorise import leads
+from server.http.call import Call
+from server.meeting.live.service import session_service
+from server.recordings.models import Handover, Recording, SessionAccess
+from server.recordings.playback.cell import build_recording, open_evidence, open_recording_file
+from server.store.accounts import audit_log
+from server.store.database import Connection, RowMapping
+from server.store.federation import peer_keys
+from server.store.federation import peers as store
+from server.store.recordings import handovers
+from voting.signing import from_base64url
+
+
+async def list_peers(call: Call) -> Peers:
+    rows = await call.services.database.read(store.peers)
+    ours = fingerprint(call.services.keys.seal.public.spki)
+    proposed = await call.services.database.read(peer_keys.proposals)
+    committee = await call.services.database.read(store.committee)
+    waiting = await call.services.database.read(handovers.waiting)
+    peers = [_shown(row, proposed) for row in rows]
+    if committee and waiting:
+        why = next((row["error"] for row in waiting if row["error"]), "")
+        told = RecordingsWaiting(sessions=len(waiting), why=why)
+        peers = [
+            one.model_copy(update={"recordings": told}) if one.id == committee["id"] else one
+            for one in peers
+        ]
+    return Peers(ours=ours, peers=peers)
+
+
+async def create_enrolment_code(call: Call) -> EnrolmentCode:
+    """A code for the other side's administrator; it ends the one made before."""
+    services = call.services
+    code = enrolment.new_code(secrets.token_bytes(enrolment.CODE_BYTES))
+    expires_at = call.now + enrolment.CODE_TTL
+    await services.database.write(store.put_code, enrolment.code_hash(code), expires_at)
+    return EnrolmentCode(
+        code=code,
+        fingerprint=fingerprint(services.keys.seal.public.spki),
+        expires_at=expires_at,
+    )
+
+
+async def enrol(call: Call) -> Peer:
+    peer_id = await enrolment.request_enrolment(
+        call.services, call.body.url, call.body.code, call.now
+    )
+    return await _peer(call, peer_id)
+
+
+async def confirm_peer_fingerprint(call: Call) -> Peer:
+    """The administrator has compared the fingerprint with what the other side reads out."""
+    peer_id, seen = call.path["peer_id"], call.body.fingerprint
+    await call.services.database.write(enrolment.confirm, call.actor, peer_id, seen)
+    return await _peer(call, call.path["peer_id"])
+
+
+async def change_address(call: Call) -> Peer:
+    peer_id = call.path["peer_id"]
+    await call.services.database.write(
+        enrolment.change_peer_url, call.actor, peer_id, enrolment.validate_peer_url(call.body.url)
+    )
+    return await _peer(call, peer_id)
+
+
+async def remove_peer(call: Call) -> Peer:
+    peer_id, reason = call.path["peer_id"], one_line(call.body.reason)
+    await call.services.database.write(enrolment.remove, call.actor, peer_id, reason)
+    return await _peer(call, peer_id)
+
+
+async def set_peer_contact(call: Call) -> Peer:
+    """Whom officers phone when a report of that installation is late."""
+    name, phone = one_line(call.body.name), call.body.phone.strip()
+    number = normalise_phone(phone) or ""
+    if phone and not number:
+        raise BadInput("bad_phone", phone=phone)
+    if bool(name) != bool(number):
+        raise BadInput("contact_half")
+
+    def write(conn: Connection) -> None:
+        if not store.set_peer_contact(conn, call.path["peer_id"], name, number):
+            raise NotFound
+        call.actor.audit(conn, "peer.contact", name)
+
+    await call.services.database.write(write)
+    return await _peer(call, call.path["peer_id"])
+
+
+async def accept_enrolment(call: Call) -> PeerCard:
+    return await enrolment.answer_enrolment(call.services, call.body, call.now)
+
+
+async def _peer(call: Call, peer_id: str) -> Peer:
+    row = await call.services.database.read(store.peer_by_id, peer_id)
+    if row is None:
+        raise NotFound
+    return _shown(row, await call.services.database.read(peer_keys.proposals))
+
+
+def _shown(row: RowMapping, proposed: Mapping[str, RowMapping]) -> Peer:
+    return Peer(
+        id=row["id"],
+        name=row["name"],
+        kind=row["kind"],
+        url=row["url"],
+        key_id=row["key_id"],
+        fingerprint=fingerprint(from_base64url(row["spki"])),
+        confirmed=row["confirmed_at"] is not None,
+        enrolled_at=row["enrolled_at"],
+        removed_at=row["removed_at"],
+        proposed=_proposed(proposed.get(row["id"])),
+        contact=row["contact"],
+        phone=row["phone"],
+    )
+
+
+def _proposed(row: RowMapping | None) -> ProposedKey | None:
+    if row is None:
+        return None
+    return ProposedKey(
+        key_id=row["key_id"],
+        fingerprint=fingerprint(from_base64url(row["spki"])),
+        proposed_at=row["proposed_at"],
+    )
+
+
+async def receive_key_rotation(call: Call) -> Done:
+    await key_rotation.apply_rotations(call.services, call.body, call.now)
+    return Done()
+
+
+async def accept_key(call: Call) -> Peer:
+    """The administrator types what the other side read out of its new key."""
+    peer_id, typed = call.path["peer_id"], call.body.fingerprint
+    if not await call.services.database.write(
+        key_rotation.accept, call.services.keys, call.actor, peer_id, typed
+    ):
+        raise BadInput("peer_fingerprint")
+    return await _peer(call, peer_id)
+
+
+async def refuse_key(call: Call) -> Peer:
+    await call.services.database.write(key_rotation.refuse, call.actor, call.path["peer_id"])
+    return await _peer(call, call.path["peer_id"])
+
+
+async def receive_schedule(call: Call) -> Done:
+    await inbox.store_schedule(call.services, _sender(call), call.body, call.now)
+    return Done()
+
+
+async def receive_live_status(call: Call) -> Countersignature:
+    return await inbox.countersign_head(call.services, _sender(call), call.body, call.now)
+
+
+async def receive_report(call: Call) -> ReportReceipt:
+    data = await read_upload(call)
+    return await inbox.store_report(call.services, _sender(call), data, call.now)
+
+
+async def show_report_status(call: Call) -> ReportStatus:
+    return await inbox.report_status(call.services, _sender(call), call.path["session_id"])
+
+
+def _sender(call: Call) -> str:
+    assert call.principal.peer_id is not None
+    return call.principal.peer_id
+
+
+async def receive_worker_event(call: Call) -> Done:
+    """Append an event for the worker; only the application writes to a session's log."""
+    note = call.body
+    try:
+        await session_service(call.services).append_system_event(
+            note.session_id, note.type, note.data, call.now
+        )
+    except (ValueError, KeyError):
+        raise BadInput("bad_fields", fields="data") from None
+    return Done()
+
+
+async def peer_recording(call: Call) -> Recording:
+    """For the upper committee's officers, whose installation asks for them."""
+    await _require_committee(call)
+    return await build_recording(call.services, call.path["session_id"])
+
+
+async def peer_recording_file(call: Call) -> Response:
+    await _require_committee(call)
+    return await open_recording_file(call.services, call.path["session_id"], call.path["file"])
+
+
+async def peer_evidence(call: Call) -> Response:
+    """What the recorder left, for the committee to check by itself."""
+    await _require_committee(call)
+    return await open_evidence(call.services, call.path["session_id"], call.path["file"])
+
+
+RELEASED_ACTS = ("opened", "played", "accepted", "returned")
+
+
+async def peer_access(call: Call) -> AccessRecord:
+    """Return the access log in the released version's format, with fewer kinds of access."""
+    record = await peer_access_log(call)
+    lines = [
+        AccessLine(at=line.at, name=line.name, act=line.act)
+        for line in record.lines
+        if line.act in RELEASED_ACTS
+    ]
+    return AccessRecord(lines=lines, intact=record.intact)
+
+
+async def peer_access_log(call: Call) -> ReadingRecord:
+    """Return our access log for a session that the calling installation reported."""
+    read, session_id = call.services.database.read, call.path["session_id"]
+    if await read(store.inbox_row, _sender(call), session_id) is None:
+        raise NotFound
+    return access_record(await read(audit_log.list_entries, session_id))
+
+
+async def show_access(call: Call) -> SessionAccess:
+    """Show a session's members the access logs of the cell and of the upper committee.
+
+    The committee's log is fetched on each request. Leaders also see the progress of the
+    recording's transfer.
+    """
+    services, session_id = call.services, call.path["session_id"]
+    ours = access_record(await services.database.read(audit_log.list_entries, session_id))
+    committee = await services.database.read(store.committee)
+    theirs = await _committees_readings(call, committee) if committee else None
+    row = await services.database.read(handovers.get_handover, session_id)
+    told = _handover(row) if row and leads(call.principal, call.principal.cell_id or "") else None
+    return SessionAccess(cell=ours, committee=theirs, handover=told)
+
+
+async def _committees_readings(call: Call, committee: RowMapping) -> ReadingRecord | None:
+    """Fetch the committee's access log; None if it does not answer.
+
+    The released version serves a shorter log under another path, which is tried second.
+    """
+    to = PeerAddress(committee["id"], committee["url"])
+    async with PeerClient(call.services.keys, call.services.clock) as client:
+        for name in ("readings", "access"):
+            with contextlib.suppress(PeerUnavailable, PeerRefused):
+                path = f"/api/peer/reports/{call.path['session_id']}/{name}"
+                return await client.get(to, path, ReadingRecord)
+    return None
+
+
+def _handover(row: RowMapping) -> Handover:
+    return Handover(
+        done=row["state"] == "done",
+        files_left=row["files_left"],
+        bytes_left=row["bytes_left"],
+        at=row["changed_at"],
+        why=row["error"],
+    )
+
+
+async def _require_committee(call: Call) -> None:
+    """Refuse any peer but an upper committee: cells may send to us, but not read."""
+    row = await call.services.database.read(store.peer_by_id, _sender(call))
+    if row is None or row["kind"] != "committee":
+        raise NotFound

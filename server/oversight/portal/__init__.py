@@ -1,0 +1,1 @@
+"""Handlers of the officer's board and dossier pages."""

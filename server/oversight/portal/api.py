@@ -1,0 +1,152 @@
+"""HTTP handlers for the officer's pages and for cells that transfer recordings."""
+
+from starlette.requests import Request
+from starlette.responses import Response
+from starlette.websockets import WebSocket
+
+from server.accounts.access import assignments, audit_log
+from server.base.errors import BadInput, Conflict, NotFound
+from server.base.model import Done
+from server.base.user_text import paragraphs
+from server.federation.committee import dossiers
+from server.federation.committee.inbox import load_received_package
+from server.federation.protocol.models import (
+    CellBoard,
+    Dossier,
+    RecordingCopy,
+    RecordingsWanted,
+    WantedFiles,
+)
+from server.http.call import Call
+from server.http.files import file_response, zip_response
+from server.oversight.exports.committee import export
+from server.oversight.exports.downloads import record_download
+from server.oversight.portal import live_board
+from server.oversight.portal.live_board import current_board
+from server.oversight.verdict.verdict import CONTINUE_BUDGET, INITIAL_BUDGET, verify_received_report
+from server.recordings.committee import handover
+from server.recordings.models import HandedRecording, Verdict
+from server.recordings.playback import committee as playback_committee
+from server.recordings.timeline import THUMBNAIL
+from server.store.federation import peers as store
+
+NOTE_MIN = 5  # characters; a return without a reason helps nobody
+
+
+async def show_board(call: Call) -> CellBoard:
+    return await current_board(call.services, call.principal.account_id or "")
+
+
+async def board_socket(call: Call, socket: WebSocket) -> None:
+    await live_board.serve(call, socket)
+
+
+async def show_dossier(call: Call) -> Dossier:
+    return await dossiers.load_dossier(call.services, await dossiers.access_dossier(call))
+
+
+async def read_document(call: Call) -> Response:
+    """One file of the package, as it was received."""
+    row = await dossiers.access_dossier(call)
+    package = await load_received_package(call.services, row["blob"])
+    data = package.files.get(call.path["name"])
+    if data is None:
+        raise NotFound
+    await audit_log.log_access_once(call, "read", about=call.path["name"])
+    return file_response(call.path["name"], data)
+
+
+async def read_version(call: Call) -> Response:
+    """One file of a version of the report: a returned one is kept as it was received."""
+    package = await dossiers.load_report_version(call)
+    data = package.files.get(call.path["name"])
+    if data is None:
+        raise NotFound
+    await audit_log.log_access_once(call, "read", about=call.path["name"])
+    return file_response(call.path["name"], data)
+
+
+async def review(call: Call) -> Dossier:
+    """Accepts the report that the officer has read, or returns it with a note that the cell's
+    leaders will read. What is accepted stays so, whatever others press at the same time."""
+    row, note = await dossiers.access_dossier(call), paragraphs(call.body.note)
+    if call.body.sha256 != row["sha256"]:
+        raise Conflict("dossier_changed")
+    if row["state"] == "accepted":
+        raise Conflict("already_accepted")
+    if not call.body.accept and len(note) < NOTE_MIN:
+        raise BadInput("return_without_note")
+    state: audit_log.AccessAction = "accepted" if call.body.accept else "returned"
+    by = call.principal.account_id or ""
+    if not await audit_log.log_access(
+        call, state, lambda conn: store.review(conn, row, state, note, by, call.now)
+    ):
+        raise Conflict("dossier_changed")
+    return await show_dossier(call)
+
+
+async def show_verdict(call: Call) -> Verdict:
+    return await verify_received_report(
+        call.services, await dossiers.access_dossier(call), call.now, INITIAL_BUDGET
+    )
+
+
+async def continue_verification(call: Call) -> Verdict:
+    """Fetches and hashes more of the recording's files; asked again until none is left."""
+    return await verify_received_report(
+        call.services, await dossiers.access_dossier(call), call.now, CONTINUE_BUDGET
+    )
+
+
+async def show_recording(call: Call) -> HandedRecording:
+    found = await playback_committee.describe_recording(call, await dossiers.access_dossier(call))
+    await audit_log.log_access(call, "opened", purpose=await assignments.stated_purpose(call))
+    return found
+
+
+async def read_recording_file(call: Call) -> Response:
+    found = await playback_committee.serve_recording_file(call, await dossiers.access_dossier(call))
+    if call.path["file"] != THUMBNAIL:
+        await audit_log.log_access_once(call, "played")
+    return found
+
+
+async def show_replica_status(call: Call) -> RecordingCopy:
+    return await handover.replica_status(
+        call.services, await dossiers.access_dossier(call), call.now
+    )
+
+
+async def request_full_recording(call: Call) -> RecordingCopy:
+    """Request the files that the rules leave at the cell; they come after its next poll."""
+    await handover.request_all_files(call.services, await dossiers.access_dossier(call))
+    return await show_replica_status(call)
+
+
+async def export_dossier(call: Call) -> Response:
+    """What is here of the session, for `chibo verify` and for keeping.
+
+    `?recording=1` puts the media in, which is opening the recording, and takes what that takes.
+    """
+    row = await dossiers.access_dossier(call)
+    with_recording = await record_download(call)
+    path = await export(call.services, row, with_recording)
+    return zip_response(path, row["session_id"])
+
+
+async def list_requested_recordings(call: Call) -> RecordingsWanted:
+    return await handover.requested_recordings(
+        call.services, call.principal.peer_id or "", call.now
+    )
+
+
+async def receive_recording_offer(call: Call) -> WantedFiles:
+    peer_id, session_id = call.principal.peer_id or "", call.path["session_id"]
+    return await handover.next_files_to_transfer(call.services, peer_id, session_id, call.now)
+
+
+async def receive_recording_file(call: Call) -> Done:
+    assert isinstance(call.request, Request)
+    of = call.principal.peer_id or "", call.path["session_id"], call.path["file"]
+    await handover.accept_recording_file(call.services, *of, await call.request.body(), call.now)
+    return Done()

@@ -1,0 +1,116 @@
+"""Committee handlers that receive a session's attachments and serve them to officers."""
+
+from typing import Literal
+
+from starlette.responses import Response
+
+from server.accounts.access import audit_log
+from server.base.errors import BadInput, Conflict, NotFound, Unavailable
+from server.base.model import Done, Model
+from server.base.threads import in_thread_pool
+from server.base.user_text import one_line
+from server.federation.committee import dossiers
+from server.federation.committee.chunks import read_upload
+from server.federation.committee.inbox import load_received_package
+from server.federation.protocol.models import PapersHeld
+from server.http.call import Call
+from server.meeting.convening.attachments import MAX_DOCUMENTS, download_headers
+from server.recordings.committee.evidence import MALFORMED_DATA_ERRORS, lines_of
+from server.recordings.storage import committee_copies
+from server.store.archive import disposals
+from server.store.blobs import BlobMissing
+from server.store.core import CoreServices
+from server.store.database import RowMapping
+from server.store.federation import attachments as store
+from server.store.federation import chunks, peers
+from server.verify.chain import read_log
+from server.verify.enclosed import attachments_of
+from server.verify.findings import Findings
+from server.verify.source import LOG
+
+
+class ReportedPaper(Model):
+    name: str
+    pages: int
+    sha256: str
+    state: Literal["here", "at_the_cell", "destroyed"] = "at_the_cell"
+
+
+class ReportedPapers(Model):
+    papers: list[ReportedPaper]
+
+
+async def list_stored_attachments(call: Call) -> PapersHeld:
+    return PapersHeld(
+        papers=await call.services.database.read(
+            store.intact_attachments, call.principal.peer_id or ""
+        )
+    )
+
+
+async def receive_attachment(call: Call) -> Done:
+    """Store an attachment whose hash is in the reported log. It is never parsed here."""
+    services, of = call.services, (call.principal.peer_id or "", call.path["session_id"])
+    report = await services.database.read(peers.inbox_row, *of)
+    if report is None:
+        raise Conflict("issued_before_report")
+    data = await read_upload(call)
+    sha256 = await in_thread_pool(committee_copies.digest_of, data)
+    if all(one.sha256 != sha256 for one in await _logged(services, report)):
+        raise BadInput("paper_unknown")
+    blob = f"paper/{report['session_id']}/{sha256}.pdf"
+    if not await _destroyed(call):  # else it is only noted, so that it is not sent again
+        await committee_copies.require_disk_space(services, data)
+        await services.blobs.put(blob, data)
+    await services.database.write(store.add, *of, sha256, blob)
+    await services.database.write(chunks.drop, report["peer_id"], sha256)
+    return Done()
+
+
+async def list_reported_attachments(call: Call) -> ReportedPapers:
+    report, read = await dossiers.access_dossier(call), call.services.database.read
+    here = await read(store.received, report["peer_id"], report["session_id"])
+    kept = {"state": "destroyed" if await _destroyed(call) else "here"}
+    logged = await _logged(call.services, report)
+    return ReportedPapers(
+        papers=[one.model_copy(update=kept) if one.sha256 in here else one for one in logged]
+    )
+
+
+async def read_reported_attachment(call: Call) -> Response:
+    report, services, sha256 = await dossiers.access_dossier(call), call.services, call.path["name"]
+    here = await services.database.read(store.received, report["peer_id"], report["session_id"])
+    paper = next((one for one in await _logged(services, report) if one.sha256 == sha256), None)
+    if paper is None or sha256 not in here:
+        raise NotFound
+    if await _destroyed(call):
+        raise NotFound("disposal_done")
+    try:
+        data = await services.blobs.get(here[sha256])
+    except BlobMissing:
+        data = b""
+    if await in_thread_pool(committee_copies.digest_of, data) != sha256:
+        raise Unavailable("paper_damaged")
+    await audit_log.log_access_once(call, "read", about=f"“{paper.name}”")
+    return Response(data, 200, download_headers(paper.name), "application/pdf")
+
+
+async def _destroyed(call: Call) -> bool:
+    return bool(
+        await call.services.database.read(disposals.destroyed, call.path["session_id"], "papers")
+    )
+
+
+async def _logged(services: CoreServices, report: RowMapping) -> list[ReportedPaper]:
+    """None of a log that cannot be read; the verdict says why."""
+    log = (await load_received_package(services, report["blob"])).files.get(LOG, b"")
+    try:
+        found = attachments_of(await in_thread_pool(read_log, lines_of(log), Findings())).values()
+        return [
+            ReportedPaper(
+                name=one_line(one["name"])[:120], pages=one["pages"], sha256=one["sha256"]
+            )
+            for one in list(found)[:MAX_DOCUMENTS]
+        ]
+    except MALFORMED_DATA_ERRORS:
+        return []

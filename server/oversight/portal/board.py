@@ -1,0 +1,218 @@
+"""Builds the upper committee's dashboard. Pure.
+
+It has one tile per cell, most urgent first, and lists each session that waits for an
+officer.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+
+from server.base.times import VIETNAM
+from server.federation.protocol.models import CellBoard, CellTile, DossierListed
+from server.session.log.stages import ENDED, GATHERING, RUNNING, Stage
+
+ORDER = ("late", "returned", "in_session", "due", "reported", "idle")
+# A running session that has not been heard of for so long is shown as it was, without counts.
+STALE_AFTER = timedelta(seconds=60)
+UNSIGNED_LIST_PERIOD = timedelta(
+    days=60
+)  # an accepted dossier stays among the tasks for its signatures
+MAX_DOSSIERS = 12  # listed with each cell
+
+# A tile without a session, or with one whose content is not for who looks.
+EMPTY_TILE: dict[str, Any] = {
+    "session_id": None,
+    "title": "",
+    "starts_at": None,
+    "present": None,
+    "base": None,
+    "needed": None,
+    "item": "",
+    "stage": None,
+    "recorder": "",
+    "arithmetic": "",
+    "hours_late": 0,
+    "received_at": None,
+    "dossiers": [],
+}
+
+
+@dataclass(frozen=True, slots=True)
+class CellInstallation:
+    """A confirmed installation of a cell, which may serve several cells."""
+
+    peer_id: str
+    name: str
+    contact: str = ""
+    phone: str = ""
+
+
+def build_board(
+    committee: str,
+    peers: Iterable[CellInstallation],
+    sessions: Iterable[Mapping[str, Any]],
+    deadline_days: int,
+    now: datetime,
+) -> CellBoard:
+    """`sessions` are rows of `store.submission.all_followed`."""
+    tiles: dict[tuple[str, str], CellTile] = {}
+    waiting: list[CellTile] = []
+    unsigned: list[CellTile] = []
+    reported: set[tuple[str, str]] = set()
+    dossiers = defaultdict[tuple[str, str], list[DossierListed]](list)
+    names: dict[tuple[str, str], str] = {}
+    month = month_start(now)
+    for row in sessions:
+        key = (row["peer_id"], row["cell_id"])
+        if row["review"] is not None:
+            dossiers[key].append(_dossier(row))
+        past = row["starts_at"] < month
+        names[key] = row["cell_name"]
+        if (
+            row["review"] == "accepted"
+            and _signatures(row, now)
+            and now - row["received_at"] < UNSIGNED_LIST_PERIOD
+        ):
+            unsigned.append(_tile(row, deadline_days, now))
+        if row["review"] == "accepted" and past:
+            continue  # done, and of a month that is over
+        tile = _tile(row, deadline_days, now)
+        if tile.to_review or tile.state in ("late", "returned"):
+            waiting.append(tile)
+        if tile.state == "reported":
+            if past:
+                continue  # it waits for its officer, and says nothing of this month
+            reported.add(key)
+        if key not in tiles or _rank(tile, now) < _rank(tiles[key], now):
+            tiles[key] = tile
+    known = {peer.peer_id: peer for peer in peers}
+    for key, name in names.items():
+        if key not in tiles and key[0] in known:
+            tiles[key] = _idle(*key, name)
+    heard = {peer_id for peer_id, _ in tiles}
+    silent = [
+        _idle(peer.peer_id, "", peer.name) for peer in known.values() if peer.peer_id not in heard
+    ]
+    shown = [
+        _with_contact(_with_dossiers(tile, dossiers), known).model_copy(
+            update={"has_reported": (tile.peer_id, tile.cell_id) in reported}
+        )
+        for tile in (*tiles.values(), *silent)
+    ]
+    local = now.astimezone(VIETNAM)
+    return CellBoard(
+        committee=committee,
+        month=f"{local.month:02d}/{local.year}",
+        tiles=sorted(shown, key=lambda tile: _rank(tile, now)),
+        waiting=sorted((_with_contact(tile, known) for tile in waiting), key=_turn),
+        unsigned=tuple(unsigned),
+        updated_at=now,
+    )
+
+
+def month_start(now: datetime) -> datetime:
+    """When this month began in Vietnam."""
+    return now.astimezone(VIETNAM).replace(day=1, hour=0, minute=0, second=0, microsecond=0)
+
+
+def _rank(tile: CellTile, now: datetime) -> tuple[int, float, str]:
+    """By urgency; then the later it is, or the sooner it is due, or the newer it is."""
+    starts = tile.starts_at.timestamp() if tile.starts_at else 0.0
+    within = starts if tile.state in ("late", "due", "in_session") else -starts
+    return ORDER.index(tile.state), within, tile.name
+
+
+def _turn(tile: CellTile) -> tuple[int, float]:
+    """What nobody has looked at comes first, and of each kind the oldest."""
+    at = tile.received_at or tile.starts_at
+    return (0 if tile.to_review else ORDER.index(tile.state) + 1), at.timestamp() if at else 0.0
+
+
+def _with_dossiers(
+    tile: CellTile, of: Mapping[tuple[str, str], Sequence[DossierListed]]
+) -> CellTile:
+    listed = of.get((tile.peer_id, tile.cell_id), ())
+    found = [one for one in listed if one.session_id != tile.session_id]
+    newest = sorted(found, key=lambda one: one.starts_at, reverse=True)
+    return tile.model_copy(update={"dossiers": newest[:MAX_DOSSIERS]})
+
+
+def _with_contact(tile: CellTile, known: Mapping[str, CellInstallation]) -> CellTile:
+    cell = known.get(tile.peer_id)
+    if cell is None:
+        return tile
+    return tile.model_copy(update={"contact": cell.contact, "phone": cell.phone})
+
+
+def _dossier(row: Mapping[str, Any]) -> DossierListed:
+    return DossierListed(
+        session_id=row["session_id"],
+        title=row["title"],
+        starts_at=row["starts_at"],
+        received_at=row["received_at"],
+        number=row["status"].get("number", ""),
+        state=row["review"],
+    )
+
+
+def _tile(row: Mapping[str, Any], deadline_days: int, now: datetime) -> CellTile:
+    status, stage = row["status"], Stage(row["stage"])
+    deadline = row["starts_at"] + timedelta(days=deadline_days)
+    late = max(0, int((now - deadline).total_seconds() // 3600)) if now > deadline else 0
+    state = _state(row, stage, deadline, now)
+    results = status.get("results") or []
+    live = state == "in_session" and now - row["heard_at"] < STALE_AFTER
+    return CellTile(
+        cell_id=row["cell_id"],
+        peer_id=row["peer_id"],
+        name=row["cell_name"],
+        state=state,
+        session_id=row["session_id"],
+        title=row["title"],
+        starts_at=row["starts_at"],
+        present=status.get("present") if live else None,
+        base=status.get("base") if live else None,
+        needed=status.get("needed") if live else None,
+        item=status.get("item", "") if state == "in_session" else "",
+        stage=stage.value,
+        recorder=status.get("recorder", "") if live else "",
+        arithmetic=results[-1]["arithmetic"] if results else "",
+        results=tuple(
+            (str(one.get("title", "")), str(one.get("arithmetic", "")))
+            for one in (results if state == "in_session" else ())
+        ),
+        hours_late=late if state == "late" else 0,
+        received_at=row["received_at"],
+        number=status.get("number", "") if row["review"] is not None else "",
+        to_review=row["review"] == "received",
+        signatures=_signatures(row, now),
+        overdue=state == "due" and stage in GATHERING and now > row["starts_at"],
+        corrected=row["review"] == "received" and bool(row["corrected"]),
+        dossiers=[],
+    )
+
+
+def _signatures(row: Mapping[str, Any], now: datetime) -> Any:
+    word = row.get("signatures") or ""
+    return "" if word == "missing" and now <= row["sign_by"] else word
+
+
+def _state(row: Mapping[str, Any], stage: Stage, deadline: datetime, now: datetime) -> Any:
+    status = row["status"]
+    if row["review"] == "returned":
+        return "returned"
+    if row["review"] is not None:
+        return "reported"
+    if stage in RUNNING:
+        return "in_session" if now <= deadline else "late"
+    if stage in ENDED and not status.get("opened"):
+        return "idle"  # called off before it began: there is nothing to report
+    return "late" if now > deadline else "due"
+
+
+def _idle(peer_id: str, cell_id: str, name: str) -> CellTile:
+    told = {"peer_id": peer_id, "cell_id": cell_id, "name": name, "state": "idle"}
+    return CellTile.model_validate(EMPTY_TILE | told)

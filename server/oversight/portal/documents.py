@@ -1,0 +1,158 @@
+"""HTTP handlers at the committee: receive signed documents, show them to officers."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from starlette.responses import Response
+
+from server.accounts.access import audit_log
+from server.base.errors import BadInput, Conflict, NotFound, Unavailable
+from server.base.model import Done
+from server.base.threads import in_thread_pool
+from server.documents.issuing import files, listing
+from server.documents.issuing.kinds import (
+    DISPOSABLE_DOCUMENTS,
+    REQUIRED_DOCUMENTS,
+    fold_history,
+    issuable_names,
+    kind_of,
+    title_of,
+)
+from server.documents.issuing.models import IssuedDocuments
+from server.documents.issuing.record import Record, Sealed
+from server.documents.issuing.search_passages import index_issued
+from server.documents.issuing.session_documents import DocumentVersion
+from server.documents.issuing.writing import within_limits
+from server.federation.committee import dossiers
+from server.federation.committee.chunks import read_upload
+from server.federation.committee.corrections import version_of
+from server.federation.committee.document_check import entries_of, verify_received_document
+from server.federation.committee.inbox import load_received_package
+from server.http.call import Call
+from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
+from server.store.archive import disposals
+from server.store.database import Connection, RowMapping
+from server.store.documents import issuing as store
+from server.store.federation import peer_keys, peers
+from voting.errors import VotingError
+from voting.signing import PublicKey
+
+MOST_RECORD, MOST_FILES = 512 << 10, 300  # bytes; of one session, renewed ones included
+
+
+async def take_issued(call: Call) -> Done:
+    """One line with the sealed record, then the PDF. It is checked afterwards, and kept whatever
+    comes of that. The same again changes nothing; a file may only grow."""
+    services, peer_id = call.services, call.principal.peer_id or ""
+    read = services.database.read
+    sealed, _, pdf = (await read_upload(call)).partition(b"\n")
+    record = await in_thread_pool(
+        _opened, sealed, pdf, await read(peer_keys.keys_of, peer_id), call.now
+    )
+    await _require_report(call, record)
+    if record.name in DISPOSABLE_DOCUMENTS and await read(
+        disposals.destroyed, record.session, "documents"
+    ):
+        return Done()  # its term is over here
+    rows = await read(store.versions, peer_id, record.session)
+    old = _among(rows, record.name, str(record.version))
+    if old is not None:
+        had = await files.read_issued_blob(services, Record.from_row(old).blob_name())
+        if had.startswith(pdf):
+            return Done()
+        if not pdf.startswith(had):
+            raise Conflict("issued_differs")
+    if sum(row["attempts"] for row in rows) >= MOST_FILES:
+        raise Conflict("issued_too_many")
+    await services.blobs.put(record.blob_name(), pdf)
+    values = record.columns(peer_id, sealed.decode()) | {"findings": [], "look_at": call.now}
+    values |= {"attempts": old["attempts"] + 1} if old else {"attempts": 1, "received_at": call.now}
+
+    def keep(conn: Connection) -> None:
+        if not store.put(conn, old, values):
+            raise Unavailable("peer_busy")
+        index_issued(conn, peer_id, record.session)
+
+    await services.database.write(keep)
+    return Done()
+
+
+def _opened(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime) -> Record:
+    try:
+        told, record = (
+            Sealed.model_validate_json(sealed[:MOST_RECORD]),
+            Record.from_row({"sealed": sealed}),
+        )
+        theirs = any(PublicKey.from_text(key).verify(told.record, told.signature) for key in keys)
+        record.signature_expectations(now, None)
+        known = bool(title_of(record.name)) and abs(record.issued_at.year - now.year) < 200
+    except (ValueError, KeyError, VotingError):
+        raise BadInput("issued_unusable") from None
+    short = len(sealed) <= MOST_RECORD and all(within_limits(*one) for one in record.texts.items())
+    if not (theirs and known and short and record.matches_pdf(pdf)) or record.next_signer:
+        raise BadInput("issued_unusable")
+    return record
+
+
+async def _require_report(call: Call, record: Record) -> None:
+    """Raises Conflict until the log is here that the document is judged by."""
+    services, sender = call.services, call.principal.peer_id or ""
+    report = await services.database.read(peers.inbox_row, sender, record.session)
+    if report is None:
+        raise Conflict("issued_before_report")
+    if record.name == "addendum":
+        package = await load_received_package(services, report["blob"])
+        if version_of(package.manifest) < record.version:
+            raise Conflict("issued_before_report")
+
+
+def _among(rows: Sequence[RowMapping], name: str, version: str) -> RowMapping | None:
+    return next(
+        (row for row in rows if (row["name"], str(row["version"])) == (name, version)), None
+    )
+
+
+async def _received(call: Call) -> tuple[RowMapping, Sequence[RowMapping]]:
+    report = await dossiers.access_dossier(call)
+    of = report["peer_id"], report["session_id"]
+    return report, await call.services.database.read(store.versions, *of)
+
+
+async def list_received(call: Call) -> IssuedDocuments:
+    """What has come with its findings, and what is still owed."""
+    report, rows = await _received(call)
+    package = await load_received_package(call.services, report["blob"])
+    try:
+        course = await in_thread_pool(lambda: fold_history(entries_of(package)))
+    except (*MALFORMED_LOG_ERRORS, IndexError, VotingError):
+        raise Conflict("issued_no_log") from None
+    found: dict[str, list[DocumentVersion]] = {
+        name: [] for name in issuable_names(course) if name in REQUIRED_DOCUMENTS
+    }
+    for row in rows:
+        found.setdefault(row["name"], []).append(DocumentVersion.from_row(row))
+    base = f"/api/officer/sessions/{report['session_id']}"
+    documents = [listing.document_listing(course, name, kept, base) for name, kept in found.items()]
+    return listing.session_listing(course, documents, call.now)
+
+
+async def _named(call: Call) -> RowMapping:
+    row = _among((await _received(call))[1], call.path["name"], call.path["version"])
+    if row is None:
+        raise NotFound
+    return row
+
+
+async def check_again(call: Call) -> IssuedDocuments:
+    """Now, as after a root was put into the trust folder."""
+    await verify_received_document(call.services, await _named(call))
+    return await list_received(call)
+
+
+async def read_received(call: Call) -> Response:
+    record = Record.from_row(await _named(call))
+    data = await files.read_issued_blob(call.services, record.blob_name())
+    if not record.matches_pdf(data):
+        raise Unavailable("issued_missing")
+    await audit_log.log_access_once(call, "read", about=f"{kind_of(record.name)}.pdf")
+    return files.issued_file_response(files.download_title(record), "pdf", data)

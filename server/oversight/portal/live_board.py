@@ -1,0 +1,77 @@
+"""Loads the officer's dashboard and pushes it over a WebSocket whenever it changes."""
+
+import asyncio
+import contextlib
+import time
+
+from starlette.websockets import WebSocket, WebSocketDisconnect
+
+from server.base.times import VIETNAM
+from server.federation.protocol.models import CellBoard
+from server.http.call import Call
+from server.http.services import Services
+from server.http.sockets import close, wait_for_revocation
+from server.oversight.portal.board import CellInstallation, build_board, month_start
+from server.oversight.portal.scoped_board import filter_board
+from server.store.accounts import assignments
+from server.store.accounts.rulings import rules_on
+from server.store.database import Connection
+from server.store.federation import peers as store
+
+NORMAL_CLOSURE = 1000  # close code
+POLL_INTERVAL = 1.0  # seconds between two looks at what was heard
+PAUSE_FACTOR = 4  # times as long as a look took: a large board takes a fifth of the process at most
+
+
+async def current_board(services: Services, account_id: str) -> CellBoard:
+    """As that officer may see it."""
+    now = services.clock()
+    today = now.astimezone(VIETNAM).date()
+
+    def read(conn: Connection) -> CellBoard:
+        cells = [
+            CellInstallation(row["id"], row["name"], row["contact"], row["phone"])
+            for row in store.peers(conn)
+            if row["kind"] == "cell" and row["confirmed_at"] is not None
+        ]
+        days = rules_on(conn, today).number("report.deadline_days")
+        sight = assignments.access_scope(conn, account_id, today)
+        sessions = [dict(row) for row in store.all_followed(conn, month_start(now), sight)]
+        whole = build_board(services.config.name, cells, sessions, days, now)
+        of = {row["session_id"]: (row["peer_id"], row["cell_id"]) for row in sessions}
+        return filter_board(whole, sight, of)
+
+    return await services.database.read(read)
+
+
+async def serve(call: Call, socket: WebSocket) -> None:
+    """Sends the board at once and after each change, until the officer leaves or is signed out."""
+    await socket.accept()
+    ending = asyncio.create_task(wait_for_revocation(call, socket))
+    tasks = [ending, *map(asyncio.create_task, (_send(call, socket), _receive(socket)))]
+    try:
+        await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+    finally:
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+    await close(socket, NORMAL_CLOSURE if ending.cancelled() else ending.result())
+
+
+async def _send(call: Call, socket: WebSocket) -> None:
+    sent: CellBoard | None = None
+    while True:
+        began = time.monotonic()
+        newest = await current_board(call.services, call.principal.account_id or "")
+        if sent is None or newest.model_copy(update={"updated_at": sent.updated_at}) != sent:
+            with contextlib.suppress(WebSocketDisconnect, RuntimeError):
+                await socket.send_text(newest.model_dump_json())
+            sent = newest
+        await asyncio.sleep(max(POLL_INTERVAL, PAUSE_FACTOR * (time.monotonic() - began)))
+
+
+async def _receive(socket: WebSocket) -> None:
+    """Nothing is expected; this ends when the other side goes."""
+    with contextlib.suppress(WebSocketDisconnect):
+        while True:
+            await socket.receive_text()

@@ -1,0 +1,1 @@
+"""Checks a received report against everything that the committee holds."""

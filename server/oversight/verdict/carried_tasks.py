@@ -1,0 +1,92 @@
+"""Checks a session's carried-over tasks against those earlier reports left open. Pure.
+
+The cell's server writes them into the first log entry without proof, and they weigh
+most in the score.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+
+from server.base.texts import say
+from server.verify.chain import VerifiedEntry
+from server.verify.findings import Finding
+from server.verify.session_times import session_timeline
+from voting.kinds import REGULAR
+
+MAX_LISTED, MAX_QUOTED = 5, 80  # tasks of each kind; characters of each
+Log = Sequence[VerifiedEntry]
+
+
+@dataclass(slots=True)
+class Task:
+    text: str
+    member_id: str
+    of_committee: bool
+    dues: set[str] = field(default_factory=set)  # every deadline that it was given
+
+
+def session_kind(log: Log) -> str:
+    return str((log[0].data or {}).get("kind", "monthly"))
+
+
+def check_carried_tasks(log: Log, earlier: Sequence[Log]) -> Iterator[Finding]:
+    """Never "broken": a session whose report has not come may have given or ended a task."""
+    first, kind = log[0].data or {}, session_kind(log)
+    if kind not in (*REGULAR, "committee", "group"):
+        return
+    convened = log[0].time.timestamp()
+    ended = [
+        one for one in earlier if (session := session_timeline(one)) and session.ended < convened
+    ]
+    known, settled = _tasks(ended)
+    brought = {row["id"]: row for row in first.get("tasks", ())}
+    summoned = {row["member_id"] for row in first["roster"]}
+    dropped = [
+        task.text
+        for name, task in known.items()
+        if name not in settled
+        and name not in brought
+        and task.of_committee == (kind == "committee")
+        and (kind != "group" or task.member_id in summoned)
+    ]
+    # Only a monthly session tells all that was open before it.
+    all_known = kind != "committee" and any(session_kind(one) in REGULAR for one in ended)
+    changed, unfounded = [], []
+    for name, row in brought.items():
+        task = known.get(name)
+        if name in settled or (task is None and all_known):
+            unfounded.append(row["text"])
+        elif task and (row["text"] != task.text or row["due"] not in task.dues):
+            changed.append(task.text)
+    for how, texts in (("dropped", dropped), ("changed", changed), ("unfounded", unfounded)):
+        if texts:
+            named = "; ".join(f"“{text[:MAX_QUOTED]}”" for text in texts[:MAX_LISTED])
+            yield Finding("unchecked", say(f"portal.carried.{how}", count=len(texts), tasks=named))
+
+
+def _tasks(logs: Sequence[Log]) -> tuple[dict[str, Task], set[str]]:
+    """Those that the logs tell of, and which of them are done, dropped or withdrawn."""
+    known: dict[str, Task] = {}
+    settled: set[str] = set()
+    for log in logs:
+        first, of_committee = log[0].data or {}, session_kind(log) == "committee"
+        members = {row["id"]: row["member_id"] for row in first["roster"]}
+        rows, reviews = list(first.get("tasks", ())), {}
+        for line in log:
+            data = line.data
+            if data and line.type == "task-given":
+                name = f"{line.session}:{data['id']}"
+                rows.append({**data, "id": name, "member_id": members[data["person"]]})
+            elif data and line.type == "task-withdrawn":
+                settled.add(f"{line.session}:{data['task']}")
+            elif data and line.type == "task-reviewed":
+                reviews[data["task"]] = data
+        for row in rows:
+            task = known.setdefault(row["id"], Task(row["text"], row["member_id"], of_committee))
+            task.dues.add(row["due"])
+        for name, review in reviews.items():
+            if review["outcome"] != "ongoing":
+                settled.add(name)
+            elif review["due"] and name in known:
+                known[name].dues.add(review["due"])
+    return known, settled

@@ -1,0 +1,113 @@
+"""Consistency checks of a session against the same cell's other sessions. Pure.
+
+Whoever controls the cell's server could withhold a session and hold another in its
+place, leave somebody off the roster for one vote, or give two documents the same
+number. Each log would still be valid on its own.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from server.base.texts import say
+from server.base.times import stamp_vi
+from server.oversight.verdict.carried_tasks import session_kind
+from server.session.log import events as e
+from server.session.log.rosters import RosterChanges, compare_rosters
+from server.verify.chain import VerifiedEntry
+from server.verify.findings import Finding, Level
+from voting.kinds import PARTIAL
+
+MAX_LISTED = 5  # of each kind of change
+BROKEN_OFF = ("adjourned", "abandoned")
+
+
+@dataclass(frozen=True, slots=True)
+class SameDaySession:
+    """Another session of the cell that was opened on the same day, as last heard of."""
+
+    title: str
+    starts_at: datetime
+    stage: str
+
+
+@dataclass(frozen=True, slots=True)
+class RelatedSessions:
+    others: Sequence[SameDaySession] = ()
+    earlier: Sequence[
+        Sequence[VerifiedEntry]
+    ] = ()  # the logs of those reported before, the last first
+
+
+def check_against_other_sessions(
+    log: Sequence[VerifiedEntry], beside: RelatedSessions
+) -> Iterator[Finding]:
+    for other in beside.others:
+        told = _say("other", title=other.title, at=stamp_vi(other.starts_at))
+        yield Finding("note" if other.stage in BROKEN_OFF else "unchecked", told)
+    if not beside.earlier or log[0].data is None:
+        return
+    if whole := next((one for one in beside.earlier if session_kind(one) not in PARTIAL), None):
+        yield from _people(log, whole)
+    last = beside.earlier[0]
+    yield from _numbers(_register(last), _register(log), _then(last))
+
+
+def _people(log: Sequence[VerifiedEntry], whole: Sequence[VerifiedEntry]) -> Iterator[Finding]:
+    """Against the last session of the whole cell, whatever parts of it have met since."""
+    before, now = _roster(whole), _roster(log)
+    if session_kind(log) in PARTIAL:
+        said = (log[0].data or {}).get("cell_members", 0)
+        had = sum(one.temporary != "here" for one in before)
+        if said != had:
+            yield Finding("note", _say("size", **_then(whole), said=said, had=had))
+        summoned = {one.member_id for one in now}
+        before = [one for one in before if one.member_id in summoned]
+    if changes := "; ".join(_describe_changes(compare_rosters(before, now))):
+        yield Finding("note", _say("roster", **_then(whole), changes=changes))
+
+
+def _then(log: Sequence[VerifiedEntry]) -> dict[str, str]:
+    return {"at": stamp_vi(datetime.fromisoformat((log[0].data or {})["starts_at"]))}
+
+
+def _roster(log: Sequence[VerifiedEntry]) -> Sequence[e.RosterLine]:
+    first = e.from_data("convened", log[0].data or {})
+    return first.roster if isinstance(first, e.Convened) else ()
+
+
+def _describe_changes(changes: RosterChanges) -> Iterator[str]:
+    kinds = (("gone", changes.gone), ("new", changes.new), ("standing", changes.other))
+    for kind, names in kinds:
+        if names:
+            more = len(names) - MAX_LISTED
+            rest = _say("more", count=more) if more > 0 else ""
+            yield _say(kind, names=", ".join(names[:MAX_LISTED]) + rest)
+
+
+def _register(log: Iterable[VerifiedEntry]) -> dict[tuple[int, str], int]:
+    """The number that each kind of paper got, by year."""
+    told = [line.data for line in log if line.type == "documents-numbered" and line.data]
+    return {(data["year"], kind): number for data in told for kind, number in data["numbers"]}
+
+
+def _numbers(
+    then: Mapping[tuple[int, str], int], now: Mapping[tuple[int, str], int], told: Mapping[str, Any]
+) -> Iterator[Finding]:
+    """Check that document numbers rise by one. Sessions that end together may swap theirs."""
+    found: dict[str, list[str]] = {"again": [], "back": [], "missing": []}
+    for (year, kind), number in now.items():
+        last = then.get((year, kind))
+        if last is not None and number != last + 1:
+            how = "again" if number == last else "back" if number < last else "missing"
+            named = say(f"portal.beside.{kind}")
+            found[how].append(_say("number", kind=named, number=number, last=last))
+    levels: Mapping[str, Level] = {"again": "broken", "back": "unchecked", "missing": "note"}
+    for how, papers in found.items():
+        if papers:
+            yield Finding(levels[how], _say(f"number_{how}", papers="; ".join(papers), **told))
+
+
+def _say(key: str, /, **params: object) -> str:
+    return say(f"portal.beside.{key}", **params)

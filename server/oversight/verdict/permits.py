@@ -1,0 +1,30 @@
+"""Checks the permit cited in a log against those this committee issued. Pure."""
+
+from collections.abc import Iterator, Sequence
+
+from server.base.texts import say
+from server.store.federation.dispatch_models import Dispatch
+from server.verify.chain import VerifiedEntry
+from server.verify.findings import Finding
+from voting.kinds import ONE_ROOM
+
+
+def check_permit(log: Sequence[VerifiedEntry], sent: Sequence[Dispatch]) -> Iterator[Finding]:
+    """`sent` went to any cell of that installation. Where none had by the convening, permits are
+    on paper, and there is nothing to compare."""
+    first = log[0].data or {}
+    appointed = (line.data or {} for line in log if line.type in ("convened", "rescheduled"))
+    cited = [data["authorisation"] for data in appointed if data.get("authorisation")]
+    if not cited or not cited[-1]["number"] or first.get("mode") == ONE_ROOM:
+        return
+    number = cited[-1]["number"]
+    ours = (one for one in sent if (one.cell_id, one.number) == (first.get("cell_id"), number))
+    until = max((one.until for one in ours if one.until), default=None)
+    if until is None:
+        if any(one.at < log[0].time for one in sent):
+            yield Finding("note", say("portal.permit.unknown", number=number))
+    elif cited[-1]["valid_until"] > until.isoformat():
+        told = say("portal.permit.longer", number=number, until=f"{until:%d/%m/%Y}")
+        yield Finding("unchecked", told)
+    else:
+        yield Finding("ok", say("portal.permit.ours", number=number))

@@ -1,0 +1,339 @@
+"""Verifies a received report: its signature, and its agreement with what we witnessed."""
+
+import io
+import zipfile
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from server.base.fingerprints import fingerprint
+from server.base.texts import say
+from server.base.threads import in_long_task_pool, in_thread_pool
+from server.documents.issuing.kinds import fold_history
+from server.documents.issuing.signature_status import (
+    RequiredDocuments,
+    document_faults,
+    overdue_findings,
+    required_documents,
+)
+from server.documents.reports.bundle import (
+    LOG,
+    PackageUnusable,
+    unpack_report,
+    verify_report_package,
+)
+from server.federation.committee.document_check import entries_of
+from server.federation.committee.key_directory import DeviceKeyEvent
+from server.federation.committee.key_directory import check_device_keys as findings_of_keys
+from server.federation.protocol.client import PeerClient
+from server.http.services import Services
+from server.oversight.verdict import carried_tasks, permits
+from server.oversight.verdict.arrivals import check_arrival_times as findings_of_lines
+from server.oversight.verdict.arrivals import classify_arrivals
+from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS as ODD_LOG
+from server.oversight.verdict.documents import check_documents_against_log as findings_of_documents
+from server.oversight.verdict.other_sessions import RelatedSessions, SameDaySession
+from server.oversight.verdict.other_sessions import check_against_other_sessions as findings_beside
+from server.oversight.verdict.returns import check_returned_reports as findings_of_returns
+from server.recordings.committee import decryption_check
+from server.recordings.committee.assessment import RecordingEvidence
+from server.recordings.committee.assessment import check_recording_evidence as findings_of_recording
+from server.recordings.committee.evidence import (
+    MALFORMED_DATA_ERRORS,
+    FetchBudget,
+    hash_segments,
+    lines_of,
+    load_recording_evidence,
+    refresh_manifest,
+)
+from server.recordings.models import Verdict
+from server.session.law.replay import replay_findings as findings_of_law
+from server.store.blobs import BlobMissing
+from server.store.database import RowMapping
+from server.store.documents import issuing
+from server.store.federation import dispatch_envelopes, dispatches, peer_keys
+from server.store.federation import key_directory as directory
+from server.store.federation import peers as store
+from server.store.federation.dispatch_models import Dispatch
+from server.verify.chain import VerifiedEntry, read_log
+from server.verify.findings import Findings, Level
+from server.verify.reports import SIGNATURE, check_report
+from server.verify.session import check_witness, read_session
+from server.verify.source import Source, ZipSource, read_json
+from voting.errors import VotingError
+from voting.kinds import REGULAR
+from voting.signing import PublicKey
+from voting.succession import Rotation, successors
+
+
+@dataclass(frozen=True, slots=True)
+class CheckResult:
+    level: Level
+    sentence: str
+
+
+SAME_DAY = timedelta(hours=12)
+MAX_EARLIER_REPORTS = 8  # reports that one is held against
+INITIAL_BUDGET = FetchBudget(
+    seconds=8, bytes=8 * 1024 * 1024
+)  # of a recording, before the officer reads
+# Each time they ask to go on.
+CONTINUE_BUDGET = FetchBudget(seconds=20, bytes=512 * 1024 * 1024, again=timedelta(0))
+
+
+@dataclass(frozen=True, slots=True)
+class CommitteeEvidence:
+    """What this committee has of the session beside its report."""
+
+    hashes: Mapping[int, str]  # of its lines
+    times: Mapping[int, datetime | None] = field(default_factory=dict)  # when each of them came
+    keys: Sequence[DeviceKeyEvent] = ()  # its device keys
+    keys_elsewhere: frozenset[str] = frozenset()  # those of them that another session told too
+    senders: Sequence[PublicKey] = ()  # the installation's key, and those before it
+    recording: RecordingEvidence = field(default_factory=RecordingEvidence)
+    notes: Mapping[str, str] = field(default_factory=dict)  # by the SHA-256 of the report
+    results: Sequence[str] = ()  # as told in the session, where the report has others
+    others: Sequence[SameDaySession] = ()
+    earlier: Sequence[
+        Sequence[VerifiedEntry]
+    ] = ()  # the logs of the cell's last reports, the last first
+    pages: str = ""  # SHA-256 of the web bundle that we serve ourselves
+    permits: Sequence[Dispatch] = ()  # that we sent to its installation
+
+
+def _key_event(row: RowMapping) -> DeviceKeyEvent:
+    return DeviceKeyEvent(row["seq"], row["type"], row["person"], row["key_id"], row["spki"])
+
+
+async def verify_received_report(
+    services: Services, row: RowMapping, now: datetime, budget: FetchBudget
+) -> Verdict:
+    """Every check as one sentence; computed anew from the file as it lies in our store.
+
+    `budget` is for files of the recording that have not come yet.
+    """
+    try:
+        data = await services.blobs.get(row["blob"])
+    except BlobMissing:
+        return build_verdict([failed_check("package_missing")], now)
+    read, session = services.database.read, (row["peer_id"], row["session_id"])
+    keys = await read(directory.keys_of, *session)
+    # A key was told in one message with its line.
+    times = {key["seq"]: key["told_at"] for key in keys}
+    arrivals = await read(store.arrivals, *session)
+    for seq, at in arrivals.items():
+        times[seq] = at or times.get(seq)
+    senders = await read(peer_keys.keys_of, row["peer_id"])
+    sent = await read(lambda conn: dispatches.find(conn, peer_id=row["peer_id"], kind="permit"))
+    known = CommitteeEvidence(
+        await read(store.hashes, *session, 1, 2**31 - 1),
+        times,
+        [_key_event(key) for key in keys],
+        await read(directory.reused_key_ids, *session),
+        [PublicKey.from_text(spki) for spki in senders],
+        replace(await _recording(services, row, data, budget), earlier=None in arrivals.values()),
+        {
+            one["sha256"]: one["review_note"]
+            for one in (*await read(store.returned_reports, *session), row)
+        },
+        await read(store.reported_live_results, *session),
+        [
+            SameDaySession(one["title"], one["starts_at"], one["stage"])
+            for one in await read(store.opened_around, *session, SAME_DAY)
+        ],
+        await _earlier(services, *session),
+        services.web_bundle,
+        [dispatch_envelopes.parse_dispatch(one) for one in sent],
+    )
+    ours = services.keys.public_keys
+    checks = await in_long_task_pool(package_checks, data, dict(row), known, ours)
+    issued = await read(issuing.versions, *session)
+    late = overdue_findings(await in_long_task_pool(_owed, data), issued, now)
+    checks += [CheckResult(one.level, one.sentence) for one in (*document_faults(issued), *late)]
+    return build_verdict(checks, now).model_copy(update={"unsigned": bool(late)})
+
+
+def _owed(data: bytes) -> RequiredDocuments | None:
+    """None of a log that cannot be read, which the other checks say."""
+    try:
+        return required_documents(fold_history(entries_of(unpack_report(data))))
+    except (*MALFORMED_DATA_ERRORS, *ODD_LOG, IndexError, VotingError, PackageUnusable):
+        return None
+
+
+async def _earlier(services: Services, peer_id: str, session_id: str) -> list[list[VerifiedEntry]]:
+    """Back to the second monthly session: the last may have been convened before that one ended."""
+    logs: list[list[VerifiedEntry]] = []
+    read = services.database.read
+    for blob in await read(store.reported_before, peer_id, session_id, MAX_EARLIER_REPORTS):
+        with suppress(BlobMissing):
+            log = await in_long_task_pool(_log, await services.blobs.get(blob))
+            logs += [log] if log and log[0].data else []
+        if sum(carried_tasks.session_kind(one) in REGULAR for one in logs) == 2:
+            break
+    return logs
+
+
+async def _recording(
+    services: Services, row: RowMapping, data: bytes, budget: FetchBudget
+) -> RecordingEvidence:
+    """What the cell gives of its recording now, and what it gave before."""
+    async with PeerClient(services.keys, services.clock) as client:
+        answer = await refresh_manifest(services, client, row)
+        found = await load_recording_evidence(services, row, answer)
+        log = await in_thread_pool(_log, data)
+        if log and await hash_segments(services, client, row, log, found, budget):
+            found = await load_recording_evidence(services, row, answer)
+    tried = await decryption_check.check_decryption(services, row, log, found) if log else ()
+    return replace(found, unsealing=tried)
+
+
+def _log(data: bytes) -> list[VerifiedEntry]:
+    """The package's log as far as it holds; what is wrong with it is found with everything else."""
+    try:
+        return read_log(lines_of(unpack_report(data).files.get(LOG, b"")), Findings())
+    except PackageUnusable:
+        return []
+
+
+def _erased(levels: set[Level]) -> bool:
+    return "erased" in levels and "broken" not in levels
+
+
+def build_verdict(checks: list[CheckResult], now: datetime) -> Verdict:
+    return Verdict(
+        intact=all(check.level in ("ok", "note") for check in checks),
+        erased=_erased({check.level for check in checks}),
+        unchecked=sum(check.level == "unchecked" for check in checks),
+        notes=sum(check.level == "note" for check in checks),
+        checks=[
+            {"ok": one.level == "ok", "level": one.level, "sentence": one.sentence}
+            for one in checks
+        ],
+        checked_at=now,
+    )
+
+
+def failed_check(key: str, /, **params: Any) -> CheckResult:
+    return CheckResult("broken", say(f"portal.verdict.{key}", **params))
+
+
+def passed_check(key: str, /, **params: Any) -> CheckResult:
+    return CheckResult("ok", say(f"portal.verdict.{key}", **params))
+
+
+def package_checks(
+    data: bytes, row: Mapping[str, Any], known: CommitteeEvidence, ours: Sequence[PublicKey]
+) -> list[CheckResult]:
+    """`row` is the inbox row.
+
+    `ours` are the keys with which we may have countersigned the session while it ran.
+    """
+    try:
+        package = unpack_report(data)
+        key = verify_report_package(package, known.senders)
+    except PackageUnusable as error:
+        return [_unusable(error.reason)]
+    found = [
+        passed_check(
+            "sealed",
+            files=len(package.files),
+            name=row["peer_name"],
+            key=fingerprint(key.spki)[:14],
+        )
+    ]
+    if package.sha256 != row["sha256"]:
+        found.append(failed_check("other_report"))
+    findings = Findings()
+    with zipfile.ZipFile(io.BytesIO(data)) as file:
+        later = {key.key_id for key in known.senders}
+        log = verify_source(ZipSource(file), findings, ours, later)
+    found += [CheckResult(one.level, one.sentence) for one in findings.found]
+    if log:
+        more = Findings()
+        more.found += findings_of_documents(package, log)
+        more.found += findings_of_law(package.files[LOG])
+        try:
+            _compare(log, known, ours, row["received_at"], more)
+            more.found += findings_beside(log, RelatedSessions(known.others, known.earlier))
+            more.found += carried_tasks.check_carried_tasks(log, known.earlier)
+            more.found += permits.check_permit(log, known.permits)
+        except MALFORMED_DATA_ERRORS as error:
+            more.broken(say("portal.verdict.odd", error=type(error).__name__))
+        found += [CheckResult(one.level, one.sentence) for one in more.found]
+    return found
+
+
+def _compare(
+    log: Sequence[VerifiedEntry],
+    known: CommitteeEvidence,
+    ours: Sequence[PublicKey],
+    received_at: datetime,
+    findings: Findings,
+) -> None:
+    """The delivered log with what came here by itself: lines, keys, recording."""
+    told = {seq: known.times.get(seq) for seq in known.hashes}
+    found = classify_arrivals(log, told, ours, received_at)
+    differs = next(_differences(log, known.hashes), None)
+    if differs is not None:
+        findings.broken(say("portal.verdict.history_differs", line=differs))
+    else:
+        findings.found += findings_of_lines(found)
+    if known.results:
+        findings.broken(say("portal.verdict.told_otherwise", told="; ".join(known.results)))
+    served = (log[0].data or {}).get("web_bundle", known.pages)
+    if known.pages and served != known.pages:
+        findings.note(say("portal.verdict.other_pages"))
+    findings.found += findings_of_keys(log, known.keys, known.keys_elsewhere, found.behind)
+    findings.found += findings_of_returns(log, known.notes, ours)
+    recording = known.recording
+    if recording.last_told_at:
+        recording = replace(recording, last_told_at=recording.last_told_at - found.slow)
+    findings.found += findings_of_recording(log, recording, found.times)
+
+
+def verify_source(
+    source: Source, findings: Findings, ours: Sequence[PublicKey], later: Collection[str]
+) -> list[VerifiedEntry]:
+    """The independent verifier's checks; the log's lines as far as they hold."""
+    lines = source.read(LOG).split(b"\n")
+    try:
+        log = read_log(lines[:-1] if not lines[-1] else lines, findings)
+        if not log:
+            return []
+        account = read_session(log, findings)
+        check_report(source, log, account, findings, _followed(source, log, later))
+        check_witness(log, ours, findings)
+    except (ValueError, KeyError, TypeError, VotingError) as error:
+        # It was signed by the sender; what it says is still only what the sender says.
+        findings.broken(say("portal.verdict.odd", error=type(error).__name__))
+        return []
+    return log
+
+
+def _followed(
+    source: Source, log: Sequence[VerifiedEntry], known: Collection[str]
+) -> Collection[str]:
+    """The keys that may seal in the place of the one that line 1 names: all that we know of the
+    sender if that is one of them, else only those that it signed for."""
+    first = log[0].data
+    if first is None or first["seal_key"] in known:
+        return known
+    told = read_json(source, SIGNATURE) or {}
+    changes = [Rotation(**row) for row in told.get("rotations", ())]
+    named = PublicKey.from_text(first["seal_spki"])
+    return {key.key_id for key in successors(named, first["installation"], changes)}
+
+
+def _unusable(reason: str) -> CheckResult:
+    if reason.startswith("file:"):
+        return failed_check("file_altered", name=reason.removeprefix("file:"))
+    return failed_check("seal_broken" if reason == "seal" else "package_unreadable")
+
+
+def _differences(lines: Sequence[VerifiedEntry], witnessed: Mapping[int, str]) -> Iterator[int]:
+    for line in lines:
+        if witnessed.get(line.seq, line.hash) != line.hash:
+            yield line.seq

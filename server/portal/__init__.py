@@ -1,1 +1,0 @@
-"""What the upper committee sees of its cells: board, dossiers, verdicts, recordings."""

@@ -1,0 +1,173 @@
+"""Integrity check of a session as this installation stores it; one sentence per check."""
+
+import asyncio
+import hashlib
+from collections.abc import Iterable, Mapping
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from recording import playback
+from recording.errors import RecordingError
+from server.base.errors import NotFound, Unavailable
+from server.base.texts import say
+from server.base.threads import in_long_task_pool
+from server.http.services import Services
+from server.recordings.models import Verdict
+from server.recordings.statements import enrolled_key
+from server.recordings.storage import segments
+from server.recordings.storage.disk import load_manifest_index, recording_directory
+from server.session.log.chain import Entry
+from server.store.accounts.people import Line as Row
+from server.store.federation import peer_keys
+from server.store.meeting import events, sessions
+from server.store.recordings import retention
+from server.verify.chain import VerifiedEntry, read_log
+from server.verify.findings import Findings
+from server.verify.recordings import (
+    DESTRUCTION,
+    FOLDER,
+    MANIFEST,
+    STATEMENTS,
+    LocalKnowledge,
+    check_recording,
+)
+from server.verify.session import check_witness, read_session
+from server.verify.source import LOG, FolderSource
+from voting.signing import PublicKey, canonical_bytes
+
+
+async def verify_stored_session(services: Services, session_id: str, now: datetime) -> Verdict:
+    """The independent verifier over the log, statements and files where they lie.
+
+    Raises NotFound for a session without a log.
+    """
+    database = services.database
+    entries = await database.read(events.entries_after, session_id, 0)
+    if not entries:
+        raise NotFound()
+    head = await database.read(events.head, session_id)
+    statements = await database.read(sessions.checkpoints, session_id)
+    committees = await database.read(peer_keys.committees)
+    key = await asyncio.to_thread(enrolled_key, services.config.recorder_spki_file)
+    kept = StoredEvidence(entries, statements, recording_directory(services, session_id))
+    if certificates := await database.read(retention.certificates, session_id):
+        kept.add(DESTRUCTION, canonical_bytes(certificates))
+    elif services.config.recording_url:
+        await _hash_stored_files(services, session_id, kept)
+    witnesses = [PublicKey.from_text(row["spki"]) for row in committees]
+    findings = await in_long_task_pool(verify_evidence, kept, head, key, witnesses)
+    return Verdict(
+        intact=findings.intact,
+        erased=any(finding.level == "erased" for finding in findings.found)
+        and findings.first_break is None,
+        unchecked=sum(finding.level == "unchecked" for finding in findings.found),
+        notes=sum(finding.level == "note" for finding in findings.found),
+        checks=[
+            {"ok": f.level == "ok", "level": f.level, "sentence": f.sentence}
+            for f in findings.found
+        ],
+        checked_at=now,
+    )
+
+
+async def _hash_stored_files(services: Services, session_id: str, kept: "StoredEvidence") -> None:
+    """Each file where it lies at that moment: they move while we look."""
+    try:
+        listed = await asyncio.to_thread(load_manifest_index, kept.recording)
+    except NotFound:
+        return
+    records = list(listed.files.values())
+    try:
+        kept.digests = await segments.hash_stored_segments(services, session_id, records)
+    except Unavailable:
+        here = set(await asyncio.to_thread(kept.names))
+        kept.unasked = {one["file"] for one in records if FOLDER + one["file"] not in here}
+
+
+class StoredEvidence:
+    """The evidence in database and recording folder, under the names of an export."""
+
+    def __init__(self, entries: Iterable[Entry], statements: Iterable[Row], folder: Path) -> None:
+        self._folder = FolderSource(folder)
+        self.digests: Mapping[str, str] = {}  # of segments that were read already
+        self.unasked: set[str] = set()
+        self._lines = {
+            LOG: _lines(
+                {**e.header(), "hash": e.hash, "salt": e.salt, "body": e.body} for e in entries
+            ),
+            STATEMENTS: _lines(
+                {name: row[name] for name in ("key_id", "signature", "body")} for row in statements
+            ),
+        }
+
+    def add(self, name: str, data: bytes) -> None:
+        self._lines[name] = data
+
+    def names(self) -> list[str]:
+        return [*self._lines, *(FOLDER + name for name in {*self._folder.names(), *self.digests})]
+
+    def read(self, name: str) -> bytes:
+        if name in self._lines:
+            return self._lines[name]
+        return self._folder.read(name.removeprefix(FOLDER))
+
+    def sha256(self, name: str) -> str:
+        if name in self._lines:
+            return hashlib.sha256(self._lines[name]).hexdigest()
+        file = name.removeprefix(FOLDER)
+        return self.digests.get(file) or self._folder.sha256(file)
+
+    @property
+    def recording(self) -> Path:
+        return self._folder.path
+
+
+def verify_evidence(
+    kept: StoredEvidence,
+    head: tuple[int, str] | None,
+    recorder: PublicKey | None,
+    witnesses: list[PublicKey],
+) -> Findings:
+    """Recomputes everything; `head` is the one kept beside the log. Blocks: it reads all files."""
+    findings = Findings()
+    log = read_log(kept.read(LOG).split(b"\n")[:-1], findings)
+    if log:
+        if head != (log[-1].seq, log[-1].hash):
+            findings.broken(say("verdict.head_differs"))
+        read_session(log, findings)
+        check_witness(log, witnesses, findings)
+    if any(line.type in ("checkpointed", "recording-finished") for line in log):
+        if MANIFEST not in kept.names():
+            findings.broken(say("verdict.recording_missing"))
+            return findings
+        _verify_recording(kept, log, recorder, LocalKnowledge(witnesses, kept.unasked), findings)
+    return findings
+
+
+def _verify_recording(
+    kept: StoredEvidence,
+    log: list[VerifiedEntry],
+    recorder: PublicKey | None,
+    home: LocalKnowledge,
+    findings: Findings,
+) -> None:
+    check_recording(kept, log, recorder, findings, home=home)
+    if home.unasked:
+        findings.unchecked(say("vault.store_away", count=len(home.unasked)))
+    if all(line.type != "recording-finished" for line in log):
+        findings.note(say("verdict.recording_running"))
+    try:
+        found = playback.timeline(kept.recording).gaps
+    except RecordingError:
+        return  # the manifest's fault has been named
+    gaps = [gap for gap in found if not gap.track]
+    seconds = round(sum(gap.to_ms - gap.from_ms for gap in gaps) / 1000)
+    if gaps:
+        findings.note(say("verdict.gaps", count=len(gaps), seconds=seconds))
+    else:
+        findings.ok(say("verdict.no_gaps"))
+
+
+def _lines(rows: Iterable[Mapping[str, Any]]) -> bytes:
+    return b"".join(canonical_bytes(dict(row)) + b"\n" for row in rows)

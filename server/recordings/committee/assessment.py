@@ -1,0 +1,376 @@
+"""Verifies a cell's recording against the log that this committee witnessed. Pure.
+
+The cell's server is not trusted. What it serves is compared with the manifest hashes in
+the log and with what it served before.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
+from typing import Any, Literal
+
+from server.base.texts import say
+from server.base.times import VIETNAM, stamp_vi
+from server.verify import coverage
+from server.verify.chain import VerifiedEntry
+from server.verify.contradictions import find_contradictions
+from server.verify.destruction import Certificate, check_certificate
+from server.verify.findings import Finding, Findings
+from server.verify.recordings import (
+    Manifest,
+    decrypted_name,
+    logged_heads,
+    person_of,
+    read_manifest,
+    recording_continues,
+)
+from server.verify.session_times import session_timeline
+from voting.signing import PublicKey
+
+# Why the cell gives no manifest: it is away, has none, or does not know that we may ask.
+ManifestFetchResult = Literal["given", "away", "gone", "unasked", "garbled"]
+MAX_LISTED = 8  # of each kind of fault; one is enough to ask
+Record = Mapping[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class ManifestCopy:
+    """The manifest as the cell gave it out at a time."""
+
+    at: datetime
+    lines: Sequence[bytes]
+
+
+@dataclass(frozen=True, slots=True)
+class RecordingEvidence:
+    """All that the committee knows about a recording.
+
+    `files` maps each name to every SHA-256 received for it and when it last came; the hash
+    is empty if the cell did not have the file.
+    """
+
+    answer: ManifestFetchResult = "unasked"
+    copies: Sequence[ManifestCopy] = ()  # the oldest first
+    files: Mapping[str, Mapping[str, datetime]] = field(default_factory=dict)
+    last_head: str = ""  # of the finished manifest, told when the session ended
+    last_told_at: datetime | None = None
+    earlier: bool = False  # followed by a version of ours that did not ask for the end
+    # The SHA-256 of each file in our own store, and since when, by the last part of its name.
+    held: Mapping[str, tuple[str, datetime]] = field(default_factory=dict)
+    destroyed: Sequence[Certificate] = ()  # the cell's copy, or ours
+    seals: Sequence[PublicKey] = ()  # our own, with which those were signed
+    unsealing: Sequence[Finding] = ()  # what came of opening some of our copy
+
+
+def trusted_manifest(
+    log: Sequence[VerifiedEntry], received: RecordingEvidence
+) -> ManifestCopy | None:
+    """Choose the copy of the manifest to trust.
+
+    That is the first copy containing every hash that the log names, extended by later
+    copies that continue it; failing that, the oldest copy. Records after the final hash are
+    dropped, since the recorder did not vouch for them.
+    """
+    heads = {head for _, head in logged_heads(log)}
+    if received.last_head:
+        heads.add(received.last_head)
+    found: ManifestCopy | None = None
+    for copy in received.copies:
+        if found is not None and _continues(copy, found):
+            found = copy
+        elif found is None:
+            manifest = read_manifest(copy.lines)
+            if isinstance(manifest, Manifest) and heads <= manifest.heads.keys():
+                found = copy
+    found = found or next(iter(received.copies), None)
+    manifest = read_manifest(found.lines) if found else 0
+    if found and isinstance(manifest, Manifest) and received.last_head in manifest.heads:
+        return replace(found, lines=found.lines[: manifest.heads[received.last_head]])
+    return found
+
+
+def segments_to_verify(
+    manifest: Manifest, received: RecordingEvidence, before: datetime
+) -> list[Record]:
+    """Return the segments to verify, in order of priority.
+
+    First come those never fetched, audio ahead of video since it matters most; then those
+    the cell lacked, as its disk may be back; then those last verified by `before`.
+    """
+
+    def turn(record: Record) -> tuple[int, float]:
+        came = _of(received, record)
+        if came.keys() - {""}:
+            return 3, max(came.values()).timestamp()
+        return 2 if came else int(record["kind"] != "audio"), record["start_utc_ms"]
+
+    turns = sorted(((turn(one), one) for one in manifest.segments), key=lambda one: one[0])
+    return [one for (rank, at), one in turns if rank < 3 or at <= before.timestamp()]
+
+
+def _of(received: RecordingEvidence, record: Record) -> Mapping[str, datetime]:
+    came = received.files.get(record["file"], {})
+    if not has_replica(received, record):
+        return came
+    digest, at = received.held[segment_basename(record)]
+    others = {other: then for other, then in came.items() if other}  # lost there, it is still here
+    return others | {digest: max(at, came.get(digest, at))}
+
+
+def has_replica(received: RecordingEvidence, record: Record) -> bool:
+    """Return whether we have a replica of the segment with the recorded hash."""
+    kept = received.held.get(segment_basename(record))
+    return kept is not None and kept[0] == record["sha256"]
+
+
+def _all_held(received: RecordingEvidence, copy: ManifestCopy) -> bool:
+    manifest = read_manifest(copy.lines)
+    return isinstance(manifest, Manifest) and all(
+        has_replica(received, record) for record in manifest.segments
+    )
+
+
+def segment_basename(record: Record) -> str:
+    """As a file is called between installations."""
+    return str(record["file"]).rpartition("/")[2]
+
+
+def check_recording_evidence(
+    log: Sequence[VerifiedEntry], received: RecordingEvidence, times: Mapping[int, datetime]
+) -> Iterator[Finding]:
+    """Every check of the recording as a sentence; none for a session that was not recorded.
+
+    `times` tell when each line was here.
+    """
+    points = logged_heads(log)
+    copy = trusted_manifest(log, received)
+    if not points and not received.last_head:  # nothing that the recorder itself has told
+        if copy is not None or _recorded(log):
+            yield Finding("unchecked", _say("unbound"))
+        if copy is None:
+            return
+    gone = any(one["statement"]["side"] == "cell" for one in received.destroyed)
+    if received.answer == "gone" and (points or received.last_head) and not gone:
+        if copy and _all_held(received, copy):
+            yield Finding("note", _say("gone_there"))
+        else:
+            yield _broken("gone", count=len(points) or 1)
+    elif received.answer == "garbled":
+        yield _broken("garbled")
+    if copy is None:
+        if received.answer in ("away", "unasked"):
+            yield Finding("unchecked", _say(received.answer))
+        return
+    manifest = read_manifest(copy.lines)
+    if isinstance(manifest, int):
+        yield _broken("altered", line=manifest)
+        return
+    people = TrackNames(log)
+    yield from _heads(points, manifest, received, copy, people, log)
+    yield from _coverage(log, manifest, received, times)
+    yield from _changes(received, copy, manifest, people)
+    yield from _files(manifest, received, people)
+    certified = Findings()
+    for certificate in received.destroyed:
+        check_certificate(certificate, log, manifest.heads, received.seals, certified)
+    for one in certified.found:  # with all of it here, nothing is left that cannot be recomputed
+        whole = one.level == "erased" and _all_held(received, copy)
+        yield replace(one, level="note") if whole else one
+
+
+def _heads(
+    points: Sequence[tuple[VerifiedEntry, str]],
+    manifest: Manifest,
+    received: RecordingEvidence,
+    copy: ManifestCopy,
+    people: "TrackNames",
+    log: Sequence[VerifiedEntry],
+) -> Iterator[Finding]:
+    lost = next((line for line, head in points if head not in manifest.heads), None)
+    if lost is not None:
+        yield _broken("not_the_logs", line=lost.seq, time=_clock(lost.time))
+        silent = people.without_voice(log, manifest)
+        if silent:
+            yield _broken("without_voice", names=", ".join(silent))
+        return
+    if points:
+        yield Finding("ok", _say("heads", count=len(points)))
+    if received.last_head and received.last_told_at:
+        at = stamp_vi(received.last_told_at)
+        if received.last_head in manifest.heads:
+            yield Finding("ok", _say("end", at=at))
+        elif received.answer == "given":
+            yield _broken("end_altered", at=at)
+        else:  # all we have is what the cell gave before the recording was finished
+            yield Finding("unchecked", _say("end_away"))
+    elif points:
+        last = max(line.time for line, _ in points)
+        told = _say("end_untold", time=_clock(last), at=stamp_vi(copy.at))
+        yield Finding("note" if received.earlier else "unchecked", told)
+
+
+def _coverage(
+    log: Sequence[VerifiedEntry],
+    manifest: Manifest,
+    received: RecordingEvidence,
+    times: Mapping[int, datetime],
+) -> Iterator[Finding]:
+    """Whether the recording goes through the session."""
+    session = session_timeline(log)
+    gaps = [one for one in manifest.records if one["type"] == "gap" and not one["track"]]
+    if gaps:
+        seconds = round(sum(one["to_ms"] - one["from_ms"] for one in gaps) / 1000)
+        yield Finding("note", say("verdict.gaps", count=len(gaps), seconds=seconds))
+    found = list(coverage.interruption_findings(session, manifest.records)) if session else []
+    yield from found
+    if session:
+        ends = [times[line.seq] for line in log if line.type == "recording-finished"]
+        ends += [received.last_told_at] if received.last_told_at else []
+        yield from coverage.late_manifest_findings(session, min(ends, default=None))
+        yield from coverage.silent_turn_findings(session, manifest.records)
+        yield from find_contradictions(log, session, manifest.records)
+    if not gaps and not found:
+        yield Finding("ok", say("verdict.no_gaps"))
+
+
+def _changes(
+    received: RecordingEvidence, kept: ManifestCopy, manifest: Manifest, people: "TrackNames"
+) -> Iterator[Finding]:
+    """What the cell gave otherwise at another time, by whom it is about."""
+    for copy in received.copies:
+        if _continues(kept, copy) or (_continues(copy, kept) and not _media_after(kept, copy)):
+            continue
+        yield _broken("given_otherwise", at=stamp_vi(copy.at), kept=stamp_vi(kept.at))
+        other = read_manifest(copy.lines)
+        if isinstance(other, Manifest):
+            found = list(manifest_differences(manifest, other, people))
+            yield from found[:MAX_LISTED]
+
+
+def manifest_differences(
+    kept: Manifest, other: Manifest, people: "TrackNames"
+) -> Iterator[Finding]:
+    """What of the kept manifest the other one tells otherwise, each track once."""
+    then, now = _by_track(kept.segments), _by_track(other.segments)
+    for track, records in then.items():
+        first, named = records[0], people.track(records[0])
+        if track not in now:
+            yield _broken("cut_out", track=named, time=_clock(_start(first)))
+        elif now[track][0]["participant"] != first["participant"]:
+            yield _broken("renamed", track=named, name=people.of(now[track][0]))
+        elif now[track] != records:
+            pairs = zip(records, [*now[track], *[None] * len(records)], strict=False)
+            changed = next((one for one, new in pairs if one != new), first)
+            yield _broken("track_altered", track=named, time=_clock(_start(changed)))
+    for track in now.keys() - then.keys():
+        first = now[track][0]
+        yield _broken("put_in", track=people.track(first), time=_clock(_start(first)))
+
+
+def _files(
+    manifest: Manifest, received: RecordingEvidence, people: "TrackNames"
+) -> Iterator[Finding]:
+    faults = {
+        kind: defaultdict[str, list[Record]](list)
+        for kind in ("file_altered", "file_gone", "file_missing")
+    }
+    good = []
+    for record in manifest.segments:
+        came = _of(received, record)
+        if not came:
+            continue
+        last = max(came, key=lambda digest: came[digest])
+        if came.keys() - {"", record["sha256"]}:
+            faults["file_altered"][people.track(record)].append(record)
+        elif last:
+            good.append(came[last])
+        else:
+            kind = "file_gone" if record["sha256"] in came else "file_missing"
+            faults[kind][people.track(record)].append(record)
+    for kind, found in faults.items():
+        for track, records in list(found.items())[:MAX_LISTED]:
+            time = _clock(_start(records[0]))
+            yield _broken(kind, track=track, time=time, count=len(records))
+    total = len(manifest.segments)
+    left = sum(not _of(received, record) for record in manifest.segments)
+    here = sum(has_replica(received, record) for record in manifest.segments)
+    if received.destroyed and here < total:
+        if here:
+            yield Finding("ok", _say("files_some", count=here, total=total))
+    elif left:
+        away = "files_away" if received.answer == "away" else "files_left"
+        yield Finding("unchecked", _say(away, left=left, total=total))
+        if good:
+            yield Finding("ok", _say("files_some", count=len(good), total=total))
+    elif good and len(good) == total:
+        times = {"first": stamp_vi(min(good)), "last": stamp_vi(max(good))}
+        yield Finding("ok", _say("files", count=total, **times))
+    if any(one["file"].endswith(".age") and not decrypted_name(one) for one in manifest.segments):
+        yield Finding("note", _say("sealed"))
+    yield from received.unsealing
+
+
+class TrackNames:
+    """Who a track is of, as the log's first line names them."""
+
+    def __init__(self, log: Sequence[VerifiedEntry]) -> None:
+        roster = (log[0].data or {}).get("roster", ())
+        self.by_id = {str(row["id"]): str(row["name"]) for row in roster}
+
+    def of(self, record: Record) -> str:
+        name = self.by_id.get(person_of(record))
+        return _say("person", name=name) if name else say("recordings.room")
+
+    def track(self, record: Record) -> str:
+        return _say("voice" if record["kind"] == "audio" else "picture", name=self.of(record))
+
+    def without_voice(self, log: Iterable[VerifiedEntry], manifest: Manifest) -> list[str]:
+        """Those who were given the floor and are not heard in the recording at all."""
+        heard = {person_of(one) for one in manifest.segments if one["kind"] == "audio"}
+        given = [line.data["person"] for line in log if line.type == "floor-given" and line.data]
+        return [self.by_id[one] for one in dict.fromkeys(given) if one not in heard]
+
+
+def _by_track(segments: Iterable[Record]) -> dict[str, list[Record]]:
+    """Without what only tells a record's place in its chain."""
+    found = defaultdict[str, list[Record]](list)
+    for record in segments:
+        content = {key: value for key, value in record.items() if key not in ("seq", "prev")}
+        found[str(record["track"])].append(content)
+    return found
+
+
+def _continues(later: ManifestCopy, earlier: ManifestCopy) -> bool:
+    return later.lines[: len(earlier.lines)] == earlier.lines
+
+
+def _media_after(kept: ManifestCopy, longer: ManifestCopy) -> bool:
+    """A recorder that starts again once all is told adds that it did, and no picture or sound."""
+    manifest = read_manifest(longer.lines)
+    records = manifest.records[len(kept.lines) :] if isinstance(manifest, Manifest) else ()
+    return not records or recording_continues(records)
+
+
+def _recorded(log: Iterable[VerifiedEntry]) -> bool:
+    """Whether the log says that a recorder was at work."""
+    told = {"opened": "recorder", "recorder-changed": "state"}
+    return any(
+        line.data[told[line.type]] == "recording" for line in log if line.type in told and line.data
+    )
+
+
+def _start(record: Record) -> datetime:
+    return datetime.fromtimestamp(record["start_utc_ms"] / 1000, UTC)
+
+
+def _clock(time: datetime) -> str:
+    return time.astimezone(VIETNAM).strftime("%H:%M:%S")
+
+
+def _broken(key: str, /, **params: object) -> Finding:
+    return Finding("broken", _say(key, **params))
+
+
+def _say(key: str, /, **params: object) -> str:
+    return say(f"portal.recording.{key}", **params)

@@ -1,0 +1,80 @@
+"""Checks that a sample of our encrypted replicas decrypts to the manifest's hashes.
+
+The hash of a ciphertext proves nothing about its content, or about the key that the
+cell deposited.
+"""
+
+from collections.abc import Sequence
+
+from server.base.errors import Conflict
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.recordings.committee.assessment import (
+    Record,
+    RecordingEvidence,
+    has_replica,
+    segment_basename,
+    trusted_manifest,
+)
+from server.recordings.committee.evidence import RECORDING_FINISH_DELAY
+from server.recordings.keys import session_keys
+from server.recordings.storage import committee_copies
+from server.store.core import CoreServices
+from server.store.database import RowMapping
+from server.verify.chain import VerifiedEntry
+from server.verify.findings import Finding, Level
+from server.verify.recordings import decrypted_name, read_manifest
+
+AUDIO_SAMPLE, VIDEO_SAMPLE = 32, 8  # files that are opened for one verdict
+
+
+async def check_decryption(
+    services: CoreServices,
+    row: RowMapping,
+    log: Sequence[VerifiedEntry],
+    received: RecordingEvidence,
+) -> list[Finding]:
+    """`row` is the report's."""
+    sealed = await in_thread_pool(_encrypted_segments, log, received)
+    here = [one for one in sealed if has_replica(received, one)]
+    if not sealed or (received.destroyed and not here):
+        return []
+    identities = await session_keys.decryption_identities(services, row["session_id"])
+    opened = shut = other = 0
+    for record in await in_thread_pool(_sample, services, here):
+        data = await committee_copies.read_replica(
+            services, row, segment_basename(record), record["sha256"]
+        )
+        if data is None:
+            continue
+        try:
+            clear = await in_thread_pool(session_keys.decrypt_with, data, identities)
+        except Conflict:
+            shut += 1
+        else:
+            opened += 1
+            other += committee_copies.digest_of(clear) != record["clear_sha256"]
+    if other:
+        return [Finding("broken", say("portal.unsealing.other", count=other, tried=opened))]
+    if opened and shut:
+        return [Finding("unchecked", say("portal.unsealing.shut", count=shut, tried=opened + shut))]
+    if opened:
+        return [Finding("ok", say("portal.unsealing.opened", count=opened, total=len(sealed)))]
+    # Key and files follow the report by themselves, and are given the time to.
+    level: Level = (
+        "note" if services.clock() < row["received_at"] + RECORDING_FINISH_DELAY else "unchecked"
+    )
+    return [Finding(level, say("vault.no_key") if shut else say("portal.unsealing.none_here"))]
+
+
+def _encrypted_segments(log: Sequence[VerifiedEntry], received: RecordingEvidence) -> list[Record]:
+    copy = trusted_manifest(log, received)
+    manifest = read_manifest(copy.lines) if copy else 0
+    return [] if isinstance(manifest, int) else list(filter(decrypted_name, manifest.segments))
+
+
+def _sample(services: CoreServices, here: Sequence[Record]) -> list[Record]:
+    """Draw a sample that is the same on every call and that the cell cannot predict."""
+    drawn = sorted(here, key=lambda one: services.keys.mac("unsealing", one["sha256"].encode()))
+    voices = [one for one in drawn if one["kind"] == "audio"]
+    return voices[:AUDIO_SAMPLE] + [one for one in drawn if one["kind"] != "audio"][:VIDEO_SAMPLE]

@@ -1,0 +1,280 @@
+"""Fetches, hashes and stores evidence of a recording from the cell's server."""
+
+import asyncio
+import hashlib
+import time
+from collections import defaultdict
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from urllib.parse import quote
+
+from recording import playback
+from recording.manifest import NAME as MANIFEST
+from server.base.threads import in_thread_pool
+from server.base.times import from_text
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.recordings.committee.assessment import (
+    ManifestCopy,
+    ManifestFetchResult,
+    Record,
+    RecordingEvidence,
+    has_replica,
+    segment_basename,
+    segments_to_verify,
+    trusted_manifest,
+)
+from server.recordings.storage import committee_copies
+from server.store.blobs import BlobMissing
+from server.store.core import CoreServices
+from server.store.database import Connection, RowMapping
+from server.store.federation import peers
+from server.store.recordings import received as store
+from server.store.recordings import received_files, retention
+from server.verify.chain import VerifiedEntry
+from server.verify.recordings import read_manifest
+
+MAX_MANIFEST_COPIES = 20  # of one manifest: a recording is finished soon after its report comes
+CONCURRENT_DOWNLOADS = 4  # files on the way
+COLLECTION_PERIOD = timedelta(days=2)  # the cell's line may be away for a while after its report
+RECORDING_FINISH_DELAY = timedelta(minutes=10)  # a recording is finished by then
+MALFORMED_DATA_ERRORS = (
+    ValueError,
+    KeyError,
+    TypeError,
+    AttributeError,
+    AssertionError,
+    OverflowError,
+    OSError,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class FetchBudget:
+    """Limits of time and bytes for verifying files while a user waits.
+
+    Files last verified more than `again` ago are verified again, since a cell can lose them
+    at any time.
+    """
+
+    seconds: float
+    bytes: int
+    again: timedelta = timedelta(days=1)
+
+
+async def refresh_manifest(
+    services: CoreServices, client: PeerClient, row: RowMapping
+) -> ManifestFetchResult:
+    """Asks the cell for its manifest, and keeps it when it is another than before.
+
+    `row` has `peer_id`, `url` and `session_id`.
+    """
+    to, session_id = PeerAddress(row["peer_id"], row["url"]), row["session_id"]
+    try:
+        data = await client.fetch(to, evidence_path(session_id, MANIFEST))
+    except PeerUnavailable:
+        return "away"
+    except PeerRefused as refusal:
+        return "gone" if refusal.code == "no_recording" else "unasked"
+    return "given" if await store_manifest(services, row, data) else "garbled"
+
+
+async def store_manifest(services: CoreServices, row: RowMapping, data: bytes) -> bool:
+    """A copy of what the cell gave as its manifest; False when it cannot be read."""
+    session_id = row["session_id"]
+    data = data[: data.rfind(b"\n") + 1]  # what is being written was told to nobody yet
+    if not await in_thread_pool(_usable, data):
+        return False
+    known = await services.database.read(store.files, row["peer_id"], session_id, MANIFEST)
+    digest = hashlib.sha256(data).hexdigest()
+    if digest not in {one["sha256"] for one in known} and len(known) < MAX_MANIFEST_COPIES:
+        await services.blobs.put(_blob(session_id, digest), data)
+        await store_file_hashes(services, row, [(MANIFEST, digest)])
+    return True
+
+
+class ManifestCollector:
+    """Fetches each recording's manifest soon after its report has arrived.
+
+    A later alteration then differs from this copy and can be pinpointed.
+    """
+
+    def __init__(self, services: CoreServices, client: PeerClient) -> None:
+        self.services, self.client = services, client
+        self.done: set[str] = set()
+
+    async def poll(self) -> None:
+        since = self.services.clock() - COLLECTION_PERIOD
+        rows = await self.services.database.read(peers.received_since, since)
+        for row in rows:
+            if row["session_id"] in self.done:
+                continue
+            answer = await refresh_manifest(self.services, self.client, row)
+            # While the recorder is at work the manifest grows; then it has been told as finished.
+            finished = (
+                "recorded" in row["status"]
+                or row["received_at"] < since + COLLECTION_PERIOD - RECORDING_FINISH_DELAY
+            )
+            if answer != "away" and finished:
+                self.done.add(row["session_id"])
+        self.done &= {row["session_id"] for row in rows}
+
+
+def _usable(data: bytes) -> bool:
+    """Whether its records can be read; what they say is checked against the log."""
+    try:
+        manifest = read_manifest(lines_of(data))
+        if isinstance(manifest, int):
+            return manifest > 1  # a chain that breaks later is kept, and named
+        for one in manifest.segments:
+            datetime.fromtimestamp(one["start_utc_ms"] / 1000)
+            if len(one["file"]) > 200 or not isinstance(one["bytes"], int):
+                return False
+            if len(bytes.fromhex(one["sha256"])) != 32:
+                return False
+        return len(playback.timeline_of(manifest.records).tracks) >= 0
+    except MALFORMED_DATA_ERRORS:
+        return False
+
+
+async def load_recording_evidence(
+    services: CoreServices, row: RowMapping, answer: ManifestFetchResult
+) -> RecordingEvidence:
+    """All that we have of the recording."""
+    peer_id, session_id = row["peer_id"], row["session_id"]
+    rows = await services.database.read(store.files, peer_id, session_id)
+    head, told_at = await last_head(services, row)
+    files = defaultdict[str, dict[str, datetime]](dict)
+    for one in rows:
+        files[one["name"]][one["sha256"]] = one["received_at"]
+    files.pop(MANIFEST, None)
+    handed = await services.database.read(received_files.list_files, peer_id, session_id)
+    return RecordingEvidence(
+        answer,
+        await load_manifest_copies(
+            services, session_id, [one for one in rows if one["name"] == MANIFEST]
+        ),
+        files,
+        head,
+        told_at,
+        held={one["name"]: (one["sha256"], one["kept_at"]) for one in handed if one["kept_at"]},
+        destroyed=await services.database.read(retention.certificates, session_id),
+        seals=services.keys.public_keys,
+    )
+
+
+async def last_head(services: CoreServices, row: RowMapping) -> tuple[str, datetime | None]:
+    """Return the manifest's final hash as the cell reported it, and when, if it has."""
+    key = row["peer_id"], row["session_id"]
+    followed = await services.database.read(peers.followed_row, *key)
+    last = (followed["status"] if followed else {}).get("recorded") or {}
+    return last.get("head", ""), from_text(last["at"]) if last else None
+
+
+async def load_manifest_copies(
+    services: CoreServices, session_id: str, rows: list[RowMapping]
+) -> list[ManifestCopy]:
+    found = []
+    for row in rows:
+        try:
+            data = await services.blobs.get(_blob(session_id, row["sha256"]))
+        except BlobMissing:
+            continue
+        found.append(ManifestCopy(row["received_at"], lines_of(data)))
+    return found
+
+
+async def hash_segments(
+    services: CoreServices,
+    client: PeerClient,
+    row: RowMapping,
+    log: list[VerifiedEntry],
+    received: RecordingEvidence,
+    budget: FetchBudget,
+) -> bool:
+    """Hash segments not verified recently, from our replicas or else from the cell.
+
+    Returns False if nothing new was learnt.
+    """
+    copy = trusted_manifest(log, received)
+    manifest = read_manifest(copy.lines) if copy else 0
+    if isinstance(manifest, int):
+        return False
+    left = segments_to_verify(manifest, received, services.clock() - budget.again)
+    if received.answer != "given" or received.destroyed:
+        left = [record for record in left if has_replica(received, record)]
+    until = time.monotonic() + budget.seconds
+    found: list[tuple[str, str]] = []
+    taken, lost = 0, False
+
+    async def fetch() -> None:
+        nonlocal taken, lost
+        while left and taken < budget.bytes:
+            record = left.pop(0)
+            taken += record["bytes"]
+            digest: str | None = record["sha256"]
+            held = has_replica(received, record)
+            if not held or not await committee_copies.read_replica(
+                services, row, segment_basename(record), digest or ""
+            ):
+                lost |= held
+                digest = await _hash(client, row, record)
+            if digest is None:
+                left.clear()
+            else:
+                found.append((record["file"], digest))
+
+    tasks = [asyncio.create_task(fetch()) for _ in range(CONCURRENT_DOWNLOADS)]
+    await asyncio.wait(tasks, timeout=until - time.monotonic())
+    for task in tasks:
+        task.cancel()
+    await asyncio.gather(*tasks, return_exceptions=True)
+    await store_file_hashes(services, row, found)
+    return bool(found) or lost
+
+
+async def _hash(client: PeerClient, row: RowMapping, record: Record) -> str | None:
+    """The SHA-256 of what the cell gives for that file; empty if it has none, None if it is away.
+
+    More than the manifest tells is another file, and not read to its end.
+    """
+    digest, size = hashlib.sha256(), 0
+    try:
+        path = evidence_path(row["session_id"], segment_basename(record))
+        async with client.stream(PeerAddress(row["peer_id"], row["url"]), path, {}) as response:
+            if response.status_code == 404:
+                return ""
+            if response.status_code != 200:
+                return None
+            async for piece in response.aiter_raw():
+                digest.update(piece)
+                size += len(piece)
+                if size > record["bytes"]:
+                    break
+    except PeerUnavailable:
+        return None
+    return digest.hexdigest()
+
+
+async def store_file_hashes(
+    services: CoreServices, row: RowMapping, found: list[tuple[str, str]]
+) -> None:
+    now = services.clock()
+
+    def write(conn: Connection) -> None:
+        for name, digest in found:
+            store.put_file(conn, row["peer_id"], row["session_id"], name, digest, now)
+
+    if found:
+        await services.database.write(write)
+
+
+def evidence_path(session_id: str, name: str) -> str:
+    return f"/api/peer/sessions/{session_id}/evidence/{quote(name, safe='')}"
+
+
+def _blob(session_id: str, digest: str) -> str:
+    return f"manifest/{session_id}-{digest}.jsonl"
+
+
+def lines_of(data: bytes) -> list[bytes]:
+    return data.split(b"\n")[:-1]

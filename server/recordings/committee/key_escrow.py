@@ -1,0 +1,100 @@
+"""Committee side of key escrow: stores session keys and the recorder's statements."""
+
+import gzip
+import json
+from contextlib import suppress
+from typing import Any
+
+from recording.encryption import encryptor
+from recording.errors import BadConfig
+from server.base.errors import BadInput
+from server.base.threads import in_thread_pool
+from server.recordings.keys import age_key, session_keys
+from server.recordings.keys.session_keys import SessionKey
+from server.recordings.retention_models import AuditKey, Deposit, Deposited
+from server.store.blobs import BlobMissing
+from server.store.core import CoreServices
+from server.store.recordings import retention
+from voting.errors import VotingError
+from voting.signing import PublicKey, canonical_bytes, from_base64url, to_base64url
+
+MAX_IDENTITIES = 8  # of one session; a second comes only after a loss
+
+
+def audit_statement(recipient: str, nonce: str) -> dict[str, str]:
+    return {"purpose": "audit-key", "recipient": recipient, "nonce": nonce}
+
+
+def deposit_statement(session_id: str, key: str) -> dict[str, str]:
+    return {"purpose": "key-deposited", "session": session_id, "key": key}
+
+
+def audit_key(services: CoreServices, nonce: str) -> AuditKey:
+    ours = age_key.recipient(services)
+    return AuditKey(recipient=ours, signature=services.keys.seal.sign(audit_statement(ours, nonce)))
+
+
+async def store_deposit(services: CoreServices, session_id: str, told: Deposit) -> Deposited:
+    """Store a deposit. Keys are only ever added, so a cell cannot withdraw one.
+
+    The answer carries the key, which restores it to a cell that lost it. Raises BadInput.
+    """
+    try:
+        encryptor(told.recipient)
+        given = session_keys.unwrap_key(
+            services, session_id, from_base64url(told.key) if told.key else b""
+        )
+        recorder = PublicKey.from_text(told.recorder) if told.recorder else None
+    except (VotingError, BadConfig):
+        raise BadInput("deposit_unusable") from None
+    await _keep_statements(services, session_id, told, recorder)
+    had = await session_keys.segment_key(services, session_id)
+    key = merge_session_keys(had, given)
+    if key and key != had:
+        await session_keys.store_key(services, key, session_keys.ESCROWED_KEY_FILE)
+    row = await services.database.read(retention.get_row, session_id)
+    gone = row and (row["certificate"] or row["cells_certificate"])
+    back = to_base64url(key.wrap_for(told.recipient)) if key and not gone else ""
+    return Deposited(
+        key=back, signature=services.keys.seal.sign(deposit_statement(session_id, back))
+    )
+
+
+def merge_session_keys(had: SessionKey | None, other: SessionKey | None) -> SessionKey | None:
+    if had is None or other is None:
+        return had or other
+    both = tuple(dict.fromkeys((*had.identities, *other.identities)))
+    return SessionKey(had.session_id, both[:MAX_IDENTITIES])
+
+
+async def load_recorder_statements(
+    services: CoreServices, session_id: str
+) -> tuple[bytes, dict[str, str] | None]:
+    """`statements.jsonl` of an export, and the recorder's key for its `keys.json`."""
+    with suppress(BlobMissing):
+        data = await in_thread_pool(gzip.decompress, await services.blobs.get(_blob(session_id)))
+        recorder, _, lines = data.partition(b"\n")
+        return lines, json.loads(recorder)
+    return b"", None
+
+
+async def _keep_statements(
+    services: CoreServices, session_id: str, told: Deposit, recorder: PublicKey | None
+) -> None:
+    """Store only the first statements that arrive.
+
+    The recording is finished by then, so later ones could only corrupt them. The verifier
+    checks them against the log.
+    """
+    if not told.statements:
+        return
+    named = recorder and {"key_id": recorder.key_id, "spki": told.recorder}
+    rows: list[Any] = [named, *(one.model_dump() for one in told.statements)]
+    data = await in_thread_pool(
+        lambda: gzip.compress(b"".join(canonical_bytes(r) + b"\n" for r in rows))
+    )
+    await services.blobs.put_if_absent(_blob(session_id), data)
+
+
+def _blob(session_id: str) -> str:
+    return f"statements/{session_id}.jsonl.gz"

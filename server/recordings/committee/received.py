@@ -1,0 +1,114 @@
+"""Cached index of a recording, from our copy of its manifest and the received log."""
+
+import json
+from collections import OrderedDict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from recording import playback
+from recording.manifest import NAME as MANIFEST
+from recording.playback import Timeline
+from server.base.threads import in_thread_pool
+from server.documents.reports.bundle import LOG
+from server.federation.committee.inbox import load_received_package
+from server.recordings.committee.assessment import (
+    Record,
+    RecordingEvidence,
+    segment_basename,
+    trusted_manifest,
+)
+from server.recordings.committee.evidence import (
+    MALFORMED_DATA_ERRORS,
+    last_head,
+    lines_of,
+    load_manifest_copies,
+)
+from server.recordings.committee.selection import (
+    SpeakerInterval,
+    select_segments,
+    speaker_intervals,
+)
+from server.recordings.timeline import segment_name
+from server.session.log.chain import Entry
+from server.session.log.fold import BrokenLog, apply, initial_state
+from server.session.log.state import State
+from server.store.core import CoreServices
+from server.store.database import RowMapping
+from server.store.recordings import received as store
+from server.verify.chain import read_log
+from server.verify.findings import Findings
+from server.verify.recordings import read_manifest
+from voting.errors import VotingError
+
+CACHE_SIZE = 8  # recordings whose manifest is in memory
+
+
+@dataclass(frozen=True, slots=True)
+class RecordingIndex:
+    state: State
+    timeline: Timeline
+    records: Mapping[str, Record]  # segments by the name under which they are played
+    shown: Sequence[SpeakerInterval]
+    whole: bool  # the copy goes to the end that the recorder told
+
+    @property
+    def files(self) -> Mapping[str, str]:
+        """The same names, by those under which the files are handed over."""
+        return {segment_basename(one): name for name, one in self.records.items()}
+
+    @property
+    def encrypted(self) -> bool:
+        return any(str(one["file"]).endswith(".age") for one in self.records.values())
+
+    def segments_to_transfer(self, everything: bool) -> list[Record]:
+        return select_segments(list(self.records.values()), self.shown, everything)
+
+
+_opened: OrderedDict[tuple[str, ...], RecordingIndex] = (
+    OrderedDict()
+)  # a player asks for many files
+
+
+async def load_recording_index(services: CoreServices, row: RowMapping) -> RecordingIndex | None:
+    """None while we have no manifest that can be read."""
+    rows = await services.database.read(store.files, row["peer_id"], row["session_id"], MANIFEST)
+    end, _ = await last_head(services, row)
+    key = (row["session_id"], row["sha256"], end, *(one["sha256"] for one in rows))
+    if key not in _opened:
+        package = await load_received_package(services, row["blob"])
+        copies = await load_manifest_copies(services, row["session_id"], list(rows))
+        received = RecordingEvidence("given", copies, last_head=end)
+        found = await in_thread_pool(
+            _open, row["session_id"], package.files.get(LOG, b""), received
+        )
+        if found is None:
+            return None
+        _opened[key] = found
+        while len(_opened) > CACHE_SIZE:
+            _opened.popitem(last=False)
+    return _opened[key]
+
+
+def _open(session_id: str, data: bytes, received: RecordingEvidence) -> RecordingIndex | None:
+    log = read_log(lines_of(data), Findings())
+    copy = trusted_manifest(log, received) if log else None
+    manifest = read_manifest(copy.lines) if copy else 0
+    state = _folded(session_id, lines_of(data))
+    if isinstance(manifest, int) or state is None:
+        return None
+    records = {segment_name(one["track"], one["index"]): one for one in manifest.segments}
+    timeline, end = playback.timeline_of(manifest.records), received.last_head
+    whole = end in manifest.heads if end else timeline.ended
+    return RecordingIndex(state, timeline, records, speaker_intervals(log), whole)
+
+
+def _folded(session_id: str, lines: list[bytes]) -> State | None:
+    """As far as the log can be read: where content was destroyed, what follows is not marked."""
+    state: State | None = None
+    for raw in lines:
+        try:
+            logged = Entry(**json.loads(raw)).logged()
+            state = initial_state(session_id, logged) if state is None else apply(state, logged)
+        except (*MALFORMED_DATA_ERRORS, BrokenLog, VotingError):
+            break
+    return state

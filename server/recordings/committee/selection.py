@@ -1,0 +1,74 @@
+"""Selects the files of a recording that the upper committee replicates. Pure.
+
+These are all audio, every shared screen, and the camera of whoever presides or has the
+floor while they do. The committee's body can rule that everything is transferred
+(`recording.handed_over_whole`).
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from server.recordings.committee.assessment import Record
+from server.verify.chain import VerifiedEntry
+from server.verify.recordings import person_of
+from server.verify.session import ENDS
+
+RULE = "recording.handed_over_whole"
+ROOM = "room"  # whose picture the meeting room's own device sends
+_GONE = ("floor-ended", "left", "removed", "check-in-struck")
+
+
+class SpeakerInterval(NamedTuple):
+    """An interval in which a person's camera, or the room's, is wanted; in epoch ms."""
+
+    person: str
+    begin: int
+    end: int
+
+
+def speaker_intervals(log: Sequence[VerifiedEntry]) -> list[SpeakerInterval]:
+    """Return who presided or had the floor when. The last intervals have no end."""
+    found, since = list[SpeakerInterval](), dict[str, int]()
+    for at, people in _on_stage(log):
+        for person in since.keys() - people:
+            found.append(SpeakerInterval(person, since.pop(person), at))
+        since |= dict.fromkeys(people - since.keys(), at)
+    return found + [SpeakerInterval(person, begin, 2**53) for person, begin in since.items()]
+
+
+def _on_stage(log: Sequence[VerifiedEntry]) -> Iterator[tuple[int, set[str]]]:
+    chair, floor, in_room = "", "", set[str]()
+    for line in log:
+        data = line.data or {}
+        person = str(data.get("person", ""))
+        if line.type == "convened":
+            chair = str(data.get("chair", ""))
+        elif line.type in ("chair-taken", "chair-handed"):
+            chair = person
+        elif line.type == "floor-given":
+            floor = person
+        elif line.type in ENDS or (line.type in _GONE and person == floor):
+            floor = ""
+        elif line.type == "checked-in":
+            (in_room.add if data.get("place") == "in_room" else in_room.discard)(person)
+        people = {chair, floor} - {""}
+        yield round(line.time.timestamp() * 1000), people | ({ROOM} if people & in_room else set())
+
+
+def select_segments(
+    segments: Sequence[Record], seen: Sequence[SpeakerInterval], everything: bool
+) -> list[Record]:
+    """Return the wanted segments in order of priority: audio, screens, then cameras."""
+
+    def turn(record: Record) -> tuple[int, int]:
+        camera = 1 if record["source"] != "camera" else 2
+        return 0 if record["kind"] == "audio" else camera, record["start_utc_ms"]
+
+    wanted = [one for one in segments if everything or turn(one)[0] < 2 or _in_view(one, seen)]
+    return sorted(wanted, key=turn)
+
+
+def _in_view(segment: Record, seen: Sequence[SpeakerInterval]) -> bool:
+    begin = segment["start_utc_ms"]
+    end, person = begin + segment["duration_ms"], person_of(segment)
+    return any(one.person == person and one.begin < end and begin < one.end for one in seen)

@@ -1,0 +1,1 @@
+"""Renders a recording as one MP4 file on request."""

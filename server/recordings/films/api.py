@@ -1,0 +1,127 @@
+"""HTTP handlers for films, shared by the cell's leaders and the committee's officers."""
+
+import json
+from functools import partial
+from typing import Literal
+
+from starlette.requests import Request
+from starlette.responses import Response
+
+from server.accounts.access import audit_log
+from server.accounts.access.assignments import stated_purpose
+from server.base.errors import NotFound
+from server.base.model import Model
+from server.federation.committee.dossiers import access_dossier
+from server.http.call import Call
+from server.http.ranges import range_response
+from server.recordings.films.sources import film_file_name, load_footage
+from server.recordings.keys import session_keys
+from server.recordings.storage import derived
+from server.store.accounts.audit_log import name_of
+from server.store.blobs import BlobMissing
+from server.store.database import RowMapping
+from server.store.recordings import films as store
+
+FILE_EXTENSIONS = {"video": "mp4", "audio": "m4a"}
+
+
+class Film(Model):
+    kind: str  # video, audio
+    state: Literal["none", "making", "stopped", "done"] = "none"
+    percent: int = 0
+    why: str = ""  # it stopped by itself
+    left_out: int = 0  # files of the recording that belong in it and could not be had
+    bytes: int = 0
+    sha256: str = ""
+
+
+class Films(Model):
+    films: list[Film]
+
+
+async def list_films(call: Call) -> Films:
+    rows = await _rows(call)
+    return Films(
+        films=[_film(rows[kind]) if kind in rows else Film(kind=kind) for kind in FILE_EXTENSIONS]
+    )
+
+
+async def request_film(call: Call) -> Films:
+    """Queue the film for rendering, or resume it from where it stopped."""
+    session_id, kind, database = call.path["session_id"], call.path["kind"], call.services.database
+    await _rows(call)
+    if kind not in FILE_EXTENSIONS:
+        raise NotFound
+    await load_footage(call.services, session_id)
+    await audit_log.log_access_once(call, "filmed", **await _purpose(call))
+    by = await database.read(name_of, call.principal.account_id or "")
+    await database.write(store.request_film, session_id, kind, by, call.now)
+    return await list_films(call)
+
+
+async def stop_film(call: Call) -> Films:
+    """What is made of it so far is kept."""
+    if row := await _row(call, "making"):
+        await call.services.database.write(store.change, row, {"state": "stopped"})
+    return await list_films(call)
+
+
+async def read_film(call: Call) -> Response:
+    """The film, in the ranges that a player asks for. The access record names it by its hash."""
+    assert isinstance(call.request, Request)
+    row = await _done(call)
+    session_id, kind = row["session_id"], row["kind"]
+    await audit_log.log_access_once(call, "film", about=_film(row).sha256, **await _purpose(call))
+    named = {"Content-Disposition": f'inline; filename="{session_id}.{FILE_EXTENSIONS[kind]}"'}
+    pieces = partial(derived.read, call.services, session_id, film_file_name(kind))
+    try:
+        return await range_response(call.request, pieces, f"{kind}/mp4", named)
+    except BlobMissing:
+        gone = NotFound("film_damaged")
+        lost = {**store.ANEW, "state": "stopped", "why": gone.message}
+        await call.services.database.write(store.change, row, lost)
+        raise gone from None
+
+
+async def read_provenance(call: Call) -> Response:
+    row = await _done(call)
+    name = f"{row['session_id']}.{FILE_EXTENSIONS[row['kind']]}.json"
+    named = {"Content-Disposition": f'attachment; filename="{name}"'}
+    return Response(row["parentage"], headers=named, media_type="application/json")
+
+
+async def _purpose(call: Call) -> dict[str, str]:
+    return {} if session_keys.is_cell(call.services) else {"purpose": await stated_purpose(call)}
+
+
+async def _rows(call: Call) -> dict[str, RowMapping]:
+    """An officer's look at them is on record."""
+    if not session_keys.is_cell(call.services):
+        await access_dossier(call)
+    return await call.services.database.read(store.films_by_kind, call.path["session_id"])
+
+
+async def _row(call: Call, state: str) -> RowMapping | None:
+    row = (await _rows(call)).get(call.path["kind"])
+    return row if row and row["state"] == state else None
+
+
+async def _done(call: Call) -> RowMapping:
+    await session_keys.require_not_destroyed(call.services, call.path["session_id"])
+    row = await _row(call, "done")
+    if row is None:
+        raise NotFound("film_not_made")
+    return row
+
+
+def _film(row: RowMapping) -> Film:
+    made = json.loads(row["parentage"])["record"] if row["parentage"] else {}
+    return Film(
+        kind=row["kind"],
+        state=row["state"],
+        percent=100 if made else 95 * row["parts_done"] // max(row["parts"], 1),
+        why=row["why"],
+        left_out=len(row["left_out"]),
+        bytes=made.get("bytes", 0),
+        sha256=made.get("sha256", ""),
+    )

@@ -1,0 +1,115 @@
+"""Resumable job that renders one film.
+
+Each part is stored before the next begins. The parts are then joined, and the film is
+encrypted and its provenance signed.
+"""
+
+import asyncio
+import hashlib
+import shutil
+from collections.abc import Mapping
+from dataclasses import replace
+from pathlib import Path
+
+import structlog
+
+from server.base.errors import Conflict, Refused, Unavailable
+from server.base.threads import in_long_task_pool, in_thread_pool
+from server.base.times import to_text
+from server.recordings.films import render
+from server.recordings.films.sources import Footage, film_file_name, load_footage
+from server.recordings.storage import derived
+from server.recordings.storage.committee_copies import DISK_RESERVE
+from server.store.blobs import BlobMissing, translate_os_errors
+from server.store.core import CoreServices
+from server.store.database import RowMapping
+from server.store.recordings import films as store
+from voting.signing import canonical_bytes, to_base64url
+
+log = structlog.get_logger()
+
+
+class FilmRenderJob:
+    def __init__(self, services: CoreServices, row: RowMapping, folder: Path) -> None:
+        self.services, self.row, self.folder = services, row, folder
+        self.session, self.kind = row["session_id"], row["kind"]
+        self.left_out = set[str]()
+
+    async def run(self) -> None:
+        """Render the film. A failure stops it with a message and blocks no other film."""
+        failed = {"state": "stopped", "why": Conflict("film_failed").message}
+        try:
+            with translate_os_errors():
+                await self._make()
+        except Refused as refusal:
+            await self._update_row(failed | {"why": refusal.message})
+        except BlobMissing:  # a part that was kept
+            await self._update_row({**failed, **store.ANEW})
+        except Exception:
+            log.exception("film_failed", session=self.session)
+            await self._update_row(failed)
+
+    async def _make(self) -> None:
+        await asyncio.to_thread(self.folder.mkdir, 0o700, parents=True)
+        footage, done = await load_footage(self.services, self.session), 0
+        source, parts = footage.manifest_line["hash"], footage.script.parts
+        if source == self.row["source"]:
+            done, self.left_out = self.row["parts_done"], set(self.row["left_out"])
+        for number in range(done, parts):
+            await self._part(footage, number)
+            far = {"parts": parts, "parts_done": number + 1, "left_out": sorted(self.left_out)}
+            if not await self._update_row({"source": source, **far}):
+                return
+        film = await self._joined(footage)
+        await derived.put_file(self.services, self.session, film_file_name(self.kind), film)
+        parentage = await in_long_task_pool(self._provenance, footage, film)
+        if await self._update_row({"state": "done", "parentage": parentage}):
+            for number in range(parts):
+                await derived.delete(self.services, self.session, film_file_name(self.kind, number))
+
+    async def _part(self, footage: Footage, number: int) -> None:
+        self._require_disk_space(0)
+        part = await in_thread_pool(footage.script.part, number)
+        if self.kind == "audio":
+            part = replace(part, shots=())
+        wanted = {one.file for one in (*part.voices, *(s.picture for s in part.shots)) if one}
+        scale = 2 if footage.script.screens else 1  # so that a shared page can be read
+        data, used = await render.render_part(part, await footage.files(wanted), scale, self.folder)
+        self.left_out |= wanted - used
+        await derived.put(self.services, self.session, film_file_name(self.kind, number), data)
+
+    async def _joined(self, footage: Footage) -> Path:
+        size = 0
+        for number in range(footage.script.parts):
+            data = await derived.get(self.services, self.session, film_file_name(self.kind, number))
+            size += await asyncio.to_thread((self.folder / f"{number}.mkv").write_bytes, data)
+            self._require_disk_space(2 * size)  # for the film, and the same sealed
+        return await render.join_parts(footage.script, self.kind == "video", self.folder)
+
+    def _provenance(self, footage: Footage, film: Path) -> str:
+        with film.open("rb") as file:
+            digest = hashlib.file_digest(file, "sha256").hexdigest()
+        record = {
+            "purpose": "film",
+            "session": self.session,
+            "kind": self.kind,
+            "sha256": digest,
+            "bytes": film.stat().st_size,
+            "log": {"seq": footage.state.seq, "hash": footage.state.head},
+            "manifest": footage.manifest_line,
+            "left_out": sorted(self.left_out),
+            "asked_by": self.row["asked_by"],
+            "made_at": to_text(self.services.clock()),
+        }
+        seal = self.services.keys.seal
+        signed = {"spki": to_base64url(seal.public.spki), "signature": seal.sign(record)}
+        return canonical_bytes({"record": record, **signed}).decode()
+
+    def _require_disk_space(self, more: int) -> None:
+        """Stop if disk space is short: sessions' recordings and reports need it more."""
+        rooms = shutil.disk_usage(self.folder).free, self.services.blobs.free_bytes()
+        if any(room is not None and room < DISK_RESERVE + more for room in rooms):
+            raise Unavailable("film_no_room")
+
+    async def _update_row(self, values: Mapping[str, object]) -> bool:
+        return await self.services.database.write(store.change, self.row, values)

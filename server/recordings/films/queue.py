@@ -1,0 +1,40 @@
+"""Worker job that renders the requested films, one at a time."""
+
+import asyncio
+import shutil
+
+from server.store.core import CoreServices
+from server.store.database import RowMapping
+from server.store.recordings import films as store
+
+POLL_INTERVAL = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped the film
+FOLDER = "film-work"  # the one place where a sealed recording is in the clear, while ffmpeg works
+
+
+async def render_next_film(services: CoreServices) -> None:
+    """Render the first queued film until it is done or stopped.
+
+    Files left by a killed worker are deleted first.
+    """
+    folder = services.config.data_dir / FOLDER
+    await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
+    row = await services.database.read(store.next_queued)
+    if row is None:
+        return
+    from server.recordings.films.assembly import (
+        FilmRenderJob,  # which a worker need not wait for as it starts
+    )
+
+    work = asyncio.create_task(FilmRenderJob(services, row, folder).run())
+    try:
+        while not work.done() and await _wanted(services, row):
+            await asyncio.wait([work], timeout=POLL_INTERVAL)
+    finally:
+        work.cancel()
+        await asyncio.gather(work, return_exceptions=True)
+        await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
+
+
+async def _wanted(services: CoreServices, row: RowMapping) -> bool:
+    now = (await services.database.read(store.films_by_kind, row["session_id"])).get(row["kind"])
+    return now is not None and now["state"] != "stopped" and now["asked_at"] == row["asked_at"]

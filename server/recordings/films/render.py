@@ -1,0 +1,168 @@
+"""Renders a film's parts and joins them with ffmpeg, in one folder, at low priority.
+
+The parts have lossless audio, which is compressed only after joining so that the joins
+are inaudible.
+"""
+
+import asyncio
+import shutil
+from collections.abc import Mapping
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import ffmpeg
+import structlog
+
+from server.base.errors import Conflict, Unavailable
+from server.base.priority import lower_priority
+from server.base.texts import say
+from server.recordings.films import cards
+from server.recordings.films.script import FRAME_MS, PART_MS, Clip, EditList, Part, Shot
+
+FPS, RATE = 1000 // FRAME_MS, 24_000
+FFMPEG_TIMEOUT = 3600  # seconds for one run, which gets little time on a busy machine
+# At the committee the files are another server's: ffmpeg is not left to guess what they are.
+_WEBM = {"f": "matroska", "protocol_whitelist": "file", "threads": 1}
+_READ_AS = {
+    "v": _WEBM | {"vcodec": "vp8", "codec_whitelist": "vp8", "max_pixels": 4096 * 4096},
+    "a": _WEBM | {"acodec": "opus", "codec_whitelist": "opus"},
+}
+_H264 = {"vcodec": "libx264", "preset": "veryfast", "crf": 27, "bf": 0, "g": 5 * FPS, "r": FPS}
+log = structlog.get_logger()
+
+
+async def render_part(
+    planned: Part, files: Mapping[str, bytes], scale: int, folder: Path
+) -> tuple[bytes, set[str]]:
+    """The part as Matroska, and which of `files` are in it: all that can be decoded.
+
+    Without shots it is sound only. Raises Conflict or Unavailable.
+    """
+    try:
+        await _run(await asyncio.to_thread(_graph, planned, files, scale, folder), folder)
+    except Conflict:
+        voices = {clip.file for clip in planned.voices}
+        files = {
+            name: data
+            for name, data in files.items()
+            if await _decodes(data, "a" if name in voices else "v", folder)
+        }
+        await _run(await asyncio.to_thread(_graph, planned, files, scale, folder), folder)
+    return await asyncio.to_thread((folder / "part.mkv").read_bytes), set(files)
+
+
+async def join_parts(script: EditList, pictures: bool, folder: Path) -> Path:
+    """The film, of the parts `0.mkv`, `1.mkv`, … in the folder. Raises Conflict or Unavailable."""
+    listed = "".join(f"file {n}.mkv\nduration {PART_MS}ms\n" for n in range(script.parts))
+    votes = script.subtitles() if pictures else ""
+    for name, text in (("parts", listed), ("chapters", script.chapters()), ("votes", votes)):
+        await asyncio.to_thread((folder / name).write_text, text, "utf-8")
+    parts = ffmpeg.input("parts", f="concat")
+    # A file of chapters has no stream; asking for one that may be missing makes it input 0.
+    streams = [ffmpeg.input("chapters", f="ffmetadata")["d?"]]
+    streams += [parts.video] if pictures else []
+    streams.append(parts.audio.filter("asetpts", "N/SR/TB"))
+    streams += [ffmpeg.input("votes", f="webvtt")] if votes else []
+    codecs = {"vcodec": "copy", "acodec": "aac", "b:a": "48k", "aac_coder": "fast"}
+    more = {"scodec": "mov_text", "metadata:s": "language=vie", "movflags": "+faststart"}
+    await _run(ffmpeg.output(*streams, "film.mp4", **codecs, **more), folder)
+    return folder / "film.mp4"
+
+
+def _graph(planned: Part, files: Mapping[str, bytes], scale: int, folder: Path) -> Any:
+    def read(clip: Clip, kind: str, number: int) -> Any:
+        name = f"{kind}{number}.webm"
+        (folder / name).write_bytes(files[clip.file])
+        return ffmpeg.input(name, **_READ_AS[kind])[f"{kind}:0"]
+
+    heard = [clip for clip in planned.voices if clip.file in files]
+    voices = [_voice(read(one, "a", n), one.start - planned.start) for n, one in enumerate(heard)]
+    sound = _mixed(voices, planned.end - planned.start)
+    how = {"acodec": "flac", "sample_fmt": "s16", "threads": 1}
+    if not planned.shots:
+        return ffmpeg.output(sound, "part.mkv", **how)
+    unheard = ", ".join(dict.fromkeys(one.who for one in planned.voices if one not in heard))
+    warning, shots = unheard and say("film.unheard", names=unheard), []
+    for n, shot in enumerate(planned.shots):
+        if shot.picture and shot.picture.file not in files:
+            shot = replace(shot, picture=None, instead=say("film.unseen"))
+        cards.draw_title_card(shot, warning, scale, folder / f"{n}.png")
+        card = ffmpeg.input(f"{n}.png", framerate=FPS, threads=1).filter("format", "yuv420p")
+        shown = card.filter("loop", loop=-1, size=1).setpts("N")
+        if shot.picture:
+            picture = _picture(read(shot.picture, "v", n), shot.picture, shot, scale)
+            shown = shown.overlay(picture, x="(W-w)/2", y=f"(H+{cards.BAND * scale}-h)/2")
+        shots.append(shown.trim(end_frame=(shot.end - shot.start) // FRAME_MS))
+    video = ffmpeg.concat(*shots).filter("settb", f"1/{FPS}").setpts("N")
+    return ffmpeg.output(video, sound, "part.mkv", **how, **_H264)
+
+
+def _picture(stream: Any, clip: Clip, shot: Shot, scale: int) -> Any:
+    """From the shot's start on. The last picture stands: a page that does not move sends none."""
+    phase = clip.start % FRAME_MS
+    size = cards.WIDTH * scale, cards.HEIGHT * scale
+    return (
+        stream.setpts(f"PTS+{phase / 1000}/TB")
+        .filter("tpad", stop=-1, stop_mode="clone")
+        .filter("fps", FPS, start_time=0)
+        .trim(start_frame=(shot.start - clip.start + phase) // FRAME_MS)
+        .setpts("N")
+        .filter("scale", *size, force_original_aspect_ratio="decrease", force_divisible_by=2)
+    )
+
+
+def _voice(stream: Any, after: int) -> Any:
+    """At its place in the part. Where older recordings have no packets, there is silence."""
+    filled = {"async": 1, "first_pts": 0, "min_hard_comp": 0.01}
+    stream = stream.filter("aresample", RATE, **filled).filter("aformat", channel_layouts="mono")
+    if after < 0:
+        stream = stream.filter("apad").filter("atrim", start_sample=-after * RATE // 1000)
+    elif after > 0:
+        stream = stream.filter("adelay", after)
+    return stream.filter("asetpts", "N/SR/TB")
+
+
+def _mixed(voices: list[Any], length: int) -> Any:
+    silence = ffmpeg.input(f"anullsrc=r={RATE}:cl=mono", f="lavfi")
+    whole = [silence.filter("atrim", end_sample=length * RATE // 1000), *voices]
+    return ffmpeg.filter(whole, "amix", inputs=len(whole), duration="first", normalize=0)
+
+
+async def _decodes(data: bytes, kind: str, folder: Path) -> bool:
+    await asyncio.to_thread((folder / "tried.webm").write_bytes, data)
+    tried = ffmpeg.input("tried.webm", **_READ_AS[kind])[f"{kind}:0"].output("-", f="null")
+    try:
+        await _run(tried.global_args("-abort_on", "empty_output"), folder)
+    except Conflict:
+        return False
+    return True
+
+
+async def _run(graph: Any, folder: Path) -> None:
+    """Whoever cancels this ends ffmpeg."""
+    if shutil.which("ffmpeg") is None:
+        raise Unavailable("film_no_ffmpeg")
+    program = ["ffmpeg", "-nostdin", "-y", "-v", "error", "-filter_complex_threads", "1"]
+    process = await asyncio.create_subprocess_exec(
+        *graph.compile(program),
+        cwd=folder,
+        stderr=asyncio.subprocess.PIPE,
+        preexec_fn=lower_priority,
+    )
+    try:
+        async with asyncio.timeout(FFMPEG_TIMEOUT):
+            _, said = await process.communicate()
+    except TimeoutError:
+        raise Unavailable("film_failed") from None
+    finally:
+        if process.returncode is None:
+            process.kill()
+            await process.wait()
+    if b"No space left" in said:  # of which some versions tell only here
+        raise Unavailable("disk_full")
+    if b"Unknown encoder" in said or b"Unrecognized option" in said:
+        raise Unavailable("film_no_ffmpeg")
+    if process.returncode:
+        log.warning("ffmpeg_failed", reason=said[-500:].decode(errors="replace"))
+        raise Conflict("film_failed")

@@ -1,0 +1,208 @@
+"""A film's edit list: picture and sound at each moment, chapters and subtitles. Pure.
+
+Times are milliseconds from the start of the recording, as in the player.
+"""
+
+import html
+import re
+from bisect import bisect_right
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from itertools import pairwise
+
+from server.base.texts import say
+from server.base.times import VIETNAM
+from server.recordings.models import Recording, SegmentListed, TimelineMark, TrackListed
+
+FRAME_MS = 50
+PART_MS = 30_000  # made and kept at once: no more is lost when the work is broken off
+MIN_SPEECH_MS = 2000  # whoever is heard for less, without the floor, is not cut to
+SEGMENT_GAP_MS = 500  # between two files of a camera, its last picture stands
+RESULT_MS = 8000  # for which the result of a vote is read
+
+
+@dataclass(frozen=True, slots=True)
+class Clip:
+    """A file of the recording, by the name under which it is played."""
+
+    file: str
+    start: int
+    who: str
+
+
+@dataclass(frozen=True, slots=True)
+class Shot:
+    start: int
+    end: int
+    picture: Clip | None
+    name: str
+    matter: str  # the vote or the item
+    hour: str
+    instead: str  # said where there is no picture
+
+
+@dataclass(frozen=True, slots=True)
+class Part:
+    start: int
+    end: int
+    shots: tuple[Shot, ...]
+    voices: tuple[Clip, ...]
+
+
+class EditList:
+    """Chooses the shots: a shared screen, else whoever has the floor, else the last speaker.
+
+    All audio tracks are mixed.
+    """
+
+    def __init__(self, recording: Recording) -> None:
+        self.recording = recording
+        self.length = _on_frame(recording.duration_ms)
+        self.parts = -(-self.length // PART_MS)
+        pictures = [track for track in recording.tracks if track.kind == "video"]
+        self.screens = [track for track in pictures if track.source != "camera"]
+        self._cameras = [track for track in pictures if track.source == "camera"]
+        self._floors, self._items = self._marks("floor"), self._marks("item")
+        self._speeches = [
+            m for m in self._marks("speech") if self._end(m) - m.at_ms >= MIN_SPEECH_MS
+        ]
+        self._votes = list(self._vote_cues())
+
+    def part(self, number: int) -> Part:
+        start = number * PART_MS
+        end = min(start + PART_MS, self.length)
+        cuts = {at for at in map(_on_frame, self._changes(start)) if start < at < end}
+        shots: list[Shot] = []
+        for begins, ends in pairwise(sorted({start, end, *cuts})):
+            shot = self._shot(begins, ends)
+            if shots and replace(shots[-1], start=begins, end=ends) == shot:
+                shot = replace(shots.pop(), end=ends)
+            shots.append(shot)
+        voices = [
+            _clip(track, one)
+            for track in self.recording.tracks
+            if track.kind == "audio"
+            for one in track.segments
+            if one.start_ms < end and start < one.start_ms + one.duration_ms
+        ]
+        return Part(start, end, tuple(shots), tuple(voices))
+
+    def chapters(self) -> str:
+        """Title and agenda as an FFMETADATA file."""
+        begins = {0: say("film.opening")} | {mark.at_ms: mark.label for mark in self._items}
+        if self._items:
+            begins.setdefault(self._end(self._items[-1]), say("film.closing"))
+        title = f"{self.recording.cell_name}: {self.recording.title}"
+        lines = [";FFMETADATA1", f"title={_metadata(title)}"]
+        inside = sorted(at for at in begins if at < self.recording.duration_ms)
+        for start, end in pairwise([*inside, self.length]):
+            lines += ["[CHAPTER]", "TIMEBASE=1/1000", f"START={start}", f"END={end}"]
+            lines.append(f"title={_metadata(begins[start])}")
+        return "\n".join(lines) + "\n"
+
+    def subtitles(self) -> str:
+        """The votes as WebVTT; empty where there was none."""
+        cues = [f"{_stamp(a)} --> {_stamp(b)}\n{_cue(text)}\n" for a, b, text in self._votes]
+        return "\n".join(["WEBVTT\n", *cues]) if cues else ""
+
+    def _vote_cues(self) -> Iterator[tuple[int, int, str]]:
+        votes = self._marks("vote")
+        limits = [*(vote.at_ms for vote in votes[1:]), self.length]
+        for vote, limit in zip(votes, limits, strict=False):
+            closed = min(self._end(vote), limit)
+            if vote.at_ms < closed:
+                yield vote.at_ms, closed, say("film.vote", text=vote.label)
+            if vote.detail and closed < limit:
+                yield closed, min(closed + RESULT_MS, limit), vote.detail
+
+    def _changes(self, start: int) -> Iterator[int]:
+        """Every moment at which something else may have to be shown."""
+        for mark in (*self._floors, *self._speeches, *self._items):
+            yield from (mark.at_ms, self._end(mark))
+        for begins, ends, _ in self._votes:
+            yield from (begins, ends)
+        for gap in self.recording.gaps:
+            yield from (gap.from_ms, gap.to_ms)
+        for track in (*self.screens, *self._cameras):
+            for one in track.segments:
+                yield from (one.start_ms, one.start_ms + one.duration_ms + SEGMENT_GAP_MS)
+        yield start + -(round(self.recording.started_at.timestamp() * 1000) + start) % 60_000
+
+    def _shot(self, at: int, end: int) -> Shot:
+        speaker, picture = self._speaker(at), _first(self.screens, at)
+        names = [speaker.label] if speaker else []
+        if picture:
+            names.append(say("film.screen", name=picture.who))
+        elif (picture := _first(self._cameras_of(speaker), at)) and picture.who not in names:
+            names.append(picture.who)
+        gap = next((gap for gap in self.recording.gaps if gap.from_ms <= at < gap.to_ms), None)
+        matters = [text for begins, ends, text in self._votes if begins <= at < ends]
+        matters += [item.label for item in self._items if item.at_ms <= at < self._end(item)]
+        time = (self.recording.started_at + timedelta(milliseconds=at)).astimezone(VIETNAM)
+        return Shot(
+            start=at,
+            end=end,
+            picture=picture,
+            name=" · ".join(names),
+            matter=matters[0] if matters else self.recording.title,
+            hour=f"{time:%H:%M %d/%m/%Y}",
+            instead=say("film.gap", reason=gap.reason) if gap else say("film.no_picture"),
+        )
+
+    def _speaker(self, at: int) -> TimelineMark | None:
+        def claim(mark: TimelineMark) -> tuple[int, bool, bool, int]:
+            lasts = min(self._end(mark), at + 1)  # alike for all who are speaking
+            return lasts, mark.kind == "floor", mark.person is not None, mark.at_ms
+
+        begun = (mark for mark in (*self._floors, *self._speeches) if mark.at_ms <= at)
+        return max(begun, key=claim, default=None)
+
+    def _cameras_of(self, speaker: TimelineMark | None) -> list[TrackListed]:
+        """Whoever sent nothing of their own sits in the meeting room."""
+        if speaker is None:
+            return self._cameras
+        sends = any(track.person == speaker.person for track in self.recording.tracks)
+        return [one for one in self._cameras if one.person == (speaker.person if sends else None)]
+
+    def _marks(self, kind: str) -> list[TimelineMark]:
+        return [mark for mark in self.recording.marks if mark.kind == kind]
+
+    def _end(self, mark: TimelineMark) -> int:
+        return self.length if mark.end_ms is None else mark.end_ms
+
+
+def _first(tracks: list[TrackListed], at: int) -> Clip | None:
+    for track in tracks:
+        if begun := bisect_right(track.segments, at, key=lambda one: one.start_ms):
+            last = track.segments[begun - 1]
+            if at < last.start_ms + last.duration_ms + SEGMENT_GAP_MS:
+                return _clip(track, last)
+    return None
+
+
+def _clip(track: TrackListed, segment: SegmentListed) -> Clip:
+    return Clip(segment.url.rpartition("/")[2], segment.start_ms, track.name)
+
+
+def _on_frame(ms: int) -> int:
+    return ms + -ms % FRAME_MS
+
+
+def _stamp(ms: int) -> str:
+    return f"{ms // 3_600_000:02}:{ms // 60_000 % 60:02}:{ms // 1000 % 60:02}.{ms % 1000:03}"
+
+
+def _line(text: str, most: int) -> str:
+    """ffmpeg has no escape for a backslash that holds in subtitles or at the end of a line."""
+    line = " ".join(text.replace("\\", "＼").split())
+    return line if len(line) <= most else line[: most - 1] + "…"
+
+
+def _metadata(text: str) -> str:
+    return re.sub(r"[=;#]", r"\\\g<0>", _line(text, 200))
+
+
+def _cue(text: str) -> str:
+    """Between braces subtitles have their styles."""
+    return html.escape(_line(text, 400), quote=False).replace("{", "｛").replace("}", "｝")

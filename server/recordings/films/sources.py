@@ -1,0 +1,89 @@
+"""Loads a film's source material: a finished recording and its session's log."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Any
+
+from recording import manifest
+from server.base.errors import Conflict, NotFound, Unavailable
+from server.base.threads import in_thread_pool
+from server.recordings.committee.received import load_recording_index
+from server.recordings.films.script import EditList
+from server.recordings.playback.reader import RecordingReader, open_recording
+from server.recordings.timeline import recording_of, segment_name
+from server.session.log.fold import fold
+from server.session.log.state import State
+from server.store.core import CoreServices
+from server.store.federation import peers
+from server.store.meeting import events
+from server.store.recordings import received_files
+
+MAX_HOURS = 24
+RECORDER_GRACE_PERIOD = timedelta(minutes=10)  # a recorder that has not finished by then never may
+_LOST = ("recording_damaged", "recording_altered", "recording_file_altered")
+
+
+@dataclass(slots=True)
+class Footage:
+    script: EditList
+    state: State
+    reader: RecordingReader
+    within_reach: dict[str, tuple[str, int]]  # track and number, by the name in the script
+    at_the_cell: set[str]  # of those, what was not handed over to this committee
+
+    @property
+    def manifest_line(self) -> dict[str, Any]:
+        """The last that lists a file: its hash covers the hashes of all."""
+        last = max(self.reader.records.values(), key=lambda record: record["seq"])
+        return {"seq": last["seq"], "hash": manifest.digest(manifest.encode(last))}
+
+    async def files(self, names: Iterable[str]) -> dict[str, bytes]:
+        """Return the plaintext of those files that are available and intact.
+
+        Raises Refused for failures that affect every file, such as a missing key or a store
+        that is down.
+        """
+        found = {}
+        for name in names:
+            try:
+                if name in self.within_reach:
+                    found[name] = await self.reader.read_plaintext(*self.within_reach[name])
+            except (NotFound, Conflict, Unavailable) as refusal:
+                if refusal.code == "recording_file_elsewhere":  # the cell is waited for once
+                    for other in self.at_the_cell:
+                        self.within_reach.pop(other, None)
+                elif refusal.code not in _LOST:
+                    raise
+        return found
+
+
+async def load_footage(services: CoreServices, session_id: str) -> Footage:
+    """Raises NotFound, Conflict or Unavailable."""
+    reader, read = await open_recording(services, session_id), services.database.read
+    row = await read(peers.received, session_id)
+    state: State | None
+    if row and (ours := await load_recording_index(services, row)):
+        handed = await read(received_files.list_files, row["peer_id"], session_id)
+        kept = {one["name"] for one in handed if one["kept_at"]}
+        state, elsewhere = ours.state, {ours.files[name] for name in ours.files.keys() - kept}
+    else:
+        entries = await read(events.entries_after, session_id, 0)
+        state, elsewhere = (
+            await in_thread_pool(fold, session_id, (one.logged() for one in entries)),
+            set(),
+        )
+    if state is None or state.ended_at is None or not reader.records:
+        raise Conflict("film_too_early")
+    if not reader.timeline.ended and services.clock() - state.ended_at < RECORDER_GRACE_PERIOD:
+        raise Conflict("film_too_early")
+    script = EditList(await in_thread_pool(recording_of, state, reader.timeline, ""))
+    if script.length > MAX_HOURS * 3_600_000:
+        raise Conflict("film_too_long", hours=MAX_HOURS)
+    names = {segment_name(*key): key for key in reader.records}
+    return Footage(script, state, reader, names, elsewhere)
+
+
+def film_file_name(kind: str, part: int | None = None) -> str:
+    """The name under which the film, or a part of it, is kept."""
+    return f"film-{kind}.mp4" if part is None else f"film-{kind}-{part}.mkv"

@@ -1,0 +1,1 @@
+"""Encryption keys of recordings: the installation's age key and each session's key."""

@@ -1,0 +1,92 @@
+"""The installation's own age key: a cell's archive key or a committee's audit key.
+
+The first key is derived from `master.key`, so every backup of the key folder can
+decrypt the recordings, even a backup older than they are. Later keys are stored in
+`archive.age`, newest first.
+"""
+
+import os
+from contextlib import suppress
+from pathlib import Path
+
+from pyrage import IdentityError, x25519
+
+from server.base.keys import Keyring, KeysUnusable, read_master, write_secret
+from server.store.core import CoreServices
+from voting.signing import PrivateKey
+
+FILE = "archive.age"
+PREFIX = "AGE-SECRET-KEY-"
+_LETTERS = "QPZRY9X8GF2TVDW0S3JN54KHCE6MUA7L"
+_GENERATOR = (0x3B6A57B2, 0x26508E6D, 0x1EA119FA, 0x3D4233DD, 0x2A1462B3)
+
+
+def identities(services: CoreServices) -> list[str]:
+    """Every private key that is here, today's first."""
+    config, first = services.config, _first(services.keys)
+    return [*_in_file(config.keys_dir / FILE), first, *_in_file(config.recording_identity_file)]
+
+
+def recipient(services: CoreServices) -> str:
+    """The public half of today's key."""
+    return recipient_of_identity(identities(services)[0])
+
+
+def recipient_of_identity(identity: str) -> str:
+    return str(x25519.Identity.from_str(identity).to_public())
+
+
+def rotate_archive_key(folder: Path, *also: str) -> None:
+    """Generate a new key. Former keys are kept, because backups are encrypted to them."""
+    former = parse_identities((folder / FILE).read_bytes()) if (folder / FILE).exists() else []
+    lines = [str(x25519.Identity.generate()), *former, *also]
+    written = folder / f"{FILE}.new"
+    written.unlink(missing_ok=True)
+    write_secret(written, "".join(f"{line}\n" for line in lines).encode())
+    os.replace(written, folder / FILE)
+    descriptor = os.open(folder, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)  # before anything is wrapped to it
+    finally:
+        os.close(descriptor)
+
+
+def preserve_derived_key(folder: Path) -> None:
+    """Save the key derived from `master.key` before lost key files force its replacement."""
+    with suppress(FileNotFoundError, KeysUnusable):
+        master = read_master(folder / "master.key")
+        rotate_archive_key(folder, _first(Keyring(PrivateKey.generate(), "", master)))
+
+
+def parse_identities(text: bytes) -> list[str]:
+    """The keys of an age identity file; a damaged line opens nothing and is left out."""
+    found = []
+    for line in text.decode("ascii", "replace").splitlines():
+        if line.startswith(PREFIX):
+            with suppress(IdentityError):
+                found.append(str(x25519.Identity.from_str(line.strip())))
+    return found
+
+
+def encode_identity(secret: bytes) -> str:
+    """32 bytes as age writes a private key: in Bech32 (BIP 173), which is all that it reads."""
+    padded = int.from_bytes(secret) << 4
+    groups = [padded >> shift & 31 for shift in range(255, -1, -5)]
+    prefix, check = PREFIX.lower().encode(), 1
+    for group in (*(c >> 5 for c in prefix), 0, *(c & 31 for c in prefix), *groups, *[0] * 6):
+        top, check = check >> 25, (check & 0x1FFFFFF) << 5 ^ group
+        for bit, term in enumerate(_GENERATOR):
+            check ^= term * (top >> bit & 1)
+    groups += [(check ^ 1) >> shift & 31 for shift in range(25, -1, -5)]
+    return f"{PREFIX}1{''.join(_LETTERS[group] for group in groups)}"
+
+
+def _first(keys: Keyring) -> str:
+    return encode_identity(bytes.fromhex(keys.mac("archive", b"age")))
+
+
+def _in_file(file: Path) -> list[str]:
+    try:
+        return parse_identities(file.read_bytes())
+    except OSError:  # whoever plays is told that no key here opens it
+        return []

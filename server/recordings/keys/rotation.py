@@ -1,0 +1,31 @@
+"""`chibo rotate-recording-key`: creates a new age key and rewraps each session's key.
+
+No segment is touched, and the server may keep running. If the command is interrupted,
+everything can still be decrypted.
+"""
+
+import asyncio
+
+from server.base.texts import say
+from server.recordings.keys import age_key, session_keys
+from server.store.accounts import people
+from server.store.core import CoreServices
+from server.store.recordings import retention
+
+
+async def rotate(services: CoreServices) -> str:
+    """What was done, and what is left to people."""
+    database, folder = services.database, services.config.keys_dir
+    await asyncio.to_thread(age_key.rotate_archive_key, folder)
+    await database.write(people.write_audit, services.clock(), None, "recording.rotate", "")
+    done, closed = 0, list[str]()
+    for session_id in await database.read(retention.all_sessions):
+        for which in (session_keys.OWN_KEY_FILE, session_keys.ESCROWED_KEY_FILE):
+            data = await session_keys.read_key_file(services, session_id, which)
+            if key := session_keys.unwrap_key(services, session_id, data):
+                await session_keys.store_key(services, key, which)
+                done += 1
+            elif data:
+                closed.append(session_id)
+    left = f" {say('vault.not_rotated', sessions=', '.join(closed))}" if closed else ""
+    return say("vault.rotated", count=done, file=folder / age_key.FILE) + left

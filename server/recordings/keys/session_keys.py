@@ -1,0 +1,182 @@
+"""Envelope encryption of recordings: one key per session, wrapped in a small age file.
+
+The cell's key and its committee's key can both unwrap it. At the cell the file is next
+to the manifest, so it moves with the recording. A committee has two in its blob store:
+the one the cell deposited, and one for files that it derives itself.
+"""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import lru_cache
+
+import structlog
+from pyrage import DecryptError, x25519
+
+from recording.encryption import decrypt, encryptor
+from server.base.errors import Conflict, Unavailable
+from server.recordings.keys import age_key
+from server.store import key_values
+from server.store.blobs import BlobMissing, LocalBlobs, translate_os_errors
+from server.store.core import Blobs, CoreServices
+from server.store.recordings import retention
+
+OWN_KEY_FILE, ESCROWED_KEY_FILE = "key.age", "handed.age"
+AUDIT = "audit_key"  # in the upkeep: the public key that our committee has signed for
+log = structlog.get_logger()
+
+
+@dataclass(frozen=True, slots=True)
+class SessionKey:
+    """A session's age identities. The first encrypts; others are recovered lost keys."""
+
+    session_id: str
+    identities: tuple[str, ...] = field(repr=False)
+
+    @property
+    def recipient(self) -> str:
+        return age_key.recipient_of_identity(self.identities[0])
+
+    def encrypt(self, data: bytes) -> bytes:
+        return encryptor(self.recipient)(data)
+
+    def decrypt(self, data: bytes) -> bytes:
+        """Raises Conflict."""
+        return decrypt_with(data, self.identities)
+
+    def wrap_for(self, *recipients: str) -> bytes:
+        """Return an identity file for `age -i`, encrypted to `recipients`."""
+        lines = "".join(f"{one}\n" for one in self.identities).encode()
+        return encryptor(*recipients)(_heading(self.session_id) + lines)
+
+
+def decrypt_with(data: bytes, identities: Sequence[str]) -> bytes:
+    """Decrypt `data`. Raises Conflict if no identity fits or the data was altered."""
+    try:
+        return decrypt(data, *identities)
+    except DecryptError:
+        raise Conflict("recording_wrong_key") from None
+
+
+def unwrap_key(services: CoreServices, session_id: str, data: bytes) -> SessionKey | None:
+    """Unwrap a key file; None unless our key decrypts it and it names this session.
+
+    The name check stops a cell from having us unwrap another cell's key under a session of
+    its own.
+    """
+    try:
+        text = decrypt_with(data, age_key.identities(services))
+    except Conflict:
+        return None
+    found = tuple(age_key.parse_identities(text)) if text.startswith(_heading(session_id)) else ()
+    return SessionKey(session_id, found) if found else None
+
+
+async def session_key(services: CoreServices, session_id: str) -> SessionKey:
+    """Return the session's key, creating it on first use.
+
+    Raises Conflict if it was destroyed or our keys cannot unwrap it, or Unavailable.
+    """
+    await require_not_destroyed(services, session_id)
+    data = await read_key_file(services, session_id)
+    if not data:
+        new = SessionKey(session_id, (str(x25519.Identity.generate()),))
+        store, name = _place(services, session_id, OWN_KEY_FILE)
+        await store.put_if_absent(name, new.wrap_for(*await _key_recipients(services)))
+        data = await store.get(name)  # another process may have been first
+    key = unwrap_key(services, session_id, data)
+    if key is None:
+        raise Conflict("recording_wrong_key")
+    return key
+
+
+async def recipient_for(services: CoreServices, session_id: str) -> str:
+    """Return the public key to which the recorder encrypts.
+
+    If the session's key is unavailable, recording goes on, encrypted to the archive key.
+    """
+    try:
+        named = services.config.recording_recipient
+        return named or (await session_key(services, session_id)).recipient
+    except (Conflict, Unavailable) as refusal:
+        _warn(session_id, refusal.code)
+        return age_key.recipient(services)
+
+
+@lru_cache(maxsize=256)
+def _warn(session_id: str, reason: str) -> None:
+    """Once: the recorder asks every second."""
+    log.warning("no_session_key", session=session_id, reason=reason)
+
+
+async def segment_key(services: CoreServices, session_id: str) -> SessionKey | None:
+    """The key that the recorder was given, if it is here and ours opens it."""
+    which = OWN_KEY_FILE if is_cell(services) else ESCROWED_KEY_FILE
+    return unwrap_key(services, session_id, await read_key_file(services, session_id, which))
+
+
+async def has_key(services: CoreServices, session_id: str) -> bool:
+    """Return whether we have the session's key, or a configured key for all sessions."""
+    given = services.config.recording_identity_file.is_file()
+    return given or await segment_key(services, session_id) is not None
+
+
+async def decryption_identities(services: CoreServices, session_id: str) -> list[str]:
+    """Return every identity that may decrypt the session's segments.
+
+    Some segments were encrypted to a key shared by all sessions.
+    """
+    key = await segment_key(services, session_id)
+    return [*(key.identities if key else ()), *age_key.identities(services)]
+
+
+async def read_key_file(
+    services: CoreServices, session_id: str, which: str = OWN_KEY_FILE
+) -> bytes:
+    """Return the wrapped key file as stored; empty if there is none."""
+    store, name = _place(services, session_id, which)
+    with suppress(BlobMissing):
+        return await store.get(name)
+    return b""
+
+
+async def store_key(services: CoreServices, key: SessionKey, which: str = OWN_KEY_FILE) -> None:
+    """Wrap the key to the current recipients and replace the stored file."""
+    store, name = _place(services, key.session_id, which)
+    await store.put(name, key.wrap_for(*await _key_recipients(services)))
+    if services.config.recording_url:  # its copy there is renewed too
+        await services.database.write(retention.change, key.session_id, {"moved_at": None})
+    if await services.database.read(retention.destroyed, key.session_id):  # meanwhile
+        await destroy_keys(services, key.session_id)
+
+
+async def destroy_keys(services: CoreServices, session_id: str) -> None:
+    for which in (OWN_KEY_FILE, ESCROWED_KEY_FILE):
+        store, name = _place(services, session_id, which)
+        await store.delete(name)
+
+
+async def require_not_destroyed(services: CoreServices, session_id: str) -> None:
+    """Raises Conflict once this installation has signed for its destruction."""
+    if await services.database.read(retention.destroyed, session_id):
+        raise Conflict("recording_destroyed")
+
+
+def is_cell(services: CoreServices) -> bool:
+    return services.config.installation_kind == "cell"
+
+
+async def _key_recipients(services: CoreServices) -> list[str]:
+    audit = await services.database.read(key_values.get, AUDIT)
+    return [age_key.recipient(services), *([audit[0]["recipient"]] if audit else [])]
+
+
+def _place(services: CoreServices, session_id: str, which: str) -> tuple[Blobs, str]:
+    if not is_cell(services):
+        return services.blobs, f"key/{session_id}/{which}"
+    with translate_os_errors():
+        return LocalBlobs(services.config.recording_dir), f"{session_id}/{which}"
+
+
+def _heading(session_id: str) -> bytes:
+    return f"# session: {session_id}\n".encode()

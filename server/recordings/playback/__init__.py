@@ -1,0 +1,1 @@
+"""Decrypts and serves recordings to players and exports."""

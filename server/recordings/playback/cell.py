@@ -1,0 +1,89 @@
+"""Serves the cell's recordings: timeline, segments, raw evidence and thumbnail."""
+
+from collections.abc import Container
+
+from starlette.responses import Response
+
+from recording.errors import RecordingError
+from recording.manifest import NAME as MANIFEST
+from recording.playback import CONTENT_TYPE
+from recording.thumbnail import moment, thumbnail
+from server.base.errors import Conflict, NotFound
+from server.base.threads import in_thread_pool
+from server.http.services import Services
+from server.recordings.models import Recording
+from server.recordings.playback.reader import RecordingReader, is_encrypted, open_recording
+from server.recordings.playback.responses import RangeResponse
+from server.recordings.storage.segments import read_raw
+from server.recordings.timeline import THUMBNAIL, recording_of, segment_name
+
+# Private: an intermediate or the disk of a borrowed machine must not keep a session's pictures.
+_HEADERS = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nosniff"}
+
+
+async def build_recording(services: Services, session_id: str, base: str = "") -> Recording:
+    """The session's recording as players take it, its files under `base`.
+
+    Raises NotFound when nothing of it is on disk, or it is sealed and no key is here; Conflict
+    when the key here does not open it.
+    """
+    reader = await open_recording(services, session_id)
+    await _require_key(services, reader)
+    state = await services.session.state(session_id)
+    base = base or f"/api/sessions/{session_id}/recording"
+    return recording_of(state, reader.timeline, base)
+
+
+async def open_recording_file(services: Services, session_id: str, file: str) -> Response:
+    """One file that `build_recording` names, in whole or in the ranges that the request asks for.
+
+    The response reads the Range header itself. Raises NotFound for any other name.
+    """
+    reader = await open_recording(services, session_id)
+    if file == THUMBNAIL:
+        return await thumbnail_of(reader, reader.records)
+    for (track, index), record in reader.records.items():
+        if segment_name(track, index) == file:
+            return media_response(await reader.read_plaintext(track, index), record["kind"])
+    raise NotFound()
+
+
+def media_response(data: bytes, kind: str) -> Response:
+    return RangeResponse(data, headers=_HEADERS, media_type=CONTENT_TYPE[kind])
+
+
+async def open_evidence(services: Services, session_id: str, file: str) -> Response:
+    """The manifest, or a segment under its name there, as the recorder left it: hashes hold of
+    these bytes, also where a segment is sealed. Raises NotFound for any other name."""
+    data = await read_raw(services, session_id, file)
+    kind = "text/plain" if file == MANIFEST else "application/octet-stream"
+    return RangeResponse(data, headers=_HEADERS, media_type=kind)
+
+
+async def thumbnail_of(reader: RecordingReader, among: Container[tuple[str, int]]) -> Response:
+    """Render a thumbnail of an ended recording on each request; it is never stored."""
+    found = moment(reader.timeline, among) if reader.timeline.ended else None
+    if found is None:
+        raise NotFound()
+    track, index, second = found
+    try:
+        picture = await in_thread_pool(thumbnail, await reader.read_plaintext(track, index), second)
+    except (RecordingError, Conflict):
+        raise NotFound() from None
+    return Response(picture, headers=_HEADERS, media_type="image/jpeg")
+
+
+async def _require_key(services: Services, reader: RecordingReader) -> None:
+    """Before a player lists sealed segments: does a key here open the first of them? What else is
+    wrong with that one shows when it is played."""
+    first = next((place for place, one in reader.records.items() if is_encrypted(one)), None)
+    if first is None:
+        return
+    try:
+        await reader.read_plaintext(*first)
+    except (Conflict, NotFound) as refusal:
+        if refusal.code != "recording_wrong_key":
+            return
+        if services.config.recording_identity_file.is_file():
+            raise
+        raise NotFound("recording_sealed") from None

@@ -1,0 +1,216 @@
+"""Playback for officers: serves the committee's replicas and proxies the rest.
+
+Speakers are named from our own copy of the manifest, and no file that contradicts the
+manifest is served.
+"""
+
+import asyncio
+from collections.abc import AsyncIterator, Collection
+from contextlib import AsyncExitStack, suppress
+from urllib.parse import quote
+
+from starlette.requests import Request
+from starlette.responses import Response, StreamingResponse
+
+from recording.manifest import NAME as MANIFEST
+from server.base.errors import Conflict, NotFound, Unavailable
+from server.base.threads import in_thread_pool
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.http.call import Call
+from server.http.services import Services
+from server.recordings.committee import segments
+from server.recordings.committee.assessment import Record, segment_basename
+from server.recordings.committee.evidence import evidence_path, refresh_manifest, store_file_hashes
+from server.recordings.committee.received import RecordingIndex, load_recording_index
+from server.recordings.keys import session_keys
+from server.recordings.models import HandedRecording, Recording
+from server.recordings.playback.cell import media_response, thumbnail_of
+from server.recordings.playback.reader import is_encrypted, open_recording, verify_and_decrypt
+from server.recordings.timeline import THUMBNAIL, recording_of
+from server.store.database import RowMapping
+from server.store.recordings import received_files as store
+from server.store.recordings import retention
+
+PROBE_TIMEOUT = 5.0  # seconds; an officer who could play what is here waits no longer for the rest
+# What a player needs of the other side's answer; nothing else of it reaches the officer's browser.
+PROXIED_HEADERS = ("content-type", "content-length", "content-range", "accept-ranges", "etag")
+# What a recorder makes, and nothing that a browser would run in our origin, as it does SVG.
+PROXIED_MEDIA_TYPES = ("video/webm", "audio/webm", "image/jpeg")
+
+
+async def describe_recording(call: Call, row: RowMapping) -> HandedRecording:
+    """Return the recording's tracks and timeline, with file URLs on this server.
+
+    It is built from our own data, and needs no cell once all files are here. While the cell
+    is unreachable only local files are listed. If the cell gives no manifest, its own
+    description is used, and the verdict says so.
+    """
+    services, away = call.services, False
+    await session_keys.require_not_destroyed(services, row["session_id"])
+    ours, here = await load_recording_index(services, row), await _kept(services, row)
+    gone = await services.database.read(retention.certificates, row["session_id"])  # at the cell
+    if ours is None or not ours.whole:
+        async with PeerClient(services.keys, services.clock) as client:
+            away = await refresh_manifest(services, client, row) == "away"
+        ours = await load_recording_index(services, row)
+    elif not gone and not ours.files.keys() <= here:
+        away = not await _probe_cell(services, row)
+    base = f"/api/officer/sessions/{row['session_id']}/recording"
+    if ours is None or (
+        ours.encrypted and not await session_keys.has_key(services, row["session_id"])
+    ):
+        told = await _fetch_from_cell(
+            services, row
+        )  # it alone can open the files, so that it must be there
+        if ours is None:
+            return _shown(rebase_urls(told, base))
+    found = _shown(await in_thread_pool(recording_of, ours.state, ours.timeline, base))
+    if gone:
+        return _of_these(found, ours, here).model_copy(update={"elsewhere": ()})
+    return _of_these(found, ours, here) if away else found
+
+
+def _shown(found: Recording) -> HandedRecording:
+    return HandedRecording(**dict(found))
+
+
+async def _kept(services: Services, row: RowMapping) -> set[str]:
+    """Names of the files in our own store."""
+    files = await services.database.read(store.list_files, row["peer_id"], row["session_id"])
+    return {one["name"] for one in files if one["kept_at"]}
+
+
+async def _probe_cell(services: Services, row: RowMapping) -> bool:
+    """Probe whether the cell is reachable, without reading the response body."""
+    to, path = PeerAddress(row["peer_id"], row["url"]), evidence_path(row["session_id"], MANIFEST)
+    try:
+        async with (
+            PeerClient(services.keys, services.clock) as client,
+            asyncio.timeout(PROBE_TIMEOUT),
+            client.stream(to, path, {}),
+        ):
+            return True
+    except (PeerUnavailable, TimeoutError):
+        return False
+
+
+async def _fetch_from_cell(services: Services, row: RowMapping) -> Recording:
+    """As the cell tells it. Raises Unavailable or NotFound."""
+    path = f"/api/peer/sessions/{row['session_id']}/recording"
+    async with PeerClient(services.keys, services.clock) as client:
+        try:
+            return await client.get(PeerAddress(row["peer_id"], row["url"]), path, Recording)
+        except PeerUnavailable:
+            raise Unavailable("cell_away") from None
+        except PeerRefused:
+            raise NotFound("no_recording") from None
+
+
+def _of_these(
+    found: HandedRecording, ours: RecordingIndex, here: Collection[str]
+) -> HandedRecording:
+    """Without the files that are only at the cell, and with the names of those whom they show."""
+    playable = {ours.files[name] for name in ours.files.keys() & here}
+    tracks, elsewhere = [], list[str]()
+    for track in found.tracks:
+        left = [one for one in track.segments if one.url.rpartition("/")[2] in playable]
+        if len(left) < len(track.segments):
+            elsewhere.append(track.name)
+        if left:
+            tracks.append(track.model_copy(update={"segments": left}))
+    names = tuple(dict.fromkeys(elsewhere))
+    return found.model_copy(update={"tracks": tracks, "thumbnail": None, "elsewhere": names})
+
+
+def rebase_urls(found: Recording, base: str) -> Recording:
+    """Move every URL under `base`; only the last path segment of the cell's is trusted."""
+
+    def own(url: str) -> str:
+        return f"{base}/{quote(url.rpartition('/')[2], safe='')}"
+
+    tracks = [
+        track.model_copy(
+            update={"segments": [s.model_copy(update={"url": own(s.url)}) for s in track.segments]}
+        )
+        for track in found.tracks
+    ]
+    thumbnail = own(found.thumbnail) if found.thumbnail else None
+    return found.model_copy(update={"tracks": tracks, "thumbnail": thumbnail})
+
+
+async def serve_recording_file(call: Call, row: RowMapping) -> Response:
+    """One file, or the range of it that the player asks for."""
+    await session_keys.require_not_destroyed(call.services, row["session_id"])
+    ours = await load_recording_index(call.services, row)
+    record = ours.records.get(call.path["file"]) if ours else None
+    if ours and record is None and call.path["file"] != THUMBNAIL:
+        raise NotFound("no_recording")  # the recorder wrote no such file
+    if record is None:
+        with suppress(NotFound):
+            return await _thumbnail(call.services, row)
+    elif (data := await _decrypt_locally(call.services, row, record)) is not None:
+        return media_response(data, record["kind"])
+    elif "clear_sha256" in record:
+        return media_response(
+            await segments.fetch_decrypted_segment(call.services, row, record), record["kind"]
+        )
+    return await _proxy_file(call, row, record)
+
+
+async def _proxy_file(call: Call, row: RowMapping, record: Record | None) -> Response:
+    """Stream a file from the cell, where we have no hash of its plaintext."""
+    assert isinstance(call.request, Request)
+    file = quote(call.path["file"], safe="")
+    path = f"/api/peer/sessions/{row['session_id']}/recording/{file}"
+    to = PeerAddress(row["peer_id"], row["url"])
+    asked = call.request.headers.get("range")
+    async with AsyncExitStack() as stack:
+        client = await stack.enter_async_context(
+            PeerClient(call.services.keys, call.services.clock)
+        )
+        try:
+            response = await stack.enter_async_context(
+                client.stream(to, path, {"range": asked} if asked else {})
+            )
+        except PeerUnavailable:
+            raise Unavailable("cell_away") from None
+        if response.status_code == 404 and record is not None:
+            await store_file_hashes(call.services, row, [(record["file"], "")])
+        kind = response.headers.get("content-type", "")
+        if response.status_code not in (200, 206, 416) or kind not in PROXIED_MEDIA_TYPES:
+            raise NotFound("no_recording")
+        headers = {
+            name: response.headers[name] for name in PROXIED_HEADERS if name in response.headers
+        }
+        headers["Cache-Control"] = "private, no-store"
+        held = stack.pop_all()
+
+        async def body() -> AsyncIterator[bytes]:
+            async with held:
+                async for chunk in response.aiter_raw():
+                    yield chunk
+
+        return StreamingResponse(body(), response.status_code, headers)
+    raise AssertionError("unreachable")
+
+
+async def _decrypt_locally(services: Services, row: RowMapping, record: Record) -> bytes | None:
+    """The segment in the clear; None when it is sealed and no key here opens it."""
+    if is_encrypted(record) and not await session_keys.has_key(services, row["session_id"]):
+        return None
+    data = await segments.load_verified_segment(services, row, record)
+    with suppress(Conflict):
+        return await in_thread_pool(
+            verify_and_decrypt,
+            record,
+            data,
+            await session_keys.decryption_identities(services, row["session_id"]),
+        )
+    return None
+
+
+async def _thumbnail(services: Services, row: RowMapping) -> Response:
+    """Of what is here. Raises NotFound."""
+    reader, here = await open_recording(services, row["session_id"]), await _kept(services, row)
+    held = {place for place, one in reader.records.items() if segment_basename(one) in here}
+    return await thumbnail_of(reader, held)

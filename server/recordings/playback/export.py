@@ -1,0 +1,86 @@
+"""The recording's files for an export, at the cell and at the committee.
+
+An export must stay readable for decades, so segments encrypted with the session's key
+are exported as plaintext. The manifest has the plaintext's hash too.
+"""
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import suppress
+
+from recording.manifest import NAME
+from server.base.errors import Conflict, NotFound
+from server.base.threads import in_thread_pool
+from server.documents.reports.bundle import LOG
+from server.federation.committee.inbox import load_received_package
+from server.recordings.committee.assessment import Record, segment_basename, trusted_manifest
+from server.recordings.committee.evidence import lines_of, load_recording_evidence
+from server.recordings.keys import session_keys
+from server.recordings.playback.reader import verify_and_decrypt
+from server.recordings.storage import committee_copies, segments
+from server.store.core import CoreServices
+from server.store.database import RowMapping
+from server.store.federation import peers
+from server.store.recordings import retention
+from server.verify.chain import read_log
+from server.verify.findings import Findings
+from server.verify.recordings import DESTRUCTION, FOLDER, MANIFEST, decrypted_name, read_manifest
+from voting.signing import canonical_bytes
+
+
+async def recording_files(
+    services: CoreServices, session_id: str, with_segments: bool
+) -> AsyncIterator[tuple[str, bytes]]:
+    """The manifest, and of the files that it names those that are here. Raises Unavailable."""
+    read = services.database.read
+    row = await _report(services, session_id)
+    lines = await manifest_of(services, session_id)
+    if not lines:
+        return
+    yield MANIFEST, lines
+    if certificates := await read(retention.certificates, session_id):
+        yield DESTRUCTION, canonical_bytes(certificates)
+    if not with_segments or await read(retention.destroyed, session_id):
+        return
+    manifest = await in_thread_pool(read_manifest, lines_of(lines))
+    key = await session_keys.segment_key(services, session_id)
+    for record in () if isinstance(manifest, int) else manifest.segments:
+        name, data = record["file"], await _segment(services, session_id, row, record)
+        if data is None:
+            continue
+        if key and decrypted_name(record):
+            with suppress(Conflict):  # it goes as it lies, and the verifier says what it is
+                data = await asyncio.to_thread(verify_and_decrypt, record, data, key.identities)
+                name = decrypted_name(record)
+        yield FOLDER + name, data
+
+
+async def _report(services: CoreServices, session_id: str) -> RowMapping | None:
+    """None at a cell."""
+    read = services.database.read
+    return None if session_keys.is_cell(services) else await read(peers.received, session_id)
+
+
+async def manifest_of(services: CoreServices, session_id: str) -> bytes:
+    """The recorder's, or the copy that a committee believes; empty when there is none."""
+    row = await _report(services, session_id)
+    if row is None:
+        with suppress(NotFound):
+            return await segments.read_raw(services, session_id, NAME)
+        return b""
+    package = await load_received_package(services, row["blob"])
+    log = await in_thread_pool(read_log, lines_of(package.files[LOG]), Findings())
+    copy = trusted_manifest(log, await load_recording_evidence(services, row, "unasked"))
+    return b"".join(line + b"\n" for line in copy.lines) if copy else b""
+
+
+async def _segment(
+    services: CoreServices, session_id: str, row: RowMapping | None, record: Record
+) -> bytes | None:
+    if row is not None:
+        return await committee_copies.read_replica(
+            services, row, segment_basename(record), record["sha256"]
+        )
+    with suppress(NotFound):
+        return await segments.read_raw(services, session_id, segment_basename(record))
+    return None

@@ -1,0 +1,83 @@
+"""Reads and decrypts a recording segment by segment, in memory only.
+
+It works the same at the cell and at the committee.
+"""
+
+import asyncio
+import hashlib
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from recording.playback import Timeline
+from server.base.errors import Conflict, NotFound
+from server.recordings.committee import segments
+from server.recordings.committee.assessment import Record, segment_basename
+from server.recordings.committee.received import load_recording_index
+from server.recordings.keys import session_keys
+from server.recordings.storage import segments as storage_segments
+from server.recordings.storage.disk import load_manifest_index, recording_directory
+from server.store.core import CoreServices
+from server.store.federation import peers
+from server.verify.recordings import decrypted_name
+
+
+@dataclass(frozen=True, slots=True)
+class RecordingReader:
+    """Reads the segments that the manifest listed when the reader was opened."""
+
+    timeline: Timeline
+    records: Mapping[tuple[str, int], Record]  # of segments, by track and number
+    as_recorded: Callable[[Record], Awaitable[bytes]]
+    identities: Sequence[str] = field(repr=False)
+
+    async def read_plaintext(self, track: str, index: int) -> bytes:
+        """The WebM file that the recorder made. Raises NotFound, Conflict or Unavailable."""
+        record = self.records.get((track, index))
+        if record is None:
+            raise NotFound("no_recording")
+        data = await self.as_recorded(record)
+        return await asyncio.to_thread(verify_and_decrypt, record, data, self.identities)
+
+
+async def open_recording(services: CoreServices, session_id: str) -> RecordingReader:
+    """Asks for no permission. Raises NotFound, or Conflict for one that was destroyed."""
+    await session_keys.require_not_destroyed(services, session_id)
+    if session_keys.is_cell(services):
+        listed = await asyncio.to_thread(
+            load_manifest_index, recording_directory(services, session_id)
+        )
+        return RecordingReader(
+            listed.timeline,
+            listed.records,
+            lambda record: storage_segments.read_raw(
+                services, session_id, segment_basename(record)
+            ),
+            await session_keys.decryption_identities(services, session_id),
+        )
+    row = await services.database.read(peers.received, session_id)
+    ours = await load_recording_index(services, row) if row else None
+    if row is None or ours is None:
+        raise NotFound("no_recording")
+    return RecordingReader(
+        ours.timeline,
+        {(one["track"], one["index"]): one for one in ours.records.values()},
+        lambda record: segments.load_verified_segment(services, row, record),
+        await session_keys.decryption_identities(services, session_id),
+    )
+
+
+def is_encrypted(record: Record) -> bool:
+    return str(record["file"]).endswith(".age")
+
+
+def verify_and_decrypt(record: Record, data: bytes, identities: Sequence[str]) -> bytes:
+    """Check a segment's hashes and return its plaintext. Raises Conflict.
+
+    Anyone can encrypt to a public key, so only the hash proves the file's origin.
+    """
+    if hashlib.sha256(data).hexdigest() != record["sha256"]:
+        raise Conflict("recording_altered")
+    clear = session_keys.decrypt_with(data, identities) if is_encrypted(record) else data
+    if decrypted_name(record) and hashlib.sha256(clear).hexdigest() != record["clear_sha256"]:
+        raise Conflict("recording_altered")
+    return clear

@@ -1,0 +1,1 @@
+"""The speech recogniser process, `chibo scribe`."""

@@ -1,0 +1,145 @@
+"""Live captioning from the recorder's open journals, so only recorded audio is used."""
+
+import secrets
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+import numpy as np
+
+from recording.audio import RATE, Decoder
+from recording.journal import Unit
+from recording.journal_tail import JournalTail
+from server.recordings.recogniser.embedded import EDGE, EmbeddedRecogniser, RecognitionStream
+from server.recordings.recogniser.interface import Samples, normalise_gain, rms_level, samples_of
+from server.recordings.recogniser.voice_activity import FRAME, SILENT
+from server.recordings.transcription.protocol import MAX_UTTERANCE_CHARS, HeardLine
+
+MAX_SPEAKERS = 3  # speakers of a session
+LINES = 6  # that are kept for readers
+TOO_LATE_NS = 3_000_000_000  # older sound is left to the transcript
+SKIPPED = "…"
+STOPPED_NS = 600_000_000  # without a packet
+ABOVE_NOISE = 2.5
+NOISE_RISES = 1.005  # a frame; it falls at once
+PAUSE, BREATH = 30, 6  # blank frames of 40 ms that end a line, and a long one
+OVERTAKEN = 2.0  # seconds for which a line may grow above a later speaker's
+LONG, LONGEST = 15.0, 60.0  # seconds
+
+
+@dataclass(slots=True)
+class _Line:
+    stream: RecognitionStream
+    id: str
+    text: str = ""
+    begun: float = 0.0  # seconds into the stream
+
+
+class _Microphone:
+    def __init__(self, participant: str) -> None:
+        self.participant, self.heard_ns = participant, 0
+        self.line: _Line | None = None
+        self.skipped = False  # sound before the next line
+        self._decoder, self._ticks = Decoder(), 0
+        self._before: Samples = np.zeros(EDGE, np.float32)
+        self._noise, self._speech = SILENT, 0.0
+
+    def sound(self, units: Sequence[Unit]) -> Samples:
+        """With the pauses in which a browser sends nothing."""
+        data = bytearray()
+        for unit in units:
+            pause, self._ticks = (unit.ticks - self._ticks) * RATE // 48_000, unit.ticks
+            data += bytes(2 * min(pause - FRAME, EDGE)) if pause > 3 * FRAME else b""
+            data += self._decoder.decode(unit.data)
+        return samples_of(bytes(data))
+
+    def is_loud(self, sound: Samples) -> bool:
+        loud = False
+        for at in range(0, len(sound) - FRAME + 1, FRAME):
+            now = rms_level(sound[at : at + FRAME])
+            self._noise = max(SILENT, min(now, self._noise * NOISE_RISES))
+            if now > ABOVE_NOISE * self._noise:
+                self._speech, loud = max(now / 2, self._speech * 0.995), True
+        return loud
+
+    def remember(self, sound: Samples) -> None:
+        """Buffer the latest quiet audio, since a word starts before it is loud."""
+        self._before = np.concatenate([self._before, sound])[-EDGE:]
+
+    def hear(
+        self, sound: Samples, model: Callable[[], EmbeddedRecogniser]
+    ) -> tuple[_Line, list[str]]:
+        if self.line is None:
+            self.line = _Line(
+                RecognitionStream(model()), secrets.token_hex(4), SKIPPED * self.skipped
+            )
+            self.skipped = False
+            sound, self._before = np.concatenate([self._before, sound]), np.zeros(EDGE, np.float32)
+        return self.line, self.line.stream.feed_audio(normalise_gain(sound, self._speech))
+
+
+class LiveCaptioner:
+    """Captions one session. `lines` holds the latest captions, whose text only grows."""
+
+    def __init__(self, directory: Path, model: Callable[[], EmbeddedRecogniser]) -> None:
+        self._journals, self._model = JournalTail(directory), model
+        self._microphones: dict[str, _Microphone] = {}
+        self.lines: dict[str, HeardLine] = {}
+
+    def process_new_audio(self, now_ns: int) -> bool:
+        """Process new audio and return whether the captions changed.
+
+        Raises ModelUnavailable or OSError.
+        """
+        before = dict(self.lines)
+        for head, units in self._journals.read_new():
+            fresh = [one for one in units if now_ns - one.arrival_ns < TOO_LATE_NS]
+            if head.track not in self._microphones:
+                self._microphones[head.track] = _Microphone(head.participant)
+            if len(fresh) < len(units):
+                self._skip(self._microphones[head.track])
+            if fresh:
+                self._microphones[head.track].heard_ns = now_ns
+                self._hear(self._microphones[head.track], fresh)
+        for microphone in self._microphones.values():
+            if now_ns - microphone.heard_ns > STOPPED_NS:
+                self._end(microphone)
+        return self.lines != before
+
+    def close(self) -> None:
+        self._journals.close()
+
+    def _hear(self, microphone: _Microphone, units: Sequence[Unit]) -> None:
+        sound = microphone.sound(units)
+        loud = microphone.is_loud(sound)
+        speaking = sum(one.line is not None for one in self._microphones.values())
+        if microphone.line is None and (not loud or speaking >= MAX_SPEAKERS):
+            microphone.remember(sound)
+            return
+        line, syllables = microphone.hear(sound, self._model)
+        self._add(microphone, line, syllables)
+        seconds, blanks = line.stream.seconds, line.stream.blanks
+        paused = not loud and blanks >= (BREATH if seconds > LONG else PAUSE)
+        if paused or blanks >= 3 * PAUSE or seconds > LONGEST:  # noise makes way for a speaker
+            self._end(microphone)
+
+    def _skip(self, microphone: _Microphone) -> None:
+        """Readers must see that something is missing: two halves would read as one sentence."""
+        line, microphone.line, microphone.skipped = microphone.line, None, True
+        if line is not None and line.id in self.lines:
+            self._add(microphone, line, [SKIPPED])
+
+    def _end(self, microphone: _Microphone) -> None:
+        line, microphone.line = microphone.line, None
+        if line is not None:
+            self._add(microphone, line, line.stream.flush())
+
+    def _add(self, microphone: _Microphone, line: _Line, syllables: Sequence[str]) -> None:
+        if syllables:
+            overtaken = line.text.strip(SKIPPED) and line.id != next(reversed(self.lines))
+            if overtaken and line.stream.seconds - line.begun > OVERTAKEN:
+                # Screens show the last lines only: up there nobody would see it grow.
+                line.id, line.text, line.begun = secrets.token_hex(4), "", line.stream.seconds
+            line.text = " ".join([line.text, *syllables]).strip()[:MAX_UTTERANCE_CHARS]
+            heard = HeardLine(id=line.id, participant=microphone.participant, text=line.text)
+            self.lines = dict(list((self.lines | {line.id: heard}).items())[-LINES:])

@@ -1,0 +1,116 @@
+"""Streaming speech recognition with the Vietnamese model in the `viet-asr` wheel.
+
+It has its own inference loop, because the wheel's binding skips 7 % of the audio and
+forgets the beginning of a long speech.
+"""
+
+import hashlib
+import os
+import struct
+from collections.abc import Sequence
+
+import numpy as np
+
+from recording.audio import RATE
+from server.base.settings.transcription import ModelUnavailable, embedded_library
+from server.recordings.recogniser.ctc import BLANK, Scores, beam_search
+from server.recordings.recogniser.elf import read_exported_array
+from server.recordings.recogniser.interface import (
+    SYLLABLE_PREFIXES,
+    Samples,
+    Syllable,
+    normalise_gain,
+    rms_level,
+)
+
+SHA256 = "b34e699e5557f87741c6fca80246267268922c9d57045602da6fdf77039f0057"
+VOCABULARY_SIZE = 4968  # that the model scores; its vocabulary lists four more
+WINDOW, STEP = 43, 40  # frames of 10 ms that the model sees, and by which it goes on
+FIRST_POSITION = 40  # in frames of 40 ms, as all below; the model's table ends at 5040
+SYLLABLE_ENDS = 5  # blank frames after which no further piece of it comes
+EDGE = int(0.4 * RATE)
+_QUIET = np.random.default_rng(0).normal(0, 3, EDGE).astype(np.float32)
+
+
+class EmbeddedRecogniser:
+    """Raises ModelUnavailable if the wheel is missing or holds a model that was not measured."""
+
+    name = "viet-asr"
+
+    def __init__(self) -> None:
+        library = embedded_library()
+        if library is None:
+            raise ModelUnavailable("the package viet-asr is not installed")
+        try:
+            model = read_exported_array(library, "vietasr_asr_model_onnx")
+            listed = read_exported_array(library, "vietasr_asr_vocab").decode().splitlines()
+        except (OSError, LookupError, struct.error) as error:
+            raise ModelUnavailable(f"{library} cannot be read") from error
+        if hashlib.sha256(model).hexdigest() != SHA256:
+            raise ModelUnavailable(f"{library} holds another model")
+        os.environ["ORT_DISABLE_TELEMETRY"] = "1"  # else it reports to its maker once it is loaded
+        import onnxruntime
+
+        options = onnxruntime.SessionOptions()
+        options.intra_op_num_threads = options.inter_op_num_threads = 1
+        options.log_severity_level = 3
+        self.model = onnxruntime.InferenceSession(model, options, ["CPUExecutionProvider"])
+        self.pieces = ["" if line[0] == "<" else line.rpartition(" ")[0] for line in listed]
+
+    def recognise(self, sound: Samples, phrases: Sequence[str]) -> list[Syllable]:
+        whole = np.concatenate([_QUIET, normalise_gain(sound, rms_level(sound)), _QUIET, _QUIET])
+        return beam_search(RecognitionStream(self).scores(whole), self.pieces, phrases)
+
+
+class RecognitionStream:
+    """One utterance as it is spoken, of three minutes at most."""
+
+    def __init__(self, embedded: EmbeddedRecogniser) -> None:
+        import kaldi_native_fbank as kaldi
+
+        options = kaldi.FbankOptions()
+        options.frame_opts.dither, options.mel_opts.num_bins = 0, 80
+        self._embedded, self._filters = embedded, kaldi.OnlineFbank(options)
+        self._frame = 0
+        self._attention = np.zeros((1, 12, 4, 40, 224), np.float32)
+        self._convolution = np.zeros((1, 12, 448, 30), np.float32)
+        self._last, self._growing = BLANK, ""
+        self.blanks = 0  # frames since the last piece
+
+    @property
+    def seconds(self) -> float:
+        return self._frame / 100
+
+    def scores(self, sound: Samples) -> Scores:
+        """Of the windows that this further sound completes."""
+        self._filters.accept_waveform(RATE, sound.tolist())
+        found = [np.zeros((0, VOCABULARY_SIZE), np.float32)]
+        while self._frame + WINDOW <= self._filters.num_frames_ready:
+            window = [self._filters.get_frame(self._frame + n) for n in range(WINDOW)]
+            given = {
+                "chunk": np.array([window], np.float32),
+                "offset": np.array([[FIRST_POSITION + self._frame // 4]], np.int64),
+                "att_cache": self._attention,
+                "cnn_cache": self._convolution,
+            }
+            made, self._attention, self._convolution = self._embedded.model.run(None, given)
+            below = made[0] - made[0].max(1, keepdims=True)
+            found.append(below - np.log(np.exp(below).sum(1, keepdims=True)))
+            self._frame += STEP
+        return np.concatenate(found)
+
+    def feed_audio(self, sound: Samples) -> list[str]:
+        """Feed audio and return the newly completed syllables, which are never revised."""
+        whole = []
+        for piece in self.scores(sound).argmax(1).tolist():
+            text = "" if piece in (BLANK, self._last) else self._embedded.pieces[piece]
+            self._last, self.blanks = piece, self.blanks + 1 if piece == BLANK else 0
+            if text.startswith(SYLLABLE_PREFIXES) or self.blanks == SYLLABLE_ENDS:
+                whole.append(self._growing)
+                self._growing = ""
+            self._growing += text.lstrip("".join(SYLLABLE_PREFIXES))
+        return [one.lower() for one in whole if one]
+
+    def flush(self) -> list[str]:
+        """Flush the model and return the syllables still pending at the end of the audio."""
+        return self.feed_audio(np.concatenate([_QUIET, _QUIET]))

@@ -1,0 +1,74 @@
+"""Transcribes one recording as its manifest grows, tracking progress per microphone."""
+
+import json
+from functools import partial
+from pathlib import Path
+
+from recording import manifest
+from recording.manifest import Record
+from server.recordings.recogniser.app_client import TranscriberClient
+from server.recordings.recogniser.model_cache import ModelLoader
+from server.recordings.recogniser.transcribing import transcribe_batch
+from server.recordings.transcription.protocol import START, ScribeJob, TrackPosition, TrackText
+
+
+class RecordingTranscriber:
+    """Holds no durable state: the application knows where each track's stored text ends."""
+
+    def __init__(self, directory: Path, application: TranscriberClient, ears: ModelLoader) -> None:
+        self._manifest, self._application, self._ears = directory / manifest.NAME, application, ears
+        self._read = 0  # bytes
+        self._left: dict[str, list[Record]] = {}  # by track
+        self._heard: dict[str, TrackPosition] = {}  # beyond what is kept, where nothing was said
+        self._kept: dict[str, TrackPosition] = {}
+        self._waiting: set[str] = set()
+
+    def transcribe_next(self, job: ScribeJob) -> bool:
+        """Transcribe a batch of the track that is furthest behind; False if none is ready.
+
+        Raises AppRequestFailed, ModelUnavailable or OSError without losing its position.
+        """
+        self._read_new_records(job)
+        ready = [
+            t for t, left in self._left.items() if left and (job.finished or t not in self._waiting)
+        ]
+        if not ready:
+            return False
+        track = min(ready, key=lambda one: self._left[one][0]["start_utc_ms"])
+        left = self._left[track]
+        kept = max(job.places.get(track, START), self._kept.get(track, START))
+        place = max(kept, self._heard.get(track, START))
+        load = partial(self._application.fetch_segment, job.session_id)
+        made = transcribe_batch(left, place, job, load, self._ears.configured_recogniser)
+        if made.utterances or made.unread:
+            text = TrackText(
+                track=track,
+                participant=left[0]["participant"],
+                recogniser=self._ears.configured_recogniser().name[:200] if made.utterances else "",
+                after=kept,
+                until=made.until,
+                utterances=made.utterances,
+                unread=made.unread,
+            )
+            self._application.submit_text(job.session_id, text)
+            self._kept[track] = made.until
+        self._heard[track] = made.until
+        self._left[track] = [one for one in left if one["index"] >= made.until[0]]
+        if made.waits:
+            self._waiting.add(track)
+        return True
+
+    def _read_new_records(self, job: ScribeJob) -> None:
+        with self._manifest.open("rb") as file:
+            file.seek(self._read)
+            for line in file:
+                if not line.endswith(b"\n"):
+                    return
+                record = json.loads(line)
+                if record["type"] == "segment" and record["source"] == "microphone":
+                    end = record["start_utc_ms"] + record["duration_ms"]
+                    if end > job.known_until and not job.finished:
+                        return
+                    self._left.setdefault(record["track"], []).append(record)
+                    self._waiting.discard(record["track"])
+                self._read += len(line)

@@ -1,0 +1,171 @@
+"""The transcription service: one thread each for polling, transcripts and captions.
+
+It is stateless, so it can be stopped at any time. Without a session it loads neither a
+model nor the inference libraries.
+"""
+
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import TYPE_CHECKING, NamedTuple, NoReturn
+
+import structlog
+
+from server.base.keys import FILES, Keyring
+from server.base.settings.transcription import ModelUnavailable
+from server.base.texts import say
+from server.config import Config, ConfigError
+from server.recordings.recogniser.app_client import AppRequestFailed, TranscriberClient
+from server.recordings.recogniser.model_cache import ModelLoader
+from server.recordings.recogniser.throttle import CpuLoad
+from server.recordings.transcription.protocol import ScribeJob
+
+if TYPE_CHECKING:
+    from server.recordings.recogniser.captioning import LiveCaptioner
+    from server.recordings.recogniser.progress import RecordingTranscriber
+
+IDLE, POLL, LISTEN = 4.0, 1.0, 0.05  # seconds between looks: without a session, with, for captions
+RETRY = 5.0
+STARVED = 5.0  # seconds for one turn of captions
+FAILURES_TO_REPORT = 3  # failures in a row, of which people are told
+log = structlog.get_logger()
+
+
+def run(config: Config) -> NoReturn:
+    """Raises ConfigError."""
+    if not config.words.recognises:
+        raise ConfigError([say("words.off")])
+    if not any((config.keys_dir / name).exists() for name in FILES):
+        raise ConfigError([say("words.no_keys", folder=config.keys_dir)])
+    application = TranscriberClient(config.app_url, Keyring.open(config.keys_dir).worker_token)
+    TranscriptionService(
+        config.recording_dir, application, ModelLoader(config.words), CpuLoad().busy
+    ).serve()
+
+
+class _Trouble(NamedTuple):
+    reason: str = ""
+    at: float = 0.0
+    times: int = 0
+
+
+class TranscriptionService:
+    """Runs the loops `poll_jobs`, `transcribe` and `caption`.
+
+    Each call does a little work and returns the seconds until it should run again.
+    """
+
+    def __init__(
+        self,
+        recordings: Path,
+        application: TranscriberClient,
+        ears: ModelLoader,
+        busy: Callable[[], bool],
+    ) -> None:
+        self._recordings, self._application = recordings, application
+        self._ears, self._busy = ears, busy
+        self.jobs: list[ScribeJob] = []
+        self._following: dict[str, RecordingTranscriber] = {}
+        self._captioning: dict[str, LiveCaptioner] = {}
+        self._listened = time.monotonic()
+        self._troubles: dict[tuple[str, str], _Trouble] = {}  # by work and session
+
+    def serve(self) -> NoReturn:
+        for work in (self.transcribe, self.caption):
+            threading.Thread(target=_forever, args=(work,), daemon=True).start()
+        _forever(self.poll_jobs)
+
+    def poll_jobs(self) -> float:
+        jobs = []  # without the application's word nothing is listened to
+        with self._trying("jobs", ""):
+            starved = time.monotonic() - self._listened > STARVED
+            jobs = self._application.jobs(starved, **self._lasting())
+        self.jobs = jobs
+        return POLL if jobs else IDLE
+
+    def _lasting(self) -> dict[str, str]:
+        sessions = {job.session_id for job in self.jobs}
+        return {
+            work: trouble.reason[:200]
+            for (work, session), trouble in self._troubles.copy().items()
+            if session in sessions and trouble.times >= FAILURES_TO_REPORT
+        }
+
+    def transcribe(self) -> float:
+        jobs = {job.session_id: job for job in self.jobs}
+        self._following = {key: one for key, one in self._following.items() if key in jobs}
+        if not jobs:
+            self._ears.unload()
+        if any(not job.finished for job in jobs.values()) and self._busy():
+            return POLL
+        more = False
+        for job in jobs.values():
+            if self._due("text", job.session_id):
+                with self._trying("text", job.session_id):
+                    more |= self._write(job)
+        return 0.0 if more else POLL
+
+    def _write(self, job: ScribeJob) -> bool:
+        from server.recordings.recogniser.progress import RecordingTranscriber
+
+        key = job.session_id
+        if key not in self._following:
+            self._following[key] = RecordingTranscriber(
+                self._recordings / key, self._application, self._ears
+            )
+        if job.spans and self._following[key].transcribe_next(job):
+            return True
+        if job.finished:
+            self._application.finish(key)
+            self.poll_jobs()
+        return False
+
+    def caption(self) -> float:
+        self._listened = time.monotonic()
+        wanted = [job.session_id for job in self.jobs if job.captions]
+        for key in self._captioning.keys() - wanted:
+            self._captioning.pop(key).close()
+        for key in wanted:
+            if self._due("captions", key):
+                with self._trying("captions", key):
+                    self._caption(key)
+        return LISTEN if self.jobs else POLL
+
+    def _caption(self, key: str) -> None:
+        from server.recordings.recogniser.captioning import LiveCaptioner
+
+        if key not in self._captioning:
+            self._ears.embedded()  # now, and not when the first word waits for it
+            self._captioning[key] = LiveCaptioner(self._recordings / key, self._ears.embedded)
+        captioning = self._captioning[key]
+        if captioning.process_new_audio(time.time_ns()):
+            self._application.publish_captions(key, list(captioning.lines.values()))
+
+    def _due(self, work: str, session: str) -> bool:
+        trouble = self._troubles.get((work, session))
+        return trouble is None or time.monotonic() - trouble.at > RETRY
+
+    @contextmanager
+    def _trying(self, work: str, session: str) -> Iterator[None]:
+        """Catch and count a session's failure so that it blocks no other; log it once."""
+        try:
+            yield
+        except Exception as error:
+            foreseen = isinstance(error, AppRequestFailed | ModelUnavailable | OSError)
+            reason = str(error) if foreseen else type(error).__name__
+            before = self._troubles.get((work, session), _Trouble())
+            if before.reason != reason:
+                tell = log.info if reason == "ConnectError" else log.warning  # started together
+                tell(
+                    "scribe_waits", job=work, session=session, reason=reason, exc_info=not foreseen
+                )
+            self._troubles[work, session] = _Trouble(reason, time.monotonic(), before.times + 1)
+        else:
+            self._troubles.pop((work, session), None)
+
+
+def _forever(work: Callable[[], float]) -> NoReturn:
+    while True:
+        time.sleep(work())

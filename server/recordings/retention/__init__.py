@@ -1,0 +1,1 @@
+"""Retention periods, holds and the destruction of recordings."""

@@ -1,0 +1,86 @@
+"""HTTP handlers for retention, key escrow and disk space of recordings.
+
+They serve leaders, officers, administrators and cells' installations.
+"""
+
+import asyncio
+
+from server.base.errors import NotFound
+from server.base.machine import format_size, free_bytes
+from server.base.texts import say
+from server.federation.committee import dossiers
+from server.http.call import Call
+from server.recordings import retention_models as m
+from server.recordings.committee import key_escrow
+from server.recordings.committee.handover import require_reported
+from server.recordings.keys import session_keys
+from server.recordings.retention import status as retention_status
+from server.recordings.retention.consent import countersign_destruction
+from server.recordings.storage import disk_space
+from server.store.database import RowMapping
+
+
+async def show_retention(call: Call) -> m.Keeping:
+    asked = call.path["session_id"], call.actor, False
+    return await call.services.database.read(retention_status.describe_retention, *asked)
+
+
+async def change_retention(call: Call, admin: bool = False) -> m.Keeping:
+    """Holds a recording or lets it go; asks for, approves or calls off its destruction."""
+    asked = call.path["session_id"], call.body, call.actor, admin
+    return await call.services.database.write(retention_status.apply_retention_action, *asked)
+
+
+async def show_replica_retention(call: Call) -> m.Keeping:
+    await dossiers.access_dossier(call)
+    return await show_retention(call)
+
+
+async def change_replica_retention(call: Call) -> m.Keeping:
+    """The same for the committee's copy. Its hold also keeps the cell from destroying its own."""
+    await dossiers.access_dossier(call)
+    return await change_retention(call)
+
+
+async def list_retentions(call: Call) -> m.Keepings:
+    return await call.services.database.read(retention_status.list_pending_and_due, call.actor)
+
+
+async def decide_destruction(call: Call) -> m.Keeping:
+    """An administrator as the second person."""
+    return await change_retention(call, admin=True)
+
+
+async def show_disk_space(call: Call) -> m.RecordingSpace:
+    """Warn if disk space is short. This blocks nothing, as there is time to free some."""
+    config = call.services.config
+    asked = bool(config.recording_url), call.now, call.path["session_id"]
+    needed = await call.services.database.read(disk_space.bytes_needed, *asked)
+    free = await asyncio.to_thread(free_bytes, config.recording_dir)
+    short = say("vault.short", free=format_size(free), needed=format_size(needed))
+    return m.RecordingSpace(warning=short if free < needed else "")
+
+
+async def show_audit_key(call: Call) -> m.AuditKey:
+    if session_keys.is_cell(call.services):
+        raise NotFound
+    return key_escrow.audit_key(call.services, call.request.query_params.get("nonce", "")[:64])
+
+
+async def receive_key_deposit(call: Call) -> m.Deposited:
+    return await key_escrow.store_deposit(
+        call.services, (await _theirs(call))["session_id"], call.body
+    )
+
+
+async def approve_cell_destruction(call: Call) -> m.DestructionCertificate:
+    whole = await countersign_destruction(
+        call.services, await _theirs(call), call.body.model_dump(), call.now
+    )
+    return m.DestructionCertificate(**whole)
+
+
+async def _theirs(call: Call) -> RowMapping:
+    return await require_reported(
+        call.services, call.principal.peer_id or "", call.path["session_id"]
+    )

@@ -1,0 +1,108 @@
+"""The committee's countersignature on a cell's destruction of a recording.
+
+The committee decides by its own rules, holds and clock. It first requests a sample of
+files of its own choosing, and signs for every loss it knows of, so that lost files
+cannot be passed off as destroyed.
+"""
+
+import json
+from datetime import UTC, datetime
+
+from server.base.errors import BadInput, Conflict
+from server.base.times import VIETNAM, to_text
+from server.http.peer_signatures import SKEW
+from server.recordings.committee.assessment import RecordingEvidence, has_replica
+from server.recordings.committee.evidence import load_recording_evidence
+from server.recordings.committee.handover import files_to_transfer
+from server.recordings.committee.received import RecordingIndex, load_recording_index
+from server.recordings.committee.selection import RULE
+from server.recordings.retention import status as retention_status
+from server.recordings.retention.destruction import sign_with_key_history
+from server.store.accounts.rulings import rules_on
+from server.store.core import CoreServices
+from server.store.database import Connection, RowMapping
+from server.store.recordings import received_files, retention
+from server.verify.destruction import Certificate, consent_statement, signed_certificate_fault
+
+SAMPLE_SIZE = 32  # files; were a tenth of all lost, 29 samples of 30 would show it
+EVER = datetime(2000, 1, 1, tzinfo=UTC)
+
+
+async def countersign_destruction(
+    services: CoreServices, row: RowMapping, asked: Certificate, now: datetime
+) -> Certificate:
+    """The certificate with our signature. `row` is the report's. Raises BadInput or Conflict."""
+    session_id, today = row["session_id"], now.astimezone(VIETNAM).date()
+    received = await load_recording_evidence(services, row, "unasked")
+    _require_theirs(asked, row, received.last_head, now)
+    ours = await load_recording_index(services, row)
+
+    def write(conn: Connection) -> Certificate | None:
+        kept = retention.lock_row(conn, session_id)
+        if obstacle := retention_status.load_retention_state(conn, session_id, today)[
+            0
+        ].destruction_blocker(today):
+            raise obstacle
+        settled = kept["certificate"] or kept["cells_certificate"]
+        if ours is None or (not settled and _wants_more(conn, services, row, ours, received)):
+            return None
+        lost = _lost(ours, received)
+        if kept["cells_certificate"]:  # asked again: what it owned to then stays known
+            before = json.loads(kept["cells_certificate"])
+            lost |= {*before["statement"]["lost"], *before["consent"]["lost"]}
+        given = {"time": to_text(now), "lost": sorted(lost)}
+        signed = sign_with_key_history(
+            services.keys, consent_statement({**asked, "consent": given})
+        )
+        whole = {**asked, "consent": given | signed}
+        retention.change(conn, session_id, {"cells_certificate": json.dumps(whole)})
+        received_files.forget(conn, session_id, kept_too=False)
+        return whole
+
+    whole = await services.database.write(write)
+    if whole is None:
+        raise Conflict("files_wanted")
+    return whole
+
+
+def _require_theirs(asked: Certificate, row: RowMapping, head: str, now: datetime) -> None:
+    if signed_certificate_fault(asked):
+        raise BadInput("certificate_unusable")
+    said = asked["statement"]
+    told = said["session"], said["installation"], said["side"], said["head"], asked["seal"]["spki"]
+    known = row["session_id"], row["peer_id"], "cell", head or said["head"], row["spki"]
+    if told != known or abs(now - datetime.fromisoformat(said["time"])) > 2 * SKEW:
+        raise BadInput("certificate_unusable")
+
+
+def _wants_more(
+    conn: Connection,
+    services: CoreServices,
+    row: RowMapping,
+    ours: RecordingIndex,
+    received: RecordingEvidence,
+) -> bool:
+    """Request the files that the rules or the sample call for; True if any is outstanding.
+
+    The sample is the same on every call, and the cell cannot predict it.
+    """
+    key = row["peer_id"], row["session_id"]
+    files = files_to_transfer(ours, everything=True)
+    files.sort(key=lambda file: services.keys.mac("sample", file.sha256.encode()))
+    whole = rules_on(conn, services.clock().astimezone(VIETNAM).date()).flag(RULE)
+    wanted = {file.name: file for file in (*files[:SAMPLE_SIZE], *files_to_transfer(ours, whole))}
+    received_files.mark_wanted(conn, *key, wanted.values())
+    # By what had come when the losses were read, and not by what has come since.
+    answered = {*received.held, *(name.rpartition("/")[2] for name in received.files)}
+    return bool(wanted.keys() - answered or received_files.count_remaining(conn, *key, EVER).files)
+
+
+def _lost(ours: RecordingIndex, received: RecordingEvidence) -> set[int]:
+    """Lines of the manifest whose file the cell last gave otherwise, or not at all."""
+    lost = set()
+    for record in ours.records.values():
+        came = received.files.get(record["file"], {})
+        last = max(came, key=came.__getitem__, default=record["sha256"])
+        if last != record["sha256"] and not has_replica(received, record):
+            lost.add(record["seq"])
+    return lost

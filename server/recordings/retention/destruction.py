@@ -1,0 +1,232 @@
+"""Worker job that destroys a recording once two people have agreed to it.
+
+Files are counted and a certificate is signed before anything is deleted, and the key is
+deleted first. Whatever a crash leaves behind is no longer served, and the next run
+deletes it.
+"""
+
+import asyncio
+import json
+import shutil
+import time
+from contextlib import suppress
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any
+
+import structlog
+
+from server.base.errors import Conflict, NotFound, Refused
+from server.base.keys import Keyring
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.base.times import VIETNAM, to_text
+from server.federation.protocol.client import PeerAddress, PeerRefused, PeerUnavailable
+from server.recordings.cell.key_escrow import PATH, KeyEscrowSender
+from server.recordings.committee.assessment import segment_basename
+from server.recordings.committee.evidence import lines_of
+from server.recordings.keys import session_keys
+from server.recordings.playback.export import manifest_of
+from server.recordings.retention import status as retention_status
+from server.recordings.retention_models import DestructionCertificate
+from server.recordings.storage import committee_copies, derived, segments
+from server.recordings.storage.disk import recording_directory
+from server.store.accounts import people
+from server.store.blobs import translate_os_errors
+from server.store.core import CoreServices
+from server.store.database import Connection
+from server.store.federation import peers
+from server.store.recordings import handovers, received_files, retention
+from server.store.recordings import status as status_store
+from server.verify.destruction import PURPOSE, Certificate, certificate_fault
+from server.verify.recordings import Manifest, read_manifest
+from voting.signing import to_base64url
+
+FIRST_RETRY_DELAY, MAX_RETRY_DELAY = (
+    10.0,
+    3600.0,
+)  # seconds before the first and the later tries; each reads all files
+_OF_COMMITTEE = ("recording_held", "recording_not_due", "recording_not_accepted", "files_wanted")
+log = structlog.get_logger()
+
+
+def sign_with_key_history(ring: Keyring, statement: Any) -> dict[str, Any]:
+    """Sign a statement and attach our key rotations, which link it to our earlier keys."""
+    return {
+        "spki": to_base64url(ring.seal.public.spki),
+        "signature": ring.seal.sign(statement),
+        "rotations": [asdict(one) for one in ring.rotations],
+    }
+
+
+class RecordingDestroyer:
+    """Certifies and deletes approved recordings, with backoff. There is one per worker."""
+
+    def __init__(self, services: CoreServices, escort: KeyEscrowSender) -> None:
+        self.services, self.escort = services, escort
+        self._tried: dict[tuple[str, str], tuple[float, float]] = {}  # when, and the pause after
+
+    async def step(self) -> None:
+        for row in await self.services.database.read(retention.to_destroy):
+            session_id = row["session_id"]
+            approval = session_id, row["approved"]["time"]
+            then, pause = self._tried.get(approval, (0.0, 0.0))
+            if time.monotonic() < then + pause:
+                continue
+            self._tried[approval] = (
+                time.monotonic(),
+                min(max(FIRST_RETRY_DELAY, 2 * pause), MAX_RETRY_DELAY),
+            )
+            try:
+                if not row["certificate"]:
+                    await self._certify(session_id)
+                await _wipe(self.services, session_id)
+            except (Refused, PeerUnavailable, PeerRefused) as error:
+                log.info("destruction_waits", session=session_id, reason=str(error))
+                await self.services.database.write(
+                    retention.set_wait_reason, session_id, _why(error)
+                )
+
+    async def _certify(self, session_id: str) -> None:
+        services, cell = self.services, session_keys.is_cell(self.services)
+        counted = await (_at_cell if cell else _at_committee)(services, session_id)
+        decided = await services.database.read(self._decided, session_id)
+        statement = {
+            "purpose": PURPOSE,
+            "session": session_id,
+            "installation": services.keys.installation_id,
+            "side": services.config.installation_kind,
+            "time": to_text(services.clock()),
+            **decided,
+            **counted,
+        }
+        certificate: Certificate = {
+            "statement": statement,
+            "seal": sign_with_key_history(services.keys, statement),
+        }
+        if cell:
+            certificate = await self._with_consent(session_id, certificate)
+
+        def write(conn: Connection) -> None:
+            retention.lock_row(conn, session_id)
+            if self._decided(conn, session_id) != decided:
+                raise Conflict("keeping_changed")
+            retention.change(
+                conn, session_id, {"certificate": json.dumps(certificate), "waits": ""}
+            )
+            received_files.forget(conn, session_id, kept_too=True)
+            for forget in derived.ROW_DELETERS:
+                forget(conn, session_id)
+            people.write_audit(conn, services.clock(), None, "recording.destroy", session_id)
+
+        await services.database.write(write)
+
+    def _decided(self, conn: Connection, session_id: str) -> dict[str, Any]:
+        """By whom and under which rule, if that still holds. Raises Conflict."""
+        today = self.services.clock().astimezone(VIETNAM).date()
+        now, _ = retention_status.load_retention_state(conn, session_id, today)
+        if obstacle := now.destruction_blocker(today):
+            raise obstacle
+        if not now.approved:
+            raise Conflict("keeping_changed")
+        rule = {"months": now.term.months, "source": now.term.source}
+        return {"rule": rule, "asked": now.asked, "approved": now.approved}
+
+    async def _with_consent(self, session_id: str, certificate: Certificate) -> Certificate:
+        """Get the committee's countersignature; whoever runs this server has our own key."""
+        database, escort = self.services.database, self.escort
+        committee = await database.read(peers.committee)
+        if committee is None:
+            raise PeerUnavailable("no committee")
+        # Its copy must not be left without a key.
+        await escort.deposit(committee, await escort.fetch_audit_key(committee), session_id)
+        to, path = (
+            PeerAddress(committee["id"], committee["url"]),
+            f"{PATH}/{session_id}/destruction",
+        )
+        asked = DestructionCertificate(**certificate)
+        try:
+            answer = await escort.client.post_model(to, path, asked, DestructionCertificate)
+        except PeerRefused as refusal:
+            if refusal.code == "files_wanted":
+                await database.write(handovers.begin, session_id, self.services.clock())
+            raise
+        whole = {**certificate, "consent": answer.consent}
+        if certificate_fault(whole) or whole["consent"]["spki"] != committee["spki"]:
+            raise PeerUnavailable("not signed by the committee")
+        return whole
+
+
+async def _at_cell(services: CoreServices, session_id: str) -> dict[str, Any]:
+    """Reads every file: what is missing or altered now was lost, and is certified as that."""
+    manifest = await _manifest(services, session_id)
+    row = await services.database.read(status_store.by_session, session_id)
+    if row is None or row["head"] not in manifest.heads:
+        raise Conflict("destruction_without_manifest")
+    found = await segments.hash_stored_segments(services, session_id, manifest.segments)
+    lost = [one["seq"] for one in manifest.segments if found.get(one["file"]) != one["sha256"]]
+    return {"head": row["head"], "files": len(manifest.segments) - len(lost), "lost": lost}
+
+
+async def _at_committee(services: CoreServices, session_id: str) -> dict[str, Any]:
+    """Of the files that were to be here."""
+    manifest, read = await _manifest(services, session_id), services.database.read
+    row = await read(peers.received, session_id)
+    if row is None:
+        raise NotFound("no_recording")
+    wanted = {
+        one["name"] for one in await read(received_files.list_files, row["peer_id"], session_id)
+    }
+    ours = [one for one in manifest.segments if segment_basename(one) in wanted]
+    lost = [
+        one["seq"]
+        for one in ours
+        if await committee_copies.read_replica(services, row, segment_basename(one), one["sha256"])
+        is None
+    ]
+    return {"head": list(manifest.heads)[-1], "files": len(ours) - len(lost), "lost": lost}
+
+
+async def _manifest(services: CoreServices, session_id: str) -> Manifest:
+    manifest = await in_thread_pool(
+        read_manifest, lines_of(await manifest_of(services, session_id))
+    )
+    if isinstance(manifest, int) or not manifest.records:
+        raise Conflict("destruction_without_manifest")
+    return manifest
+
+
+async def _wipe(services: CoreServices, session_id: str) -> None:
+    """All but the manifest, which holds no picture or sound and shows what there was."""
+    await session_keys.destroy_keys(services, session_id)
+    if session_keys.is_cell(services):
+        with translate_os_errors():
+            await asyncio.to_thread(_empty, recording_directory(services, session_id))
+        if store := segments.recording_store(services):
+            await store.delete(f"{session_id}/{session_keys.OWN_KEY_FILE}")
+            await store.clear(f"{session_id}/segments")
+    await services.blobs.clear(committee_copies.folder(session_id))
+    await services.blobs.clear(derived.folder(session_id))
+    await services.blobs.delete(f"thumbnail/{session_id}.jpg")  # earlier versions kept one
+    await services.database.write(retention.change, session_id, {"wiped_at": services.clock()})
+    log.info("recording_destroyed", session=session_id)
+
+
+def _empty(folder: Path) -> None:
+    for name in ("segments", "open"):
+        with suppress(FileNotFoundError):
+            shutil.rmtree(folder / name)
+    for half_written in folder.glob(f".{session_keys.OWN_KEY_FILE}.*"):
+        half_written.unlink()
+
+
+def _why(error: Refused | PeerUnavailable | PeerRefused) -> str:
+    match error:
+        case Refused():
+            return error.message
+        case PeerUnavailable():
+            return say("vault.waits.away")
+        case PeerRefused(status=404 | 405):
+            return say("vault.waits.old")
+        case _:
+            return say(f"vault.waits.{error.code if error.code in _OF_COMMITTEE else 'refused'}")

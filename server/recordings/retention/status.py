@@ -1,0 +1,175 @@
+"""Loads, changes and describes the retention state of a recording."""
+
+import json
+from collections.abc import Iterator
+from datetime import date
+
+from server.base.errors import NotFound
+from server.base.texts import say
+from server.base.times import date_vi, from_text, to_text
+from server.base.user_text import one_line
+from server.recordings.retention.rules import (
+    ActionRecord,
+    RetentionPeriod,
+    RetentionRole,
+    RetentionState,
+    allowed_actions,
+    changes_for_action,
+)
+from server.recordings.retention_models import Keeping, KeepingBody, Keepings
+from server.store.accounts import accounts, assignments, audit_log, people, permissions
+from server.store.accounts.rulings import rules_on
+from server.store.caller import Actor
+from server.store.database import Connection, RowMapping
+from server.store.recordings import retention
+from server.verify.destruction import describe_certificate, loss_sentences, months_after
+
+MAX_DUE_LISTED = 50  # listed at once
+
+
+def load_retention_state(
+    conn: Connection, session_id: str, today: date
+) -> tuple[RetentionState, RowMapping]:
+    """With its row of `vault.subject`. Raises NotFound."""
+    row = retention.subject(conn, session_id)
+    if row is None:
+        raise NotFound("no_recording")
+    reviews = [
+        one["state"] for one in retention.logged_payloads(conn, session_id, "report-reviewed")
+    ]
+    term, accepted = (
+        RetentionPeriod.from_rules(rules_on(conn, today)),
+        "accepted" in (row["review"], *reviews),
+    )
+    done = row["hold"], row["asked"], row["approved"]
+    return RetentionState(term, row["since"], accepted, *done, bool(row["certificate"])), row
+
+
+def apply_retention_action(
+    conn: Connection, session_id: str, body: KeepingBody, actor: Actor, admin: bool
+) -> Keeping:
+    """Apply a retention action, audit it and notify the others involved. Raises Refused."""
+    load_retention_state(conn, session_id, actor.today)  # no row for what is no session
+    retention.lock_row(conn, session_id)
+    (now, row), account = (
+        load_retention_state(conn, session_id, actor.today),
+        actor.account_id or "",
+    )
+    deed, role = build_action_record(conn, actor, body), retention_role(conn, row, account, admin)
+    retention.change(conn, session_id, changes_for_action(now, body.act, role, deed, actor.today))
+    audit_and_notify(
+        conn, actor, row, f"recording.{body.act}", f"{row['cell_name']}, {row['title']}", deed
+    )
+    return describe_retention(conn, session_id, actor, admin)
+
+
+def build_action_record(conn: Connection, actor: Actor, body: KeepingBody) -> ActionRecord:
+    account = actor.account_id or ""
+    name, reason = audit_log.name_of(conn, account), one_line(body.reason)
+    return {"account": account, "name": name, "time": to_text(actor.now), "reason": reason}
+
+
+def audit_and_notify(
+    conn: Connection, actor: Actor, row: RowMapping, what: str, subject: str, deed: ActionRecord
+) -> None:
+    """Write to the audit log, and notify the administrators and others who may decide."""
+    reason = deed["reason"]
+    actor.audit(conn, what, f"{subject}: {reason}" if reason else subject)
+    others = {*_keepers(conn, row), *(p["id"] for p in people.holders(conn, "administrator", None))}
+    words = {"name": deed["name"], "title": row["title"], "cell": row["cell_name"]}
+    words |= {"subject": subject, "reason": reason}
+    notice = {"code": what.replace(".", "_"), "params": words, "created_at": actor.now}
+    accounts.notify(
+        conn,
+        [{"id": actor.new_id(), "account_id": to, **notice} for to in others - {deed["account"]}],
+    )
+
+
+def describe_retention(conn: Connection, session_id: str, actor: Actor, admin: bool) -> Keeping:
+    now, row = load_retention_state(conn, session_id, actor.today)
+    return build_retention_view(conn, now, row, actor, admin, _sentences(now, row))
+
+
+def build_retention_view(
+    conn: Connection,
+    now: RetentionState,
+    row: RowMapping,
+    actor: Actor,
+    admin: bool,
+    said: Iterator[str],
+) -> Keeping:
+    account = actor.account_id or ""
+    states = {
+        "destroyed": now.destroyed,
+        "held": now.hold,
+        "approved": now.approved,
+        "asked": now.asked,
+        "due": now.destruction_blocker(actor.today) is None,
+    }
+    return Keeping.model_validate(
+        {
+            **{name: row[name] for name in ("title", "cell_name")},
+            "session_id": row["id"],
+            "ended_at": row["since"],
+            "kept_until": now.until,
+            "state": next((state for state, holds in states.items() if holds), "kept"),
+            "sentences": list(said),
+            "acts": allowed_actions(
+                now, retention_role(conn, row, account, admin), account, actor.today
+            ),
+        }
+    )
+
+
+def list_pending_and_due(conn: Connection, actor: Actor) -> Keepings:
+    term = RetentionPeriod.from_rules(rules_on(conn, actor.today))
+    due = [
+        row["id"]
+        for row in retention.oldest(conn, MAX_DUE_LISTED)
+        if months_after(row["since"], term.months) <= actor.today
+    ]
+    found = (
+        describe_retention(conn, one, actor, True)
+        for one in dict.fromkeys((*retention.pending(conn), *due))
+    )
+    return Keepings(rule=_rule(term), recordings=[one for one in found if one.state != "kept"])
+
+
+def retention_role(conn: Connection, row: RowMapping, account: str, admin: bool) -> RetentionRole:
+    return "keeper" if account in _keepers(conn, row) else "administrator" if admin else "reader"
+
+
+def _keepers(conn: Connection, row: RowMapping) -> set[str]:
+    if not row["peer_id"]:
+        held = (people.holders(conn, role, row["cell_id"]) for role in permissions.LEADERS)
+        return {one["id"] for holders in held for one in holders}
+    assigned = assignments.assigned(conn).get((row["peer_id"], row["cell_id"]))
+    return set(assigned or assignments.officers(conn))
+
+
+def _sentences(now: RetentionState, row: RowMapping) -> Iterator[str]:
+    for text in (row["certificate"], row["cells_certificate"]):
+        if text:
+            yield describe_certificate(json.loads(text))
+            yield from loss_sentences(json.loads(text))
+    if now.destroyed:
+        yield say("vault.backups" if row["wiped_at"] else "vault.wiping")
+        return
+    yield _rule(now.term)
+    if now.until and now.term.months:
+        yield say("vault.until", day=f"{now.until:%d/%m/%Y}")
+    yield from describe_actions(now)
+    if row["waits"]:
+        yield row["waits"]
+
+
+def _rule(term: RetentionPeriod) -> str:
+    length = say("vault.months", n=term.months) if term.months else say("vault.no_months")
+    source = say("vault.uncertain") if term.uncertain else say("vault.source", source=term.source)
+    return f"{length} {source}"
+
+
+def describe_actions(now: RetentionState) -> Iterator[str]:
+    for what, deed in (("hold", now.hold), ("asked", now.asked), ("approved", now.approved)):
+        if deed:
+            yield say(f"vault.{what}", day=date_vi(from_text(deed["time"])), **deed)

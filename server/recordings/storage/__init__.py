@@ -1,0 +1,1 @@
+"""Where segments and files derived from them are stored."""

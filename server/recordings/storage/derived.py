@@ -1,0 +1,87 @@
+"""Encrypted storage for files derived from a recording, such as films.
+
+They are encrypted with the session's key and destroyed with the recording. A file is
+stored in chunks, so a byte range can be decrypted on its own. Its index is written
+last, which makes the write atomic. Reads and writes raise Conflict once the recording
+is destroyed, BlobMissing for a missing file, and Unavailable.
+"""
+
+import asyncio
+import io
+import json
+import secrets
+from collections.abc import AsyncIterator, Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import BinaryIO
+
+from server.base.errors import Conflict
+from server.recordings.keys.session_keys import require_not_destroyed, session_key
+from server.store.blobs import BlobMissing, clamp_range
+from server.store.core import BlobStream, CoreServices
+from server.store.database import Connection
+from server.store.recordings import films, transcripts
+
+CHUNK_BYTES = 4 * 1024 * 1024  # bytes
+# Rows that tell what was said. Each is called with the session in the transaction that destroys.
+ROW_DELETERS: tuple[Callable[[Connection, str], object], ...] = (films.forget, transcripts.forget)
+
+
+async def put(services: CoreServices, session_id: str, name: str, data: bytes) -> None:
+    await _put(services, session_id, name, io.BytesIO(data))
+
+
+async def put_file(services: CoreServices, session_id: str, name: str, path: Path) -> None:
+    with await asyncio.to_thread(path.open, "rb") as file:
+        await _put(services, session_id, name, file)
+
+
+async def get(services: CoreServices, session_id: str, name: str) -> bytes:
+    piece = await read(services, session_id, name)
+    return b"".join([chunk async for chunk in piece.chunks])
+
+
+async def read(
+    services: CoreServices, session_id: str, name: str, first: int = 0, last: int | None = None
+) -> BlobStream:
+    """From `first` to `last`, both included."""
+    await require_not_destroyed(services, session_id)
+    base = f"{folder(session_id)}/{name}"
+    listed = json.loads(await services.blobs.get(f"{base}/list"))
+    key, step = await session_key(services, session_id), listed["part"]
+    start, end = clamp_range(listed["bytes"], first, last)
+
+    async def chunks() -> AsyncIterator[bytes]:
+        for at in range(start - start % step, end, step):
+            sealed = await services.blobs.get(f"{base}/{listed['edition']}/{at}.age")
+            yield (await asyncio.to_thread(key.decrypt, sealed))[max(start - at, 0) : end - at]
+
+    return BlobStream(listed["bytes"], chunks())
+
+
+async def delete(services: CoreServices, session_id: str, name: str) -> None:
+    await services.blobs.delete(f"{folder(session_id)}/{name}/list")
+    await services.blobs.clear(f"{folder(session_id)}/{name}")
+
+
+def folder(session_id: str) -> str:
+    return f"derived/{session_id}"
+
+
+async def _put(services: CoreServices, session_id: str, name: str, file: BinaryIO) -> None:
+    key, blobs = await session_key(services, session_id), services.blobs
+    base, edition, size, before = f"{folder(session_id)}/{name}", secrets.token_hex(8), 0, ""
+    while part := await asyncio.to_thread(file.read, CHUNK_BYTES):
+        await blobs.put(f"{base}/{edition}/{size}.age", await asyncio.to_thread(key.encrypt, part))
+        size += len(part)
+    with suppress(BlobMissing):
+        before = json.loads(await blobs.get(f"{base}/list"))["edition"]
+    listed = {"edition": edition, "bytes": size, "part": CHUNK_BYTES}
+    await blobs.put(f"{base}/list", json.dumps(listed).encode())
+    if before:
+        await blobs.clear(f"{base}/{before}")
+    try:
+        await require_not_destroyed(services, session_id)
+    except Conflict:  # destroyed while this was written
+        await blobs.clear(base)
+        raise

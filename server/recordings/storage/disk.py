@@ -1,0 +1,75 @@
+"""Access to a recording's folder on the cell's disk.
+
+Files are resolved only through the manifest, which prevents path traversal.
+"""
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import lru_cache
+from pathlib import Path
+
+from recording import manifest, playback
+from recording.errors import RecordingError
+from recording.manifest import NAME as MANIFEST
+from recording.manifest import Record
+from recording.playback import Timeline
+from server.base.errors import NotFound
+from server.store.core import CoreServices
+
+_SESSION = re.compile(r"[a-z0-9]{1,40}")
+
+
+def recording_directory(services: CoreServices, session_id: str) -> Path:
+    """Where the recorder keeps that session. Raises NotFound for what is no session's id."""
+    if not _SESSION.fullmatch(session_id):
+        raise NotFound()
+    return services.config.recording_dir / session_id
+
+
+@dataclass(frozen=True, slots=True)
+class ManifestIndex:
+    """A manifest's segments by track and number, and by the last part of their names."""
+
+    timeline: Timeline
+    records: Mapping[tuple[str, int], Record]
+    files: Mapping[str, Record]
+
+
+def load_manifest_index(directory: Path) -> ManifestIndex:
+    """Raises NotFound while nothing can be played."""
+    try:
+        found = (directory / MANIFEST).stat()
+        listed = _read_once(directory, found.st_mtime_ns, found.st_size)
+    except (OSError, RecordingError):
+        raise NotFound("no_recording") from None
+    if not listed.records:
+        raise NotFound("no_recording")
+    return listed
+
+
+def resolve_recording_file(directory: Path, name: str) -> Path:
+    """The manifest, or where the recorder wrote the segment of that name. Raises NotFound."""
+    if name == MANIFEST:
+        if not (directory / MANIFEST).is_file():
+            raise NotFound("no_recording")
+        return directory / MANIFEST
+    record = load_manifest_index(directory).files.get(name)
+    if record is None:
+        raise NotFound()
+    path = directory / str(record["file"])
+    if not path.resolve().is_relative_to(directory.resolve()):
+        raise NotFound()
+    return path
+
+
+@lru_cache(maxsize=8)
+def _read_once(directory: Path, _changed: int, _size: int) -> ManifestIndex:
+    """Hundreds of files of one recording are asked for; its manifest is read once."""
+    records, _ = manifest.read(directory)
+    segments = [record for record in records if record["type"] == "segment"]
+    return ManifestIndex(
+        playback.timeline_of(records),
+        {(one["track"], one["index"]): one for one in segments},
+        {one["file"].rpartition("/")[2]: one for one in segments},
+    )

@@ -1,0 +1,73 @@
+"""Reads a cell's segments from the recorder's folder or the store they were moved to."""
+
+import asyncio
+import hashlib
+from collections.abc import Sequence
+from contextlib import suppress
+from functools import lru_cache
+from pathlib import Path
+
+from recording.manifest import NAME as MANIFEST
+from recording.manifest import Record
+from server.base.errors import NotFound
+from server.recordings.keys.session_keys import require_not_destroyed
+from server.recordings.storage.disk import recording_directory, resolve_recording_file
+from server.store.blobs import NAME, BlobMissing, open_blobs, translate_os_errors
+from server.store.core import Blobs, CoreServices
+
+CONCURRENT_READS = 8  # files being read
+_opened = lru_cache(maxsize=4)(open_blobs)
+
+
+def recording_store(services: CoreServices) -> Blobs | None:
+    """None: recordings stay in the recorder's folder."""
+    url = services.config.recording_url
+    with translate_os_errors():
+        return _opened(url) if url else None
+
+
+async def read_raw(services: CoreServices, session_id: str, name: str) -> bytes:
+    """Read the manifest, or a segment by its base name, without decrypting it.
+
+    Raises NotFound if the file is nowhere, Conflict if it was destroyed, and Unavailable
+    while the store is down, which does not mean that it is lost.
+    """
+    if name != MANIFEST:
+        await require_not_destroyed(services, session_id)
+    path = await asyncio.to_thread(
+        resolve_recording_file, recording_directory(services, session_id), name
+    )
+    return await _read_local_or_remote(services, session_id, path)
+
+
+async def read_raw_by_path(services: CoreServices, session_id: str, file: str) -> bytes:
+    """Read a segment by its path in the manifest, without parsing a growing manifest."""
+    await require_not_destroyed(services, session_id)
+    path = recording_directory(services, session_id) / "segments" / Path(file).name
+    return await _read_local_or_remote(services, session_id, path)
+
+
+async def _read_local_or_remote(services: CoreServices, session_id: str, path: Path) -> bytes:
+    with suppress(OSError):
+        return await asyncio.to_thread(path.read_bytes)
+    store, there = recording_store(services), f"{session_id}/segments/{path.name}"
+    if store is not None and NAME.fullmatch(there):
+        with suppress(BlobMissing):
+            return await store.get(there)
+    raise NotFound("recording_damaged")
+
+
+async def hash_stored_segments(
+    services: CoreServices, session_id: str, records: Sequence[Record]
+) -> dict[str, str]:
+    """The SHA-256 of each of those files that is anywhere, by its name. Raises Unavailable."""
+    found: dict[str, str] = {}
+
+    async def read(file: str) -> None:
+        with suppress(NotFound):
+            data = await read_raw(services, session_id, file.rpartition("/")[2])
+            found[file] = (await asyncio.to_thread(hashlib.sha256, data)).hexdigest()
+
+    for at in range(0, len(records), CONCURRENT_READS):
+        await asyncio.gather(*(read(one["file"]) for one in records[at : at + CONCURRENT_READS]))
+    return found

@@ -1,0 +1,153 @@
+"""Uploads segments to the `CHIBO_RECORDING_URL` store while recording goes on.
+
+The recorder still writes to its local folder, so no session waits for the store. Each
+upload is read back. After the recording ends it is read back again, and only then is
+the local file deleted.
+"""
+
+import asyncio
+import hashlib
+import time
+from pathlib import Path
+
+import structlog
+
+from recording.manifest import NAME as MANIFEST
+from recording.manifest import Record
+from server.base.errors import NotFound, Unavailable
+from server.recordings.keys import session_keys
+from server.recordings.storage import segments
+from server.recordings.storage.disk import (
+    load_manifest_index,
+    recording_directory,
+    resolve_recording_file,
+)
+from server.store import key_values
+from server.store.blobs import BlobMissing, LocalBlobs
+from server.store.core import Blobs, CoreServices
+from server.store.database import Connection, RowMapping
+from server.store.recordings import retention
+
+CONCURRENT_UPLOADS = 4  # files on the way
+TIME_SLICE = (
+    20.0  # seconds for one recording, and for all that have ended: running ones must not wait
+)
+UPLOAD_TIMEOUT = 120.0  # seconds for one file, there and back
+MANIFEST_UPLOAD_INTERVAL = 60.0  # seconds between two uploads of a manifest that grows
+log = structlog.get_logger()
+
+
+class SegmentUploader:
+    """Uploads segments; its progress is in the database and the folder. One per worker."""
+
+    def __init__(self, services: CoreServices) -> None:
+        self.services = services
+        self._listed_at: dict[str, float] = {}
+
+    async def step(self) -> None:
+        database, until = self.services.database, time.monotonic() + TIME_SLICE
+        try:
+            if store := segments.recording_store(self.services):
+                for row in await database.read(retention.unmoved):
+                    if row["finished_at"] and time.monotonic() > until:
+                        break
+                    await self._turn(store, row)
+        except Unavailable as refusal:
+            log.warning("upload_waits", reason=refusal.code)
+            await database.write(self._note_trouble)
+        else:
+            if await database.read(key_values.get, "upload_waits"):
+                await database.write(key_values.forget, "upload_waits")
+
+    def _note_trouble(self, conn: Connection) -> None:
+        if key_values.get(conn, "upload_waits") is None:
+            key_values.put(conn, "upload_waits", {}, self.services.clock())
+
+    async def _turn(self, store: Blobs, row: RowMapping) -> None:
+        session_id, write = row["session_id"], self.services.database.write
+        folder, ended = (
+            recording_directory(self.services, session_id),
+            row["finished_at"] is not None,
+        )
+        try:
+            left = await asyncio.to_thread(
+                _local_segments, folder, 0 if ended else row["uploaded"] or 0
+            )
+        except NotFound:  # nothing yet, or a manifest that the verdict will speak of
+            return
+        if (
+            ended
+            or time.monotonic() - self._listed_at.get(session_id, -MANIFEST_UPLOAD_INTERVAL)
+            >= MANIFEST_UPLOAD_INTERVAL
+        ):
+            for name in (session_keys.OWN_KEY_FILE, MANIFEST):
+                await _upload(store, f"{session_id}/{name}", folder / name)
+            self._listed_at[session_id] = time.monotonic()
+        until = time.monotonic() + TIME_SLICE
+        for at in range(0, len(left), CONCURRENT_UPLOADS):
+            some = left[at : at + CONCURRENT_UPLOADS]
+            going = (_segment(store, session_id, *one, ended) for one in some)
+            for outcome in await asyncio.gather(*going, return_exceptions=True):
+                if isinstance(outcome, BaseException):
+                    raise outcome
+            if not ended:
+                await write(retention.change, session_id, {"uploaded": some[-1][1]["seq"] + 1})
+            if time.monotonic() > until:
+                return
+        if ended:
+            self._listed_at.pop(session_id)
+            await write(retention.change, session_id, {"moved_at": self.services.clock()})
+
+
+def _local_segments(folder: Path, since: int) -> list[tuple[Path, Record]]:
+    """The segments from that line of the manifest on which are still in the folder."""
+    listed = load_manifest_index(folder).files
+    paths = (
+        (resolve_recording_file(folder, name), one)
+        for name, one in listed.items()
+        if one["seq"] >= since
+    )
+    return [(path, record) for path, record in paths if path.is_file()]
+
+
+async def _segment(store: Blobs, session_id: str, path: Path, record: Record, ended: bool) -> None:
+    name = f"{session_id}/segments/{path.name}"
+    if await _upload(store, name, path, record["sha256"]) and ended:
+        await asyncio.to_thread(_delete_local, store, name, path)
+
+
+def _delete_local(store: Blobs, name: str, path: Path) -> None:
+    """Delete the local file, unless the store is the same folder under another name."""
+    if not (isinstance(store, LocalBlobs) and path.samefile(store.folder / name)):
+        path.unlink()
+
+
+async def _upload(store: Blobs, name: str, path: Path, sha256: str = "") -> bool:
+    """Whether the store has it now. A file that is not the recorder's stays where it is, and takes
+    the place of no good one. Raises Unavailable."""
+    try:
+        data = await asyncio.to_thread(path.read_bytes)
+    except FileNotFoundError:
+        return False
+    digest = hashlib.sha256(data).hexdigest()
+    try:
+        async with asyncio.timeout(UPLOAD_TIMEOUT):
+            if await _stored_digest(store, name) == (sha256 or digest):
+                return True
+            if sha256 and digest != sha256:
+                log.error("recording_file_altered", file=name)
+                return False
+            await store.put(name, data)
+            if await _stored_digest(store, name) == digest:
+                return True
+    except TimeoutError:
+        raise Unavailable("storage_away") from None
+    log.error("upload_lost", file=name)
+    raise Unavailable("storage_away")
+
+
+async def _stored_digest(store: Blobs, name: str) -> str:
+    try:
+        return hashlib.sha256(await store.get(name)).hexdigest()
+    except BlobMissing:
+        return ""

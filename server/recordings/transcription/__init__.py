@@ -1,0 +1,1 @@
+"""Transcripts and captions in the application: storage, correction and search. Not evidence."""

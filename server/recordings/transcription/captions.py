@@ -1,0 +1,164 @@
+"""Live captions for members in the room, and catch-up text after a lost connection."""
+
+import asyncio
+import re
+import time
+from contextlib import suppress
+from datetime import datetime, timedelta
+from itertools import pairwise
+from weakref import WeakValueDictionary
+
+from starlette.websockets import WebSocket, WebSocketDisconnect
+
+from server.base.errors import Conflict, Forbidden, Refused
+from server.base.model import Done
+from server.http.call import Call
+from server.http.sockets import close, wait_for_revocation
+from server.meeting.live.service import session_service
+from server.recordings.keys.session_keys import session_key
+from server.recordings.transcription import consent
+from server.recordings.transcription import storage as transcription_storage
+from server.recordings.transcription.caption_feed import CaptionFeed
+from server.recordings.transcription.models import CaptionLine, CaptionLines, MissedWords
+from server.recordings.transcription.protocol import HeardLines, Span
+from server.recordings.transcription.transcript import display_lines, speaker
+from server.session.log.stages import ENDED
+from server.session.log.state import Attendance, Member, State
+from server.store.recordings import transcripts as store
+
+HEARTBEAT_INTERVAL = (
+    5.0  # seconds between two messages at most, so that a page can tell silence from a dead line
+)
+CATCH_UP_WINDOW = timedelta(minutes=15)  # this is no way to the whole transcript
+DROP_DETECTION_DELAY = timedelta(seconds=30)  # a line may be dead so long before the log says it
+MAX_DROPS = 20
+UNSUPPORTED_DATA = 1003  # close code (RFC 6455 §7.4.1): nothing is said to this socket
+_feeds = WeakValueDictionary[
+    tuple[str, str], CaptionFeed
+]()  # each lives as long as a socket holds it
+
+
+async def receive_captions(call: Call) -> Done:
+    """Replace the session's stored captions with the transcription service's latest."""
+    services = call.services
+    state = await services.session.state(call.path["session_id"])
+    told: HeardLines = call.body
+    named = [
+        CaptionLine(id=one.id, name=speaker(state, one.participant)[1], text=one.text)
+        for one in told.lines
+    ]
+    key = await session_key(services, state.session)
+    sealed = key.encrypt(CaptionLines(lines=named).model_dump_json().encode())
+    values = {"sealed": sealed, "heard_at": call.now}
+    await services.database.write(store.set_captions, state.session, values)
+    return Done()
+
+
+async def live_captions(call: Call, socket: WebSocket) -> None:
+    """Sends `{"lines": [{id, name, text}]}`: those that are new or have grown; with
+    `"stopped": true` while the scribe is away or fails."""
+    await socket.accept()
+    parts = (_send(call, socket), _listen(socket), wait_for_revocation(call, socket))
+    tasks = [asyncio.create_task(part) for part in parts]
+    try:
+        done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+    finally:
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+    with suppress(WebSocketDisconnect, RuntimeError):
+        await close(socket, done.pop().result())
+
+
+async def _listen(socket: WebSocket) -> int:
+    await socket.receive()
+    return UNSUPPORTED_DATA
+
+
+async def _send(call: Call, socket: WebSocket) -> int:
+    services, sent, sent_at = call.services, list[CaptionLine](), -HEARTBEAT_INTERVAL
+    try:
+        state = await services.session.state(call.path["session_id"])
+        _require_in_room(call, state)
+        if not await consent.transcription_allowed(services, state, call.now):
+            raise Conflict("no_words")
+        own = CaptionFeed(services, await session_key(services, state.session))
+        feed = _feeds.setdefault((services.config.instance, state.session), own)
+        with session_service(services).subscribe(state.session):  # which keeps the fold up to date
+            while True:
+                newest = await feed.lines()
+                _require_in_room(call, session_service(services).log.cached(state.session) or state)
+                news = [one for one in newest if one not in sent]
+                if news or time.monotonic() - sent_at > HEARTBEAT_INTERVAL:
+                    told = CaptionLines(lines=news, stopped=feed.stopped)
+                    await socket.send_text(told.model_dump_json(exclude_defaults=True))
+                    sent, sent_at = newest, time.monotonic()
+    except Refused as refusal:
+        return 4000 + refusal.status
+
+
+async def show_missed_speech(call: Call) -> MissedWords:
+    """Return what was said recently while the member was disconnected.
+
+    Outages come from the log and from the device (`?down=FROM-TO`, in ms), since the log
+    has no short ones and none before the roll call.
+    """
+    state = await call.services.session.state(call.path["session_id"])
+    member = state.members[_require_in_room(call, state)]
+    told = [_span(one) for one in call.request.query_params.getlist("down")[-MAX_DROPS:]]
+    gone = [
+        (max(since, first), min(until, last))
+        for since, until in (*_drops(member), *told)
+        for first, last in _entitled(member, call.now)
+        if max(since, first) < min(until, last)
+    ]
+    text = (
+        await transcription_storage.try_load_transcript(call.services, state.session)
+        if gone
+        else None
+    )
+    if text is None:
+        return MissedWords(dropped=bool(gone), lines=[])
+    missed = (
+        one
+        for one in text.utterances
+        if one.said and any(one.to_ms > since and one.from_ms < until for since, until in gone)
+    )
+    return MissedWords(dropped=True, lines=display_lines(text, missed))
+
+
+def _span(text: str) -> Span:
+    found = re.fullmatch(r"([0-9]{1,13})-([0-9]{1,13})", text)
+    if found is None:
+        raise Refused("missed_when")
+    return int(found[1]), int(found[2])
+
+
+def _drops(member: Member) -> list[Span]:
+    returns = {one.end for one in member.returns}
+    return [
+        (consent.epoch_ms(left.end - DROP_DETECTION_DELAY), consent.epoch_ms(back.start))
+        for left, back in pairwise(member.intervals)
+        if left.end and back.start not in returns
+    ]
+
+
+def _entitled(member: Member, now: datetime) -> list[Span]:
+    """Since they came, and not while they had left: who left may have been asked to."""
+    away = (edge for one in member.returns for edge in (one.start, one.end))
+    last = member.since if member.attendance is Attendance.LEFT else now
+    earliest = max(member.came_at or now, now - CATCH_UP_WINDOW)
+    edges = [consent.epoch_ms(max(edge or now, earliest)) for edge in (earliest, *away, last)]
+    return list(zip(edges[::2], edges[1::2], strict=True))
+
+
+def _require_in_room(call: Call, state: State) -> str:
+    """Return the caller's pseudonym. Only members visibly present may read captions.
+
+    Raises Forbidden.
+    """
+    person = state.person_of(call.principal.member_id or "") or ""
+    member = state.member(person)
+    if member is None or member.is_excluded or not member.connected or state.stage in ENDED:
+        raise Forbidden("words_outside")
+    return person

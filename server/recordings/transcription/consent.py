@@ -1,0 +1,40 @@
+"""Transcription policy: which sessions may be transcribed, and during which periods."""
+
+from datetime import datetime
+
+from server.base.times import VIETNAM
+from server.recordings.transcription.protocol import Span
+from server.session.log.state import State
+from server.store.accounts.rulings import rules_on
+from server.store.core import CoreServices
+
+RULE = "words.recognised"
+
+
+async def transcription_allowed(services: CoreServices, state: State, now: datetime) -> bool:
+    """Return whether both the summons' rules and today's rules allow transcription.
+
+    A new ruling stops transcription at once, but cannot start it for a session whose
+    summons did not announce it.
+    """
+    if not services.config.words.recognises or not state.rules.flag(RULE):
+        return False
+    today = await services.database.read(rules_on, now.astimezone(VIETNAM).date())
+    return today.flag(RULE) and not state.convened.one_room
+
+
+def transcribable_spans(state: State, now: datetime) -> list[Span]:
+    """From the opening to the end, without recesses: small talk is not written down."""
+    if state.opened_at is None:
+        return []
+    found, start, end = [], state.opened_at, state.ended_at or now
+    for recess in state.recesses:
+        found.append((start, recess.start))
+        start = recess.end or end
+    return [
+        (epoch_ms(first), epoch_ms(last)) for first, last in (*found, (start, end)) if first < last
+    ]
+
+
+def epoch_ms(time: datetime) -> int:
+    return round(time.timestamp() * 1000)

@@ -1,0 +1,160 @@
+"""HTTP handlers for the transcription service: its jobs, their audio, and its results."""
+
+import asyncio
+from datetime import datetime
+
+from starlette.responses import Response
+
+from server.base.errors import Conflict
+from server.base.model import Done
+from server.base.texts import say
+from server.http.call import Call
+from server.http.services import Services
+from server.meeting.live.service import session_service
+from server.recordings.keys import session_keys
+from server.recordings.playback.reader import verify_and_decrypt
+from server.recordings.storage import segments
+from server.recordings.transcription import consent
+from server.recordings.transcription import health as transcription_health
+from server.recordings.transcription import storage as transcription_storage
+from server.recordings.transcription.models import Transcript
+from server.recordings.transcription.protocol import (
+    START,
+    ScribeJob,
+    ScribeJobs,
+    SegmentAsked,
+    TrackText,
+)
+from server.recordings.transcription.transcript import append_utterances, transcript_digest
+from server.session.log import events as e
+from server.session.log.stages import ENDED
+from server.session.log.state import State
+from server.store.accounts.people import Line
+from server.store.recordings import transcripts as store
+
+
+async def start_transcription(services: Services, session_id: str, now: datetime) -> None:
+    """Start transcription when the recorder confirms that it is recording.
+
+    A session recorded while transcription was off is never transcribed later.
+    """
+    if not services.config.words.recognises:
+        return
+    if await services.database.read(store.begun, session_id):
+        return
+    state = await services.session.state(session_id)
+    if state.stage not in ENDED and await consent.transcription_allowed(services, state, now):
+        await services.database.write(store.begin, session_id, "", state.convened.cell_id, now)
+
+
+async def list_jobs(call: Call) -> ScribeJobs:
+    """List the transcription jobs, and enter finished transcripts in their sessions' logs."""
+    services, jobs = call.services, []
+    await transcription_health.record_heartbeat(services.database, call.body, call.now)
+    rows = await services.database.read(store.unfinished)
+    captioned = await services.database.read(store.captioned, call.now) if rows else frozenset()
+    for row in rows:
+        state = await services.session.state(row["session_id"])
+        if row["stage"] == "made":
+            await _log_transcript(services, row, state, call.now)
+        elif await consent.transcription_allowed(services, state, call.now):
+            jobs.append(_job(row, state, state.session in captioned, call.now))
+        else:
+            await _end(services, row)
+    return ScribeJobs(jobs=jobs)
+
+
+def _job(row: Line, state: State, captions: bool, now: datetime) -> ScribeJob:
+    names, comrade = [one.line.name for one in state.members.values()], say("words.comrade")
+    called = dict.fromkeys(f"{comrade} {name.rpartition(' ')[2]}" for name in names)
+    titles = (one.line.title for one in state.items.values())
+    return ScribeJob(
+        session_id=state.session,
+        spans=consent.transcribable_spans(state, now),
+        known_until=consent.epoch_ms(now),
+        finished=state.recording_finished,
+        captions=captions and state.stage not in ENDED,
+        phrases=[state.convened.cell_name, *names, *titles, *called],
+        places=row["places"],
+    )
+
+
+async def read_audio_segment(call: Call) -> Response:
+    """Return a segment's plaintext, only while its session is being transcribed."""
+    services, session_id = call.services, (await _open(call))["session_id"]
+    asked: SegmentAsked = call.body
+    data = await segments.read_raw_by_path(services, session_id, asked.file)
+    openers = await session_keys.decryption_identities(services, session_id)
+    clear = await asyncio.to_thread(verify_and_decrypt, dict(asked), data, openers)
+    return Response(clear, headers={"Cache-Control": "no-store"}, media_type="audio/webm")
+
+
+async def receive_track_text(call: Call) -> Done:
+    """Append a track's new utterances to the transcript. Idempotent."""
+    services, known = call.services, await _open(call)
+    told: TrackText = call.body
+    state = await services.session.state(known["session_id"])
+    names = {} if known["places"] else await _names_so_far(services, known["cell_id"])
+
+    def extend(row: Line, text: Transcript) -> tuple[Transcript, Line] | None:
+        place = tuple(row["places"].get(told.track, START))
+        if place == told.until:
+            return None
+        if row["stage"] != "open" or place != told.after:
+            raise Conflict("words_changed")
+        text = text.model_copy(update={"names": names | text.names})
+        return append_utterances(text, told, state), {
+            "places": row["places"] | {told.track: told.until}
+        }
+
+    await transcription_storage.update_transcript(services, state.session, extend)
+    return Done()
+
+
+async def finish_transcription(call: Call) -> Done:
+    """The scribe has heard all of a recording that has ended."""
+    await _end(call.services, await _open(call))
+    return Done()
+
+
+async def _open(call: Call) -> Line:
+    for row in await call.services.database.read(store.unfinished):
+        if (row["session_id"], row["stage"]) == (call.path["session_id"], "open"):
+            return row
+    raise Conflict("no_words")
+
+
+async def _names_so_far(services: Services, cell_id: str) -> dict[str, str]:
+    """Return the name corrections from the cell's latest readable transcript.
+
+    They pass from one transcript to the next, and so are always stored encrypted.
+    """
+    for row in (await services.database.read(store.with_text, cell_id))[:3]:
+        if text := await transcription_storage.try_load_transcript(services, row["session_id"]):
+            return text.names
+    return {}
+
+
+async def _end(services: Services, row: Line) -> None:
+    await services.database.write(store.end_captions, row["session_id"])
+    await services.database.write(store.replace, row, {"stage": "made"})
+
+
+async def _log_transcript(services: Services, row: Line, state: State, now: datetime) -> None:
+    """Log the transcript's hash, but only after the report is signed.
+
+    The report therefore neither waits for the transcript nor mentions it.
+    """
+    if row["places"] and not state.report_sealed:
+        return
+    text = await transcription_storage.try_load_transcript(services, state.session)
+    values: dict[str, object] = {"stage": "logged"}
+    if text and text.utterances:
+        made = e.TranscriptMade(
+            transcript_digest(text), len(text.utterances), ", ".join(text.recognisers)
+        )
+        await session_service(services).append_system_event(
+            state.session, made.TYPE, e.to_data(made), now
+        )
+        values["hand_at"] = now
+    await services.database.write(store.replace, row, values)

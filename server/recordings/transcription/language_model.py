@@ -1,0 +1,187 @@
+"""Requests suggestions from the body's language model (LLM) when a user asks for them.
+
+Every answer is validated before it is kept.
+"""
+
+import asyncio
+import json
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from datetime import datetime, timedelta
+from functools import partial
+
+import structlog
+
+from server.base.errors import Conflict, Refused, TooMany
+from server.base.settings.transcription import ModelServer, ModelUnavailable
+from server.base.texts import say
+from server.base.times import VIETNAM
+from server.recordings.transcription import model_output, private_http
+from server.recordings.transcription import storage as transcription_storage
+from server.recordings.transcription.models import (
+    Advice,
+    AdviceBody,
+    SpokenLine,
+    Suggestion,
+    Transcript,
+)
+from server.recordings.transcription.transcript import display_lines
+from server.store.accounts.people import Line
+from server.store.core import CoreServices
+from server.store.recordings import transcripts as store
+
+LLM_TIMEOUT = timedelta(minutes=10)  # for all parts of one question
+MAX_PROMPT_CHARS = (
+    2500  # characters asked about at once: what overflows a context loses its instructions
+)
+MAX_TOKENS, MAX_ANSWERS = 1200, 60  # of one part
+MAX_CONCURRENT_REQUESTS = 2  # questions of this process
+MONTHS = 12  # sessions that are compared
+Prompt = tuple[str, Callable[[object], Suggestion | None]]  # the material, and its guard
+log = structlog.get_logger()
+_asking: set[asyncio.Task[None]] = set()
+
+
+async def request_suggestions(
+    services: CoreServices, session_id: str, body: AdviceBody, now: datetime
+) -> None:
+    """Start the request in the background and return at once.
+
+    Raises Conflict if no model is configured or there is no material, and TooMany if too
+    many requests are running.
+    """
+    server = services.config.words.language_model
+    if server is None:
+        raise Conflict("no_language_model")
+    questions = await _questions(services, session_id, body)
+    if not questions:
+        raise Conflict(f"nothing_for_{body.about}")
+    if len(_asking) >= MAX_CONCURRENT_REQUESTS:
+        raise TooMany("language_model_busy", retry_after=30)
+    item = body.item if body.about == "summary" else None
+    asked = Advice(
+        about=body.about, item=item, asked_at=now, state="waiting", suggestions=[], dropped=0
+    )
+    await _keep(services, session_id, asked)
+
+    async def wait() -> None:
+        try:
+            await _keep(services, session_id, await query_language_model(server, asked, questions))
+        except Refused as refusal:
+            log.warning("advice_not_kept", session=session_id, reason=refusal.code)
+
+    task = asyncio.create_task(wait())
+    _asking.add(task)
+    task.add_done_callback(_asking.discard)
+
+
+def expire_if_stale(advice: Advice, now: datetime) -> Advice:
+    """Mark a request as failed once it has timed out, in case its process died."""
+    lost = advice.state == "waiting" and now - advice.asked_at > LLM_TIMEOUT
+    return advice.model_copy(update={"state": "failed"}) if lost else advice
+
+
+async def query_language_model(
+    server: ModelServer, asked: Advice, questions: Sequence[Prompt]
+) -> Advice:
+    judged: list[Suggestion | None] = []
+    try:
+        async with asyncio.timeout(LLM_TIMEOUT.total_seconds()):
+            for material, guard in questions:
+                reply = await _reply(server, say(f"words.ask.{asked.about}"), material)
+                judged += await asyncio.to_thread(list, map(guard, _answers(reply)))
+    except (ModelUnavailable, TimeoutError) as error:
+        log.warning("language_model", reason=str(error) or "too slow")
+        return asked.model_copy(update={"state": "failed"})
+    kept = {(one.text, *one.cites): one for one in judged if one}.values()
+    found = {"suggestions": sorted(kept, key=lambda one: one.topic), "dropped": judged.count(None)}
+    return asked.model_copy(update={"state": "done", **found})
+
+
+def build_prompts(said: Sequence[SpokenLine], petitions: bool) -> Iterator[Prompt]:
+    """Split utterances into prompts. Speakers' names are left out; we attribute the text."""
+    parts: list[dict[int, SpokenLine]] = []
+    for line in said:
+        if (
+            not parts
+            or sum(len(one.text) for one in (*parts[-1].values(), line)) > MAX_PROMPT_CHARS
+        ):
+            parts.append({})
+        parts[-1][line.id] = line
+    for part in parts:
+        material = "\n".join(f"[{one.id}] {one.text}" for one in part.values())
+        yield (
+            material,
+            partial(
+                model_output.validate_topic if petitions else model_output.validate_excerpt,
+                said=part,
+            ),
+        )
+
+
+async def _questions(services: CoreServices, session_id: str, body: AdviceBody) -> list[Prompt]:
+    row, text = await transcription_storage.load_transcript(services, session_id)
+    if body.about == "months":
+        months = await _months(services, row)
+        material = "\n".join(f"[{n}] {json.dumps(one[1])}" for n, one in enumerate(months))
+        return (
+            [(material, partial(model_output.validate_comparison, months=months))]
+            if len(months) > 1
+            else []
+        )
+    said = await asyncio.to_thread(
+        display_lines, text, (one for one in text.utterances if one.said)
+    )
+    if body.about == "petitions":
+        return list(build_prompts([one for one in said if one.likely == "petition"], True))
+    return list(build_prompts([one for one in said if one.item == body.item], False))
+
+
+async def _months(services: CoreServices, last: Line) -> list[model_output.SessionCounts]:
+    rows, found = await services.database.read(store.with_text, last["cell_id"]), []
+    for row in reversed([one for one in rows if one["held_at"] <= last["held_at"]][:MONTHS]):
+        if text := await transcription_storage.try_load_transcript(services, row["session_id"]):
+            day = f"{row['held_at'].astimezone(VIETNAM):%d/%m/%Y}"
+            found.append((day, await asyncio.to_thread(_counted, text)))
+    return list(found)
+
+
+def _counted(text: Transcript) -> dict[str, int]:
+    said = display_lines(text, (one for one in text.utterances if one.said))
+    counts = Counter[str](one.likely for one in said if one.likely)
+    counts["speakers"] = len({one.person for one in said})
+    counts["minutes"] = round(sum(one.to_ms - one.from_ms for one in said) / 60_000)
+    return {measure: counts[measure] for measure in model_output.MEASURES}
+
+
+async def _reply(server: ModelServer, task: str, material: str) -> str:
+    messages = [{"role": "system", "content": task}, {"role": "user", "content": material}]
+    body = {"model": server.model, "temperature": 0, "max_tokens": MAX_TOKENS}
+    seconds = LLM_TIMEOUT.total_seconds()
+    asked = private_http.post_to_model_server(
+        server, "chat/completions", seconds, json=body | {"messages": messages}
+    )
+    match await asked:
+        case {"choices": [{"message": {"content": str(reply)}}, *_]}:
+            return reply
+    raise ModelUnavailable("the answer has no text")
+
+
+def _answers(reply: str) -> list[object]:
+    """Each flat JSON object in it, whatever chatter stands around; None for what is none."""
+    found: list[object] = []
+    for piece in reply.split("}")[:-1][:MAX_ANSWERS]:
+        if "{" in piece:
+            try:
+                found.append(json.loads(piece[piece.rindex("{") :] + "}"))
+            except (ValueError, RecursionError):
+                found.append(None)
+    return found or [None]
+
+
+async def _keep(services: CoreServices, session_id: str, new: Advice) -> None:
+    def put(_row: Line, text: Transcript) -> tuple[Transcript, Line]:
+        others = [one for one in text.advice if (one.about, one.item) != (new.about, new.item)]
+        return text.model_copy(update={"advice": [*others, new]}), {}
+
+    await transcription_storage.update_transcript(services, session_id, put)

@@ -1,0 +1,99 @@
+"""Guardrails that validate a language model's untrusted output. Pure.
+
+The model may select and shorten, but never write. The displayed text is assembled here
+from syllables that were spoken and figures that were counted.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cache
+from itertools import groupby
+
+from server.base.texts import say
+from server.recordings.transcription.models import SpokenLine, Suggestion
+from server.recordings.transcription.spelling import normalise_syllable, syllables
+
+TOPICS = ("roads", "farming", "land", "welfare", "order", "party", "other")
+MEASURES = ("speakers", "minutes", "opinion", "task", "petition")
+MIN_SYLLABLES = 4  # syllables of a sentence
+MIN_RUN_SYLLABLES = 3  # of each piece of it: single syllables could spell anything
+OMITTED = "…"
+SessionCounts = tuple[str, Mapping[str, int]]  # a session's day, and its figures by measure
+
+
+def validate_excerpt(answer: object, said: Mapping[int, SpokenLine]) -> Suggestion | None:
+    """Words of the one utterance that it cites, in their order, with every omission marked."""
+    match answer:
+        case {"text": str(text), "id": int(cited)} if cited in said:
+            parts = said[cited].text.split()
+        case _:
+            return None
+    kept = _found(syllables(text), [normalise_syllable(one) for one in parts])
+    if len(kept) < MIN_SYLLABLES or not _vital(parts) <= kept:
+        return None
+    runs = groupby(range(len(parts)), kept.__contains__)
+    shown = (" ".join(parts[n] for n in run) if stays else OMITTED for stays, run in runs)
+    return Suggestion(text=" ".join(shown), cites=[said[cited].id], topic="")
+
+
+def validate_topic(answer: object, said: Mapping[int, SpokenLine]) -> Suggestion | None:
+    """A petition word for word, under one of our own headings."""
+    match answer:
+        case {"id": int(line), "topic": str(name)} if line in said and name in TOPICS:
+            heading = say(f"words.topic.{name}")
+            return Suggestion(text=said[line].text, cites=[said[line].id], topic=heading)
+    return None
+
+
+def validate_comparison(answer: object, months: Sequence[SessionCounts]) -> Suggestion | None:
+    """The model names what is worth comparing, and must have read the figures rightly."""
+    match answer:
+        case {"measure": str(measure), "from": int(first), "to": int(last), "trend": str(told)}:
+            if measure not in MEASURES or not 0 <= first < last < len(months):
+                return None
+        case _:
+            return None
+    before, after = months[first][1][measure], months[last][1][measure]
+    if told != ("same" if before == after else "up" if before < after else "down"):
+        return None
+    figures = {"before": before, "after": after, "first": months[first][0], "last": months[last][0]}
+    text = say(f"words.trend.{told}", measure=say(f"words.measure.{measure}"), **figures)
+    return Suggestion(text=text, cites=[], topic="")
+
+
+def _found(wanted: Sequence[str], said: Sequence[str]) -> set[int]:
+    """Where in what was said they stand, piece after piece; nowhere if any is missing."""
+    kept, start = set[int](), 0
+    while wanted:
+        lengths = [_common(wanted, said[at:]) for at in range(start, len(said))]
+        length = max(lengths, default=0)
+        if length < MIN_RUN_SYLLABLES:
+            return set()
+        at = start + lengths.index(length)
+        kept.update(range(at, at + length))
+        wanted, start = wanted[length:], at + length
+    return kept
+
+
+def _common(one: Iterable[str], other: Iterable[str]) -> int:
+    length = 0
+    for a, b in zip(one, other, strict=False):
+        if a != b:
+            break
+        length += 1
+    return length
+
+
+def _vital(parts: Sequence[str]) -> set[int]:
+    """Names, numbers, negations and conditions, with the two syllables after them: without "không"
+    a sentence says the opposite, without "mươi" another sum."""
+    found = set[int]()
+    for n, part in enumerate(parts):
+        named = part[0].isupper() and n > 0 and not parts[n - 1].endswith((".", "?", "!", OMITTED))
+        if named or normalise_syllable(part) in _vital_syllables() or any(map(str.isdigit, part)):
+            found.update(range(n - named, min(n + 3, len(parts))))
+    return {n for n in found if normalise_syllable(parts[n])}
+
+
+@cache
+def _vital_syllables() -> frozenset[str]:
+    return frozenset(syllables(say("words.cue.vital")))

@@ -1,0 +1,61 @@
+"""The only HTTP client that sends audio or text to a model server.
+
+It connects only to private addresses, without proxies or redirects.
+"""
+
+import asyncio
+import json
+import socket
+import ssl
+from collections.abc import Sequence
+from typing import Any
+
+import httpx
+
+from server.base.settings.transcription import ModelServer, ModelUnavailable, is_private_address
+
+MAX_RESPONSE_BYTES = 1024 * 1024
+
+
+def pick_private_address(addresses: Sequence[str]) -> str:
+    """Pick one of a host's addresses, IPv4 first.
+
+    Raises ModelUnavailable unless all of them are private.
+    """
+    if not addresses or not all(map(is_private_address, addresses)):
+        raise ModelUnavailable("the name leads outside the body's own network")
+    return min(addresses, key=lambda address: ":" in address)
+
+
+async def post_to_model_server(
+    server: ModelServer, route: str, patience: float, **content: Any
+) -> Any:
+    """The answer's JSON. Raises ModelUnavailable, also for a redirect."""
+    try:
+        async with asyncio.timeout(patience):
+            return json.loads(await _posted(server, httpx.URL(f"{server.url}/{route}"), content))
+    except (httpx.HTTPError, httpx.InvalidURL, OSError, ValueError, RecursionError) as error:
+        raise ModelUnavailable(type(error).__name__) from None
+
+
+async def _posted(server: ModelServer, url: httpx.URL, content: dict[str, Any]) -> bytes:
+    found = await asyncio.get_running_loop().getaddrinfo(url.host, None, type=socket.SOCK_STREAM)
+    # To the very address that was judged: asked again, the name might lead elsewhere.
+    to = url.copy_with(host=pick_private_address([str(one[4][0]) for one in found]))
+    headers = {"host": url.netloc.decode(), "accept-encoding": "identity"}
+    if server.key:
+        headers["authorization"] = f"Bearer {server.key}"
+    data, trusted = bytearray(), ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    if url.scheme == "https":
+        trusted.load_default_certs()
+    async with (
+        httpx.AsyncClient(headers=headers, trust_env=False, verify=trusted, timeout=None) as http,
+        http.stream("POST", to, extensions={"sni_hostname": url.host}, **content) as answer,
+    ):
+        if answer.status_code != 200:
+            raise ModelUnavailable(f"status {answer.status_code}")
+        async for piece in answer.aiter_raw():
+            data += piece
+            if len(data) > MAX_RESPONSE_BYTES:
+                raise ModelUnavailable("an answer without end")
+    return bytes(data)

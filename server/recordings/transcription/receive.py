@@ -1,0 +1,39 @@
+"""Committee handler that receives a cell's transcript.
+
+It is stored encrypted with the committee's own key for that session.
+"""
+
+from server.base.errors import Conflict
+from server.base.model import Done
+from server.http.call import Call
+from server.recordings.keys.session_keys import require_not_destroyed
+from server.recordings.transcription import storage as transcription_storage
+from server.recordings.transcription.models import Transcript
+from server.recordings.transcription.transcript import transcript_digest
+from server.store.accounts import assignments
+from server.store.accounts.people import Line
+from server.store.federation import peers
+from server.store.recordings import transcripts as store
+
+MAX_TRANSCRIPT_BYTES = 8 * 1024 * 1024  # bytes; a day of talk is a quarter of it
+
+
+async def receive_transcript(call: Call) -> Done:
+    """From the cell that reported the session. Corrections may follow; what the machine heard
+    stays as it first came."""
+    services, session_id = call.services, call.path["session_id"]
+    report = await services.database.read(peers.received, session_id)
+    cell = await services.database.read(assignments.cell_of, session_id)
+    if report is None or cell is None or report["peer_id"] != call.principal.peer_id:
+        raise Conflict("recording_before_report")
+    await require_not_destroyed(services, session_id)
+    await services.database.write(store.begin, session_id, *cell, report["received_at"])
+    told = Transcript(**dict(call.body))
+
+    def keep(_row: Line, text: Transcript) -> tuple[Transcript, Line]:
+        if text.utterances and transcript_digest(text) != transcript_digest(told):
+            raise Conflict("words_changed")
+        return told, {}
+
+    await transcription_storage.update_transcript(services, session_id, keep)
+    return Done()

@@ -1,0 +1,86 @@
+"""Full-text search in transcripts.
+
+An index would defeat the encryption, so each transcript is decrypted and scanned.
+"""
+
+from collections.abc import Sequence
+
+from server.accounts.access import audit_log
+from server.base.errors import BadInput
+from server.base.search_terms import Phrase, excerpt, matches, parse_query
+from server.base.threads import in_thread_pool
+from server.documents.search.api import search_scope
+from server.http.call import Call
+from server.recordings.transcription import storage as transcription_storage
+from server.recordings.transcription.models import (
+    SpeechHit,
+    SpeechHits,
+    SpeechOfSession,
+    SpeechSearch,
+    Transcript,
+)
+from server.recordings.transcription.transcript import display_lines
+from server.store.accounts.people import Line
+from server.store.database import Connection
+from server.store.recordings import transcripts as store
+
+MAX_SEARCHED, MAX_SHOWN = 30, 5  # sessions, at most, for one answer
+MAX_HITS_PER_SESSION = 5  # hits; the rest is found in that session's own transcript
+
+
+async def search_speech(call: Call) -> SpeechHits:
+    """In the sessions whose recording the caller may play, the newest first. Nothing is shown
+    before the search stands in the record of each session that it shows."""
+    body: SpeechSearch = call.body
+    phrases = parse_query(body.text)
+    if not phrases:
+        raise BadInput("search_empty")
+    rows = await call.services.database.read(_within_reach, call)
+    found, passed = list[SpeechOfSession](), body.skip
+    for row in rows[passed : passed + MAX_SEARCHED]:
+        text = await transcription_storage.try_load_transcript(call.services, row["session_id"])
+        passed += 1
+        if text and (hits := await in_thread_pool(_hits, row, text, phrases)):
+            found.append(hits)
+        if len(found) == MAX_SHOWN:
+            break
+    await audit_log.log_cross_session_access(
+        call, "searched", body.text, {one.session_id for one in found}
+    )
+    return SpeechHits(sessions=found, next=passed if passed < len(rows) else None)
+
+
+def _within_reach(conn: Connection, call: Call) -> list[Line]:
+    reach = search_scope(conn, call)
+
+    def may_play(row: Line) -> bool:
+        if row["peer_id"]:
+            cell = row["peer_id"], row["cell_id"]
+            return reach.sight is not None and reach.sight.covers_session(cell, row["session_id"])
+        return row["cell_id"] in reach.leads and row["session_id"] not in reach.shut_out
+
+    return list(filter(may_play, store.with_text(conn)))
+
+
+def _hits(row: Line, text: Transcript, phrases: Sequence[Phrase]) -> SpeechOfSession | None:
+    said = [one for one in text.utterances if matches(one.said, phrases)]
+    if not said:
+        return None
+    session_id = row["session_id"]
+    page = f"/ho-so/{session_id}" if row["peer_id"] else f"/phien/{session_id}/ban-ghi"
+    hits = [
+        SpeechHit(
+            name=one.name,
+            at_ms=one.from_ms,
+            pieces=excerpt(one.text, phrases),
+            link=f"{page}?luc={one.from_ms}",
+        )
+        for one in display_lines(text, said[:MAX_HITS_PER_SESSION])
+    ]
+    return SpeechOfSession(
+        session_id=session_id,
+        cell_name=text.cell_name,
+        title=text.title,
+        hits=hits,
+        others=len(said) - len(hits),
+    )

@@ -1,0 +1,68 @@
+"""Encrypted storage of transcripts.
+
+A transcript is one encrypted value. It is decrypted in memory for each request, and its
+plaintext is never stored.
+"""
+
+import asyncio
+import zlib
+from collections.abc import Callable
+
+from server.base.errors import Conflict, NotFound, Unavailable
+from server.recordings.keys.session_keys import SessionKey, session_key
+from server.recordings.transcription.models import Transcript
+from server.store.accounts.people import Line
+from server.store.core import CoreServices
+from server.store.recordings import transcripts as store
+
+MAX_ATTEMPTS = 8  # scribe, secretary and chair may write at the same time
+Change = Callable[[Line, Transcript], tuple[Transcript, Line] | None]
+
+
+async def load_transcript(services: CoreServices, session_id: str) -> tuple[Line, Transcript]:
+    """Raises NotFound, or Conflict where the session's key is destroyed or not ours."""
+    row = await services.database.read(store.get_transcript, session_id)
+    if row is None:
+        raise NotFound("no_words")
+    return row, await decrypt_transcript(services, row)
+
+
+async def decrypt_transcript(services: CoreServices, row: Line) -> Transcript:
+    if row["sealed"] is None:
+        return Transcript()
+    key = await session_key(services, row["session_id"])
+    return await asyncio.to_thread(_decrypt, key, row["sealed"])
+
+
+async def try_load_transcript(services: CoreServices, session_id: str) -> Transcript | None:
+    """Load a transcript, or return None, so that one failure does not stop a scan of many."""
+    try:
+        return (await load_transcript(services, session_id))[1]
+    except (NotFound, Conflict):
+        return None
+
+
+async def update_transcript(services: CoreServices, session_id: str, how: Change) -> None:
+    """Update a transcript with optimistic concurrency control.
+
+    `how` returns the new transcript and other column values, or None for no change. It is
+    called again if another writer came first.
+    """
+    for _ in range(MAX_ATTEMPTS):
+        row, text = await load_transcript(services, session_id)
+        changed = await asyncio.to_thread(how, row, text)
+        if changed is None:
+            return
+        key = await session_key(services, session_id)
+        sealed = await asyncio.to_thread(_encrypt, key, changed[0])
+        if await services.database.write(store.replace, row, {**changed[1], "sealed": sealed}):
+            return
+    raise Unavailable("words_busy")
+
+
+def _decrypt(key: SessionKey, sealed: bytes) -> Transcript:
+    return Transcript.model_validate_json(zlib.decompress(key.decrypt(sealed)))
+
+
+def _encrypt(key: SessionKey, text: Transcript) -> bytes:
+    return key.encrypt(zlib.compress(text.model_dump_json().encode(), 1))

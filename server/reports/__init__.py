@@ -1,1 +1,0 @@
-"""The sealed report and the export, and how any document looks as page, PDF and DOCX."""

@@ -1,1 +1,0 @@
-"""Search over what sessions wrote down, within what the reader may see."""

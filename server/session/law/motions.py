@@ -1,0 +1,80 @@
+"""Checks before a motion is put to the vote.
+
+They ask whether this session may decide it, whether its wording fits its kind, and
+whether members still wait for the floor.
+
+The web client always sends the chair's reasons, even if empty. A client written before
+they were required sends None and is accepted, and the minutes state what was
+overridden. But nobody is sanctioned or elected by an ordinary motion without a reason.
+"""
+
+from server.base.texts import say
+from server.session.law.refusal import Unlawful
+from server.session.log.events import AgendaLine
+from server.session.log.state import State
+from voting.decision import DecisionKind, bars_in
+from voting.errors import RuleMissing
+from voting.matter import ON_PAPER
+from voting.wording import read
+
+_PLAIN = (DecisionKind.ORDINARY, DecisionKind.RESOLUTION)
+SHORTEST_REASON = 3  # characters
+
+
+def require_votable(state: State, kind: DecisionKind) -> None:
+    try:
+        bars = bars_in(state.convened.mode, kind, (), state.rules)
+    except RuleMissing:
+        raise Unlawful("decision_unknown") from None
+    if bars:
+        raise Unlawful("barred_online", why=bars[0].text_vi)
+
+
+def needs_names(item: AgendaLine, decision: str) -> bool:
+    """Of a state secret not even names are kept: its question is put on paper without any."""
+    rows = decision in (DecisionKind.CLASSIFY_MEMBER, DecisionKind.ELECT_COMMITTEE)
+    return decision in ON_PAPER and (rows or not item.secret)
+
+
+def wording_warning(state: State, item: str, text: str, kind: DecisionKind) -> Unlawful | None:
+    """A warning if the text suggests a graver kind of decision than the one chosen."""
+    if not state.rules.flag("vote.wording_checked"):
+        return None
+    found = read(text, (member.line.name for member in state.members.values()))
+    plain = kind in _PLAIN
+    if found.kind is not None and (found.kind in ON_PAPER or plain):
+        grave = found.kind in ON_PAPER and found.person
+        code = "wording_sanctions" if grave else "wording_other_kind"
+        named = say(f"ballots.kind.{found.kind}")
+        return Unlawful(code, words=found.words, person=found.person, kind=named)
+    convened = state.items[item].line.decision
+    if plain and convened not in _PLAIN:
+        return Unlawful("wording_other_item", kind=say(f"ballots.kind.{convened}"))
+    if kind is DecisionKind.ORDINARY and found.person:
+        return Unlawful("wording_names", person=found.person)
+    return None
+
+
+def wording_override_reason(doubted: Unlawful | None, given: str | None) -> str:
+    """The chair's reason as it is to stand in the log."""
+    if doubted is None or (given is None and doubted.code != "wording_sanctions"):
+        return ""
+    return _reason(given or "", doubted)
+
+
+def queued_speaker_names(state: State) -> str:
+    """The names of those who still wait for the floor."""
+    return ", ".join(map(state.name, state.queue)) if state.rules.flag("vote.hears_queue") else ""
+
+
+def queue_override_reason(state: State, given: str | None) -> str:
+    names = queued_speaker_names(state)
+    if not names or given is None:
+        return ""
+    return _reason(given, Unlawful("queue_unheard", names=names))
+
+
+def _reason(given: str, without: Unlawful) -> str:
+    if len(given.strip()) < SHORTEST_REASON:
+        raise without
+    return given.strip()

@@ -1,0 +1,206 @@
+"""Session law for paper ballots: counting board, figures, tally sheet, confirmations."""
+
+import base64
+import hashlib
+import io
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from server.base.model import Model
+from server.session.law.bodies import MotionCommand
+from server.session.law.case import CommandContext, Events, motion_of
+from server.session.law.devices import require_not_revoked
+from server.session.law.refusal import Unlawful
+from server.session.log import events as e
+from server.session.log.decided import board_of, in_room, paper_result
+from server.session.log.state import Motion, MotionStage, State
+from voting.matter import Purpose
+from voting.paper import CONFIRMATIONS, Sheet, Slip, mismatches
+from voting.signing import PublicKey
+
+MAX_PHOTO_BYTES = 300_000  # bytes; screens make it so small, and a page stays legible
+MAX_PHOTOS = 60  # in a session: its report must still be deliverable
+MAX_PHOTO_TAKES = 5  # of one sheet
+SIDES = range(200, 4001)  # pixels
+
+Papers = Annotated[int, Field(strict=True, ge=0, le=100_000)]
+
+
+class CountSheet(Model):
+    """`marks` has a row for each name of the slip (one for a question), and its columns."""
+
+    issued: Papers
+    returned: Papers
+    valid: Papers
+    invalid: Papers
+    marks: list[list[Papers]]
+
+    def counted(self) -> Sheet:
+        marks = tuple(map(tuple, self.marks))
+        return Sheet(self.issued, self.returned, self.valid, self.invalid, marks)
+
+
+class EnterCount(MotionCommand):
+    sheet: CountSheet
+
+
+class PhotographSheet(MotionCommand):
+    jpeg: str  # base64
+
+
+class CountStatement(Model):
+    """RFC 8785 canonical JSON of exactly these fields is what the device signs."""
+
+    purpose: Literal["count"]
+    installation: str
+    session: str
+    motion: str
+    names: list[str]  # of the slip's rows
+    sheet: CountSheet
+    photo: str  # SHA-256
+    member: str
+    device: str
+    seen_seq: int
+    seen_head: str
+
+
+class ConfirmCount(MotionCommand):
+    statement: CountStatement
+    signature: str
+
+
+def barred_from_counting(state: State, motion: Motion) -> tuple[str, ...]:
+    """Who may not count this vote. A classification names everybody, and somebody must count."""
+    matter = motion.matter
+    if matter is None or matter.purpose is Purpose.CLASSIFY:
+        return ()
+    return matter.names if state.rules.flag("paper.board_impartial") else ()
+
+
+def counters(state: State, motion: Motion) -> tuple[str, ...]:
+    """Those of the elected board who can count this vote: in the room, and not named by it."""
+    free = set(in_room(state)) - set(barred_from_counting(state, motion))
+    return tuple(person for person in board_of(state) if person in free)
+
+
+def require_board(state: State, motion: Motion) -> None:
+    board = counters(state, motion)
+    if len(board) < CONFIRMATIONS:
+        raise Unlawful("board_missing", needed=CONFIRMATIONS)
+    keys = {p: state.members[p].certificates for p in board}
+    without = [state.name(p) for p in board if all(key.revoked_at for key in keys[p])]
+    if len(board) - len(without) < CONFIRMATIONS:
+        raise Unlawful("board_without_devices", needed=CONFIRMATIONS, names=", ".join(without))
+
+
+def may_count(case: CommandContext) -> bool:
+    motion = case.state.pending
+    closed = motion is not None and motion.stage is MotionStage.CLOSED
+    board = motion.counting.board if motion and closed else ()
+    return case.actor in board and case.actor in in_room(case.state)
+
+
+def _counted(case: CommandContext) -> tuple[Motion, Slip]:
+    """The motion whose papers this member is counting now."""
+    motion = motion_of(case.state, case.body.motion)
+    if motion.slip is None or motion.stage is not MotionStage.CLOSED:
+        raise Unlawful("nothing_to_count")
+    if not may_count(case):
+        raise Unlawful("not_board")
+    return motion, motion.slip
+
+
+def enter_count(case: CommandContext) -> Events:
+    body: EnterCount = case.body
+    motion, slip = _counted(case)
+    sheet = body.sheet.counted()
+    if wrong := next(mismatches(slip, sheet, len(motion.counting.voters)), None):
+        name = "" if wrong.row is None else case.state.name(slip.names[wrong.row])
+        raise Unlawful(f"count_{wrong.code}", found=wrong.found, limit=wrong.limit, name=name)
+    return [] if sheet == motion.counting.sheet else [e.CountEntered(motion.id, sheet)]
+
+
+def photograph_sheet(case: CommandContext) -> Events:
+    body: PhotographSheet = case.body
+    motion, _ = _counted(case)
+    digest = hashlib.sha256(_picture(body.jpeg)).hexdigest()
+    if digest == motion.counting.photo:
+        return []
+    countings = [one.counting for one in case.state.motions.values()]
+    if any(one.photo == digest for one in countings):
+        raise Unlawful("photo_of_another")
+    if motion.counting.photos >= MAX_PHOTO_TAKES or sum(c.photos for c in countings) >= MAX_PHOTOS:
+        raise Unlawful("photos_too_many", each=MAX_PHOTO_TAKES, most=MAX_PHOTOS)
+    return [e.SheetPhotographed(motion.id, digest, body.jpeg)]
+
+
+def _picture(text: str) -> bytes:
+    from PIL import Image
+
+    unfit = Unlawful(
+        "photo_unfit", kilobytes=MAX_PHOTO_BYTES // 1000, least=SIDES[0], most=SIDES[-1]
+    )
+    try:
+        data = base64.b64decode(text, validate=True)
+        with Image.open(io.BytesIO(data), formats=["JPEG"]) as picture:
+            if len(data) > MAX_PHOTO_BYTES or any(side not in SIDES for side in picture.size):
+                raise unfit
+            picture.draft("L", (1, 1))  # an eighth of each side shows as well that it is whole
+            picture.load()
+    except (ValueError, OSError, Image.DecompressionBombError):
+        raise unfit from None
+    return data
+
+
+def confirm_count(case: CommandContext) -> Events:
+    body: ConfirmCount = case.body
+    state, said = case.state, body.statement
+    motion, slip = _counted(case)
+    counting = motion.counting
+    _require_entered(motion)
+    about = (said.installation, said.session, said.motion, tuple(said.names))
+    if (
+        about != (state.convened.installation, state.session, motion.id, slip.names)
+        or (said.sheet.counted(), said.photo) != (counting.sheet, counting.photo)
+        or said.seen_seq < counting.changed_seq
+    ):
+        raise Unlawful("count_changed")
+    certificate = state.members[case.actor].certificate(said.device)
+    if said.member != case.actor or certificate is None:
+        raise Unlawful("device_not_certified")
+    require_not_revoked(certificate)
+    if state.ledger.head_hash(said.seen_seq) != said.seen_head:
+        raise Unlawful("history_differs")
+    if not PublicKey(certificate.spki).verify(said.model_dump(), body.signature):
+        raise Unlawful("count_signature_invalid")
+    if case.actor in counting.confirmed:
+        return []
+    if said.device in counting.confirmed.values():
+        raise Unlawful("count_same_device")
+    return [e.CountConfirmed(motion.id, case.actor, said.model_dump(), body.signature)]
+
+
+def _require_entered(motion: Motion) -> None:
+    if motion.counting.sheet is None:
+        raise Unlawful("count_not_entered")
+    if not motion.counting.photo:
+        raise Unlawful("count_not_photographed")
+
+
+def require_confirmed(state: State, motion: Motion) -> None:
+    board, able = motion.counting.board, {*in_room(state), *motion.counting.confirmed}
+    gone = [state.name(person) for person in board if person not in able]
+    if len(board) - len(gone) < CONFIRMATIONS:
+        raise Unlawful("board_gone", needed=CONFIRMATIONS, names=", ".join(gone))
+    _require_entered(motion)
+    if (found := len(motion.counting.confirmed)) < CONFIRMATIONS:
+        raise Unlawful("count_not_confirmed", found=found, needed=CONFIRMATIONS)
+
+
+def announcement(state: State, motion: Motion) -> e.CountAnnounced:
+    found = paper_result(state, motion)
+    assert found is not None
+    return e.CountAnnounced(
+        motion.id, found.base, found.needed, found.verdicts, found.passed, found.sentence_vi
+    )

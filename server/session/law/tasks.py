@@ -1,0 +1,151 @@
+"""Session law for tasks, petitions, the steps of an item and corrections of notes."""
+
+from datetime import date, timedelta
+
+from pydantic import Field
+
+from server.base.times import VIETNAM
+from server.base.user_text import Paragraphs
+from server.session.law.agenda import end_turn
+from server.session.law.bodies import Command, ItemCommand, PersonCommand
+from server.session.law.case import (
+    CommandContext,
+    Events,
+    item_of,
+    member_of,
+    motion_of,
+    require_no_pending_vote,
+)
+from server.session.law.opening import require_may_attend
+from server.session.law.refusal import Unlawful
+from server.session.log import events as e
+
+MAX_ENTERED = 100  # tasks, and petitions, of one session
+MAX_DEADLINE_AHEAD = timedelta(
+    days=5 * 366
+)  # a committee's term; a later deadline is a slip of the hand
+
+
+class GiveTask(PersonCommand):
+    text: Paragraphs = Field(max_length=1000)
+    due: date
+    motion: str | None = None
+
+
+class TaskCommand(Command):
+    task: str
+
+
+class ReviewTask(TaskCommand):
+    outcome: e.TaskOutcome
+    result: Paragraphs = Field(default="", max_length=1000)
+    due: date | None = None
+
+
+class MakePetition(Command):
+    text: Paragraphs = Field(max_length=2000)
+    person: str | None = None
+
+
+class PetitionCommand(Command):
+    petition: str
+
+
+class BeginStep(ItemCommand):
+    step: e.Step
+
+
+class CorrectNote(Command):
+    """An empty text strikes the note."""
+
+    note: str
+    text: Paragraphs = Field(max_length=4000)
+
+
+def give_task(case: CommandContext) -> Events:
+    body: GiveTask = case.body
+    state, work = case.state, case.state.work
+    require_may_attend(member_of(state, body.person))
+    text, due = _words(body.text, work.tasks_given), _deadline(case, body.due)
+    if body.motion is not None:
+        motion = motion_of(state, body.motion)
+        if motion.result is None or not motion.result.passed:
+            raise Unlawful("task_without_decision")
+        if (line := state.items[motion.item].line).secret:
+            raise Unlawful("secret_words", number=line.number)
+    if any((t.person, t.text, t.due) == (body.person, text, due) for t in work.tasks.values()):
+        return []  # chair and secretary both entered it
+    return [e.TaskGiven(f"t{work.tasks_given + 1}", body.person, text, due, body.motion)]
+
+
+def _words(text: str, entered: int) -> str:
+    if entered >= MAX_ENTERED:
+        raise Unlawful("too_many_entered", most=MAX_ENTERED)
+    if not text.strip():
+        raise Unlawful("text_missing")
+    return text.strip()
+
+
+def _deadline(case: CommandContext, due: date) -> str:
+    today = case.now.astimezone(VIETNAM).date()
+    if not today <= due <= today + MAX_DEADLINE_AHEAD:
+        raise Unlawful("deadline_unfit", day=f"{due:%d/%m/%Y}")
+    return due.isoformat()
+
+
+def withdraw_task(case: CommandContext) -> Events:
+    body: TaskCommand = case.body
+    if body.task not in case.state.work.tasks:
+        raise Unlawful("entry_unknown")
+    return [e.TaskWithdrawn(body.task)]
+
+
+def review_task(case: CommandContext) -> Events:
+    body: ReviewTask = case.body
+    if all(line.id != body.task for line in case.state.convened.tasks):
+        raise Unlawful("entry_unknown")
+    if body.outcome == "dropped" and not body.result.strip():
+        raise Unlawful("reason_missing")
+    due = _deadline(case, body.due) if body.due and body.outcome == "ongoing" else None
+    review = e.TaskReviewed(body.task, body.outcome, body.result.strip(), due)
+    return [] if case.state.work.reviews.get(body.task) == review else [review]
+
+
+def make_petition(case: CommandContext) -> Events:
+    body: MakePetition = case.body
+    work = case.state.work
+    if body.person is not None:
+        member_of(case.state, body.person)
+    text = _words(body.text, work.petitions_made)
+    if any((one.person, one.text) == (body.person, text) for one in work.petitions.values()):
+        return []
+    return [e.PetitionMade(f"k{work.petitions_made + 1}", body.person, text)]
+
+
+def withdraw_petition(case: CommandContext) -> Events:
+    body: PetitionCommand = case.body
+    if body.petition not in case.state.work.petitions:
+        raise Unlawful("entry_unknown")
+    return [e.PetitionWithdrawn(body.petition)]
+
+
+def begin_step(case: CommandContext) -> Events:
+    body: BeginStep = case.body
+    state = case.state
+    if state.current != body.item:
+        raise Unlawful("item_not_current", number=item_of(state, body.item).line.number)
+    require_no_pending_vote(state)
+    if state.work.step_of(body.item) == body.step:
+        return []
+    return [*end_turn(state), e.StepBegun(body.item, body.step)]
+
+
+def correct_note(case: CommandContext) -> Events:
+    body: CorrectNote = case.body
+    state, text = case.state, body.text.strip()
+    note = next((one for one in state.notes if one.id == body.note), None)
+    if note is None:
+        raise Unlawful("entry_unknown")
+    if note.own:
+        raise Unlawful("opinion_is_the_members", name=state.name(note.person))
+    return [] if text == note.text else [e.NoteCorrected(note.id, text)]

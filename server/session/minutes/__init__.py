@@ -1,0 +1,1 @@
+"""The facts of a session and the wording of its minutes."""

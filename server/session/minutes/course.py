@@ -1,0 +1,130 @@
+"""Passages of minutes and report on the session's kind, tasks, petitions and score."""
+
+from collections.abc import Iterable
+from datetime import date
+
+from server.base.texts import say
+from server.session.minutes.course_facts import ReviewFacts, ScoreFacts
+from server.session.minutes.document import Block, Paragraph, Table, paragraph, sentence, time_vi
+from server.session.minutes.facts import SessionFacts
+from voting.score import FRAME, ScoreLine
+
+
+def text(key: str, /, **params: object) -> str:
+    return say(f"course.minutes.{key}", **params)
+
+
+def kind_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
+    """Nothing for a monthly session without secrets."""
+    course = facts.course
+    if course.kind != "monthly":
+        told = text(f"kind.{course.kind}", summoned=facts.members, members=course.cell_members)
+        yield paragraph(f"{told} {text('quorum', share=course.quorum)}" if course.quorum else told)
+    if course.secretary_unelected:
+        yield paragraph("", text("secretary_unelected"))
+    if course.secret_items:
+        yield paragraph(text("secret", numbers=", ".join(map(str, course.secret_items))))
+
+
+def on_behalf(kind: str) -> str:
+    """In whose name the chair of that kind of session signs."""
+    own = kind in ("congress", "committee", "group")
+    return text(f"on_behalf.{kind}") if own else say("reports.report.on_behalf")
+
+
+def step_paragraphs(facts: SessionFacts, item: int) -> Iterable[Paragraph]:
+    for one in facts.course.steps:
+        if one.item == item:
+            told = text(f"step.{one.step}", time=time_vi(one.at))
+            names = "; ".join(say("reports.comrade", name=name) for name in one.speakers)
+            spoke = say("reports.minutes.spoke", names=names)
+            yield paragraph(f"{told} {spoke}" if names else told)
+
+
+def carried_over_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
+    """What earlier sessions left to this one, as it is read out."""
+    if facts.course.reviewed:
+        yield paragraph("", text("reviewed"))
+    for number, one in enumerate(facts.course.reviewed, 1):
+        task = {"text": one.text.rstrip(". "), "name": one.name, "due": _day(one.due)}
+        yield paragraph(text("review", number=number, **task, outcome=_outcome(one)))
+    for said in facts.course.answers:
+        yield paragraph(text("answer", text=said.text.rstrip(". "), answer=said.answer))
+
+
+def follow_up_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
+    """What this one leaves, as it is read out."""
+    if facts.course.tasks:
+        yield paragraph("", text("tasks"))
+    for number, one in enumerate(facts.course.tasks, 1):
+        told = text("task", number=number, name=one.name, text=one.text, due=_day(one.due))
+        yield paragraph(f"{told} {text('decided', item=one.item)}" if one.item else told)
+    yield from petition_paragraphs(facts)
+    if score := facts.course.score:
+        groups = "; ".join(
+            f"{text(f'group.{group}')} {points}/{most}" for group, points, most in _groups(score)
+        )
+        yield paragraph(f"{groups}. {_sum(score)}", text("score"))
+
+
+def petition_paragraphs(facts: SessionFacts) -> Iterable[Paragraph]:
+    if facts.course.petitions:
+        yield paragraph("", text("petitions"))
+    yield from petitions_listed(facts)
+
+
+def petitions_listed(facts: SessionFacts) -> Iterable[Paragraph]:
+    for number, one in enumerate(facts.course.petitions, 1):
+        key = "petition_of" if one.name else "petition"
+        yield paragraph(text(key, number=number, name=one.name, text=one.text))
+
+
+def review_table(facts: SessionFacts) -> Iterable[Block]:
+    rows = tuple((r.text, r.name, _day(r.due), _outcome(r)) for r in facts.course.reviewed)
+    if rows:
+        yield Table((6, 4, 3, 6), _head("earlier", "who", "due", "outcome"), rows)
+
+
+def task_table(facts: SessionFacts) -> Iterable[Block]:
+    if rows := tuple((one.text, one.name, _day(one.due)) for one in facts.course.tasks):
+        yield Table((11, 5, 3), _head("task", "who", "due"), rows)
+
+
+def score_blocks(facts: SessionFacts) -> Iterable[Block]:
+    if score := facts.course.score:
+        rows = tuple((one.label, _ground(one), f"{one.points}/{one.most}") for one in score.lines)
+        yield paragraph(_sum(score), text("score"))
+        yield Table((10, 6, 2), _head("criterion", "ground", "points"), rows)
+
+
+def _head(*columns: str) -> tuple[str, ...]:
+    return tuple(text(f"column.{name}") for name in columns)
+
+
+def _day(iso: str) -> str:
+    return f"{date.fromisoformat(iso):%d/%m/%Y}"
+
+
+def _outcome(task: ReviewFacts) -> str:
+    later = text("new_due", due=_day(task.new_due)) if task.new_due else ""
+    told = (text(f"outcome.{task.outcome or 'none'}"), sentence(task.result), later)
+    return " ".join(filter(None, told))
+
+
+def _groups(score: ScoreFacts) -> Iterable[tuple[str, int, int]]:
+    for group in FRAME:
+        lines = [line for line in score.lines if line.group == group]
+        yield group, sum(line.points for line in lines), sum(line.most for line in lines)
+
+
+def _sum(score: ScoreFacts) -> str:
+    terms = " + ".join(str(points) for _, points, _ in _groups(score))
+    told = text("sum", terms=terms, total=score.total, grade=text(f"grade.{score.grade}"))
+    return f"{told} {text('agreed' if score.agreed else 'not_agreed')}"
+
+
+def _ground(line: ScoreLine) -> str:
+    if not line.whole:
+        return text("judged")
+    key = "unexcused" if line.forfeited else line.key
+    return text(f"measured.{key}", part=line.part, whole=line.whole)

@@ -1,0 +1,393 @@
+"""The projection of the log from which minutes and report are written, as plain data.
+
+It uses the log up to the session's end and nothing else, so the same log gives the same
+documents at any time and on any machine. Names and numbers come from here only.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from functools import reduce
+
+from server.base.times import VIETNAM, from_text
+from server.session.log import events as e
+from server.session.log.attendance import AttendanceFigures, count_attendance, seconds_present
+from server.session.log.events import LoggedEvent
+from server.session.log.fold import apply, initial_state
+from server.session.log.outage_reasons import reason_text
+from server.session.log.stages import ENDED, Stage
+from server.session.log.state import Attendance, Item, ItemStage, Member, MotionStage, State
+from server.session.minutes.course_facts import CourseFacts, course_facts
+from server.session.minutes.vote_facts import VoteFacts as VoteFacts
+from server.session.minutes.vote_facts import in_order_held, vote_facts
+from voting.decision import DecisionKind
+
+
+class NotEnded(Exception):
+    """The log has no end yet, so there is nothing to report."""
+
+
+@dataclass(frozen=True, slots=True)
+class Absence:
+    name: str
+    with_reason: bool
+    reason: str
+    guest: bool
+
+
+@dataclass(frozen=True, slots=True)
+class StandingFacts:
+    """Who was noted to take no part from then on, or to take part again."""
+
+    name: str
+    standing: str  # suspended, prosecuted, as_convened
+    since: str | None  # ISO date
+    document: str
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class Attendee:
+    """One who was there at some time. Seconds are of presence, not of connection."""
+
+    name: str
+    title: str
+    official: bool
+    came_at: datetime | None  # after the roll was finished
+    misnoted: datetime | None  # called absent by mistake, until then
+    returns: tuple[tuple[datetime, datetime], ...]  # from leaving to coming back
+    place: str  # remote, in_room; where they were last
+    moves: tuple[tuple[datetime, str], ...]  # when they came to another place, and to which
+    how: str  # device, code, secretary, vouch; of the last check-in
+    vouched: bool  # some check-in rests on chair and secretary
+    seconds: int
+    drops: int
+    left_at: datetime | None
+    removed: bool
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class Remark:
+    """A note of the session secretary, or an opinion that a member reserved."""
+
+    kind: str  # opinion, reserved, task, conclusion
+    name: str
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class ItemFacts:
+    number: int
+    title: str
+    kind: str
+    state: str
+    started_at: datetime | None
+    ended_at: datetime | None
+    speakers: tuple[str, ...]
+    said: tuple[Remark, ...]
+    votes: tuple[VoteFacts, ...]
+    conclusion: str
+    postponed_why: str
+
+
+@dataclass(frozen=True, slots=True)
+class GapFacts:
+    start: datetime
+    end: datetime | None
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class RecordingFacts:
+    """What the recorder had confirmed when the session ended."""
+
+    checkpoints: int
+    last_checkpoint: str  # SHA-256 of its last signed statement before the end
+    segments: int
+    bytes: int
+    gaps: tuple[GapFacts, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class SessionFacts:
+    session: str
+    cell_name: str
+    committee: str
+    title: str
+    mode: str
+    place: str
+    authorisation: e.Authorisation
+    eligibility: str
+    starts_at: datetime  # as last appointed
+    stage: str  # closed, adjourned, abandoned
+    end_reason: str
+    leaderless_since: datetime | None  # it ended because nobody entitled to the chair was there
+    ended_by: str  # name; empty when the application ended it
+    adjourned_until: str
+    opened_at: datetime
+    ended_at: datetime
+    chair: str
+    chair_title: str
+    secretary: str
+    chairs_before: tuple[str, ...]  # names of those who had the chair and gave or lost it
+    secretaries_before: tuple[str, ...]
+    members: int  # the whole roster, guests too, as the next three
+    official: int
+    probationary: int
+    exempt: int
+    guests: int  # of another cell, here on temporary activities
+    own: AttendanceFigures  # of this cell's members alone
+    roll_called: bool  # or ended before anybody was asked
+    roll: tuple[int, int] | None  # voters present of the base, when the roll was finished
+    struck: tuple[tuple[str, datetime, datetime], ...]  # entered by mistake: from, until
+    officers: tuple[tuple[str, str, datetime], ...]  # who sat in: name, committee, from when
+    standings: tuple[StandingFacts, ...]
+    attended: int
+    in_room: int
+    absent: tuple[Absence, ...]  # marked so
+    uncalled: tuple[str, ...]  # names, when the roll was broken off
+    turned_away: tuple[Attendee, ...]  # removed before having been counted
+    attenders: tuple[Attendee, ...]
+    agenda_approved_at: datetime | None
+    items: tuple[ItemFacts, ...]
+    recesses: tuple[tuple[datetime, datetime], ...]
+    speakers: tuple[str, ...]  # on no item
+    said: tuple[Remark, ...]  # on no item
+    conclusion: str
+    minutes_read: str  # the text that was read out; empty when it never was
+    minutes_hash: str
+    minutes_agreed_at: datetime | None
+    recording: RecordingFacts
+    course: CourseFacts
+    rule_version: str
+    web_bundle: str
+    head_seq: int
+    head: str
+    numbers: tuple[tuple[str, int], ...] = ()  # of the documents, by kind
+
+    @property
+    def running(self) -> bool:
+        return self.stage not in ENDED
+
+    @property
+    def over_midnight(self) -> bool:
+        begin, end = (at.astimezone(VIETNAM) for at in (self.opened_at, self.ended_at))
+        return begin.date() != end.date()
+
+    @property
+    def votes(self) -> tuple[VoteFacts, ...]:
+        return tuple(vote for item in self.items for vote in item.votes)
+
+    @property
+    def resolved(self) -> bool:
+        """Whether a resolution was passed and announced, however the session ended."""
+        return any(v.decision == DecisionKind.RESOLUTION and v.passed for v in self.votes)
+
+    @property
+    def absent_with_reason(self) -> tuple[Absence, ...]:
+        return tuple(a for a in self.absent if a.with_reason)
+
+    @property
+    def absent_without(self) -> tuple[Absence, ...]:
+        return tuple(a for a in self.absent if not a.with_reason)
+
+
+ENDS = (e.Closed, e.Adjourned, e.Abandoned)
+
+
+@dataclass(frozen=True, slots=True)
+class FoldedLog:
+    """The folded log of an ended session, from which its documents are written."""
+
+    ended: SessionFacts
+    read: (
+        SessionFacts | None
+    )  # as the minutes were read that the cell agreed to, if sealed in those words
+    whole: State  # after the whole log
+
+
+def fold_ended_log(session: str, log: Sequence[LoggedEvent]) -> FoldedLog:
+    """Folds the log. Raises NotEnded if the session has not ended or never opened."""
+    if not log:
+        raise NotEnded("an empty log")
+    state = initial_state(session, log[0])
+    read: State | None = None
+    ended, course = None, log
+    for index, logged in enumerate(log[1:], 2):
+        if isinstance(logged.event, e.MinutesRead) and ended is None:
+            read = state if logged.event.verbatim else None
+        state = apply(state, logged)
+        if isinstance(logged.event, ENDS) and ended is None:
+            ended, course = state, log[:index]
+    if ended is None or ended.opened_at is None:
+        raise NotEnded("the session has not ended, or was never opened")
+    at = course[-1].time
+    agreed = read is not None and ended.stage is Stage.CLOSED
+    return FoldedLog(
+        replace(session_facts(ended, at, course), numbers=state.numbers),
+        session_facts(read, at) if read is not None and agreed else None,
+        state,
+    )
+
+
+def extend_folded_log(told: FoldedLog, later: Iterable[LoggedEvent]) -> FoldedLog:
+    """Applies later entries to a folded log, to avoid folding a long log again."""
+    state = reduce(apply, later, told.whole)
+    return FoldedLog(replace(told.ended, numbers=state.numbers), told.read, state)
+
+
+def session_facts(
+    state: State, ended_at: datetime, log: Sequence[LoggedEvent] = ()
+) -> SessionFacts:
+    """The facts of an opened session as `state` has them.
+
+    What only an ended session has, agreement and recording, comes of its `log` until then.
+    """
+    assert state.opened_at is not None
+    sums, told = count_attendance(state), state.convened
+    chair = state.members[state.chair].line
+    return SessionFacts(
+        session=state.session,
+        cell_name=told.cell_name,
+        committee=told.committee,
+        title=told.title,
+        mode=told.mode,
+        place=state.place,
+        authorisation=state.authorisation,
+        eligibility=state.eligibility.sentence,
+        starts_at=state.starts_at,
+        stage=state.stage.value,
+        end_reason=state.end_reason,
+        leaderless_since=from_text(since) if (since := state.leaderless_since) else None,
+        ended_by=state.name(state.ended_by),
+        adjourned_until=state.adjourned_until,
+        opened_at=state.opened_at,
+        ended_at=ended_at,
+        chair=chair.name,
+        chair_title=chair.title,
+        secretary=state.name(state.secretary),
+        chairs_before=_before(state, state.chairs, state.chair),
+        secretaries_before=_before(state, state.secretaries, state.secretary),
+        members=sums.members,
+        official=sums.official,
+        probationary=sums.probationary,
+        exempt=sums.exempt,
+        guests=sums.guests,
+        own=sums.own,
+        roll_called=state.roll_seq > 0,
+        roll=state.roll,
+        struck=tuple((state.name(p), at.start, at.end or ended_at) for p, at in state.struck),
+        officers=tuple(
+            (g.name, g.committee, g.came_at) for g in state.guests.values() if g.came_at
+        ),
+        standings=tuple(
+            StandingFacts(state.name(one.person), one.standing, one.since, one.document, at)
+            for at, one in state.standings
+        ),
+        attended=sums.attended,
+        in_room=sum(m.attended and m.place == "in_room" for m in state.members.values()),
+        absent=tuple(
+            _absence(state.members[p], p in sums.absent_with_reason)
+            for p in (*sums.absent_with_reason, *sums.absent)
+        ),
+        uncalled=tuple(state.name(p) for p in sums.uncalled),
+        turned_away=tuple(_attender(state, state.members[p], ended_at) for p in sums.turned_away),
+        attenders=tuple(
+            _attender(state, m, ended_at) for m in state.members.values() if m.attended
+        ),
+        agenda_approved_at=state.agenda_approved_at,
+        items=tuple(_item(state, item) for item in state.items.values()),
+        recesses=tuple((pause.start, pause.end or ended_at) for pause in state.recesses),
+        speakers=_speakers(state, None),
+        said=_said(state, None),
+        conclusion=state.conclusion,
+        minutes_read=state.minutes_text,
+        minutes_hash=state.minutes_hash,
+        minutes_agreed_at=_agreed_at(log) if state.stage is Stage.CLOSED else None,
+        recording=_recording(state, log),
+        course=course_facts(state),
+        rule_version=state.rules.version,
+        web_bundle=told.web_bundle,
+        head_seq=state.seq,
+        head=state.head,
+    )
+
+
+def _before(state: State, held: Sequence[str], now: str | None) -> tuple[str, ...]:
+    """Names of those who had an office during the session, without who has it at the end."""
+    return tuple(dict.fromkeys(state.name(p) for p in held if p != now))
+
+
+def _absence(member: Member, with_reason: bool) -> Absence:
+    guest = member.line.temporary == "here"
+    return Absence(member.line.name, with_reason, member.reason, guest)
+
+
+def _attender(state: State, member: Member, ended_at: datetime) -> Attendee:
+    left = member.attendance is Attendance.LEFT and member.noted is None
+    removed = member.attendance is Attendance.REMOVED
+    return Attendee(
+        name=member.line.name,
+        title=member.line.title,
+        official=member.line.official,
+        came_at=member.intervals[0].start if state.came_late(member) else None,
+        misnoted=state.absence_corrected_at(member),
+        returns=tuple((away.start, away.end or ended_at) for away in member.returns),
+        place=member.place.value if member.place else "remote",
+        moves=tuple((move.at, move.place.value) for move in member.moves),
+        how=member.how,
+        vouched=member.vouched,
+        seconds=seconds_present(member, ended_at),
+        drops=max(0, len(member.intervals) - 1),
+        left_at=member.since if left or removed else None,
+        removed=removed,
+        reason=member.reason if left or removed else "",
+    )
+
+
+def _item(state: State, item: Item) -> ItemFacts:
+    line = item.line
+    return ItemFacts(
+        number=line.number,
+        title=line.title,
+        kind=line.kind,
+        state=item.stage.value,
+        started_at=item.started_at,
+        ended_at=item.ended_at,
+        speakers=_speakers(state, line.id),
+        said=_said(state, line.id),
+        votes=tuple(
+            vote_facts(state, m)
+            for m in in_order_held(state.motions_on(line.id))
+            if m.stage is MotionStage.VOID or m.result is not None
+        ),
+        conclusion=item.conclusion,
+        postponed_why=item.postponed_why if item.stage is ItemStage.POSTPONED else "",
+    )
+
+
+def _speakers(state: State, item: str | None) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(state.name(t.person) for t in state.turns if t.item == item))
+
+
+def _said(state: State, item: str | None) -> tuple[Remark, ...]:
+    return tuple(
+        Remark(n.kind, state.name(n.person), n.text) for n in state.notes if n.item == item
+    )
+
+
+def _agreed_at(log: Sequence[LoggedEvent]) -> datetime | None:
+    agreed = [x.time for x in log if isinstance(x.event, e.MinutesAgreed)]
+    return agreed[-1] if agreed else None
+
+
+def _recording(state: State, log: Sequence[LoggedEvent]) -> RecordingFacts:
+    points = [x.event for x in log if isinstance(x.event, e.Checkpointed)]
+    return RecordingFacts(
+        checkpoints=len(points),
+        last_checkpoint=points[-1].hash if points else "",
+        segments=points[-1].segments if points else 0,
+        bytes=points[-1].bytes if points else 0,
+        gaps=tuple(GapFacts(g.start, g.end, reason_text(g.reason)) for g in state.recorder.gaps),
+    )

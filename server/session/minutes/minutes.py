@@ -1,0 +1,499 @@
+"""Builds the minutes (biên bản) with the fields of 42-HD/BTCTW and 05-HD/VPTW.
+
+The text that is read out is the text in the sealed report: the course of the session,
+to which closing adds its own facts and nothing else.
+"""
+
+import hashlib
+from collections.abc import Iterable
+from datetime import date
+from functools import partial
+
+from server.base.texts import UnknownText, say, uses_former_wording
+from server.base.times import from_text
+from server.session.log.attendance import AttendanceFigures
+from server.session.log.state import State
+from server.session.minutes import course
+from server.session.minutes.document import (
+    Document,
+    Paragraph,
+    Run,
+    Signature,
+    date_vi,
+    moment_vi,
+    paragraph,
+    percent_vi,
+    plain,
+    superior_of,
+    time_vi,
+)
+from server.session.minutes.document import sentence as sentence
+from server.session.minutes.facts import (
+    Absence,
+    Attendee,
+    GapFacts,
+    ItemFacts,
+    Remark,
+    SessionFacts,
+    VoteFacts,
+    session_facts,
+)
+from server.session.minutes.numbers import format_document_number
+from server.session.minutes.paper_ballots import paper_paragraphs
+from voting.kinds import ONE_ROOM
+
+
+def text_hash(words: str) -> str:
+    """SHA-256 of the text's UTF-8 bytes, hex."""
+    return hashlib.sha256(words.encode()).hexdigest()
+
+
+def minutes_to_read_out(state: State) -> str:
+    """The minutes as far as the session has come, to be shown and read; empty before it opened.
+
+    It depends on nothing but the fold, so that whoever holds the log writes the same text.
+    """
+    if state.opened_at is None:
+        return ""
+    told = session_facts(state, state.opened_at)
+    lines = [f"{text('title')}\n{_subject(told)}", *map(plain, _course(told))]
+    return "\n\n".join(lines) + "\n"
+
+
+def minutes_document(facts: SessionFacts, read: SessionFacts | None = None) -> Document:
+    """`read` are the facts as they were when the minutes were read that the cell agreed to."""
+    return Document(
+        kind="minutes",
+        superior=superior_of(facts.committee),
+        issuer=facts.cell_name.upper(),
+        number=format_document_number("minutes", facts.numbers),
+        place_date="",
+        title=text("title"),
+        subject=_subject(facts),
+        addressee="",
+        blocks=tuple(
+            _as_before(facts)
+            if uses_former_wording()
+            else (*_course(read or facts), *_closing(facts, read or facts))
+        ),
+        left=Signature((text("scribe"),), facts.secretary),
+        recipients=(),
+        right=Signature((text("presiding"),), facts.chair),
+        footer=footer(facts),
+    )
+
+
+def text(key: str, **params: object) -> str:
+    return say(f"reports.minutes.{key}", **params)
+
+
+def _subject(facts: SessionFacts) -> str:
+    return text("subject", title=facts.title[:1].lower() + facts.title[1:])
+
+
+def footer(facts: SessionFacts) -> str:
+    return say(
+        "reports.footer",
+        cell=facts.cell_name,
+        session=facts.session,
+        seq=facts.head_seq,
+        head=group_hex_digits(facts.head[:12]),
+    )
+
+
+def group_hex_digits(digits: str) -> str:
+    """Hex digits in groups of four, as people read them to each other."""
+    return " ".join(digits[i : i + 4] for i in range(0, len(digits), 4)).upper()
+
+
+def manner(facts: SessionFacts) -> str:
+    return manner_of(facts.mode, facts.place)
+
+
+def manner_of(mode: str, place: str) -> str:
+    if mode == ONE_ROOM:
+        return course.text("one_room", place=place)
+    if mode == "hybrid":
+        return say("reports.hybrid", place=place)
+    return say("reports.online")
+
+
+def comrade(name: str, title: str = "") -> str:
+    if title:
+        return say("reports.comrade_titled", name=name, title=title)
+    return say("reports.comrade", name=name)
+
+
+def names(people: Iterable[str]) -> str:
+    return "; ".join(people)
+
+
+def quoted(words: str) -> str:
+    """The same between quotation marks, where the stop is the sentence's around it."""
+    return words.rstrip(". ")
+
+
+def _course(facts: SessionFacts) -> Iterable[Paragraph]:
+    """Until now, while the session runs; read out, agreed and sealed in these words."""
+    begun = {"date": date_vi(facts.opened_at), "begin": time_vi(facts.opened_at)}
+    yield paragraph(text("opening", **begun, cell=facts.cell_name, manner=manner(facts)))
+    yield from _told(facts)
+    yield from _pauses(facts)
+
+
+def _closing(facts: SessionFacts, read: SessionFacts) -> Iterable[Paragraph]:
+    """What came after the reading, and how the session ended."""
+    before = [*_coming_and_going(read), *_pauses(read)]
+    yield from (one for one in _coming_and_going(facts) if one not in before)
+    yield from (one for one in _pauses(facts) if one not in before)
+    yield from _numbered(facts)
+    yield from _end(facts)
+
+
+def _as_before(facts: SessionFacts) -> Iterable[Paragraph]:
+    """As the released version before arranged them, whose sealed minutes are compared with this."""
+    yield paragraph(
+        text(
+            "opening_two_days" if facts.over_midnight else "opening_until",
+            date=date_vi(facts.opened_at),
+            begin=time_vi(facts.opened_at),
+            end=time_vi(facts.ended_at),
+            end_date=date_vi(facts.ended_at),
+            cell=facts.cell_name,
+            manner=manner(facts),
+        )
+    )
+    yield from _told(facts)
+    yield from _numbered(facts)
+    yield from _pauses(facts)
+    yield from _end(facts)
+
+
+def _permitted(facts: SessionFacts) -> str:
+    if facts.mode == ONE_ROOM:
+        return course.text("unrecorded")
+    permit = facts.authorisation
+    year, month, day = permit.date.split("-")
+    return text(
+        "authorised",
+        number=permit.number,
+        date=f"{day}/{month}/{year}",
+        issuer=permit.issuer,
+        eligibility=facts.eligibility.rstrip("."),
+    )
+
+
+def _told(facts: SessionFacts) -> Iterable[Paragraph]:
+    yield paragraph(_permitted(facts))
+    yield from course.kind_paragraphs(facts)
+    yield paragraph(
+        text(
+            "chair",
+            chair=comrade(facts.chair, facts.chair_title),
+            secretary=comrade(facts.secretary) if facts.secretary else say("reports.none"),
+        )
+    )
+    if facts.chairs_before:
+        yield paragraph(text("chairs_before", names=names(map(comrade, facts.chairs_before))))
+    if facts.secretaries_before:
+        before = names(map(comrade, facts.secretaries_before))
+        yield paragraph(text("secretaries_before", names=before))
+    yield from _attendance(facts)
+    items = names(text("agenda_item", number=i.number, title=i.title) for i in facts.items)
+    if facts.items:
+        told = text("agenda", count=len(facts.items), items=items)
+        at = facts.agenda_approved_at
+        agreed = text("agenda_approved", time=time_vi(at)) if at else text("agenda_open")
+        yield paragraph(f"{told} {agreed}")
+    yield from course.carried_over_paragraphs(facts)
+    for item in facts.items:
+        yield from _item(item, course.step_paragraphs(facts, item.number))
+    if facts.speakers:
+        yield paragraph(text("spoke_besides", names=names(map(comrade, facts.speakers))))
+    for said in facts.said:
+        yield paragraph(remark_text(said))
+    if facts.conclusion:
+        yield paragraph(sentence(facts.conclusion), text("chair_conclusion"))
+    yield from course.follow_up_paragraphs(facts)
+
+
+def _numbered(facts: SessionFacts) -> Iterable[Paragraph]:
+    if "resolution" in dict(facts.numbers):
+        number = format_document_number("resolution", facts.numbers)
+        yield paragraph(say("reports.resolution_numbered", number=number.removeprefix("Số ")))
+
+
+def _pauses(facts: SessionFacts) -> Iterable[Paragraph]:
+    for begin, end in facts.recesses:
+        yield paragraph(text("recess", begin=time_vi(begin), end=time_vi(end)))
+    for gap in facts.recording.gaps:
+        yield paragraph(_gap(gap, facts.running))
+
+
+def _end(facts: SessionFacts) -> Iterable[Paragraph]:
+    yield paragraph(_ending(facts))
+    if facts.minutes_agreed_at:
+        yield paragraph(text("hash", hash=group_hex_digits(facts.minutes_hash)))
+
+
+def _attendance(facts: SessionFacts) -> Iterable[Paragraph]:
+    if facts.running and not facts.roll_called:
+        return
+    yield paragraph(f"{_totals(facts)} {_presence(facts)}")
+    if facts.roll:
+        here, base = facts.roll
+        yield paragraph(text("roll", present=here, base=base))
+    for name, since, until in facts.struck:
+        told = {"since": time_vi(since), "until": time_vi(until)}
+        yield paragraph(text("struck", name=name, **told))
+    yield from map(paragraph, standing_sentences(facts))
+    for name, committee, at in facts.officers:
+        yield paragraph(say("desk.sat_in", name=name, committee=committee, time=time_vi(at)))
+    if facts.in_room and facts.mode != ONE_ROOM:
+        yield paragraph(text("in_room", count=facts.in_room))
+    if facts.absent_with_reason:
+        away = names(map(_absence, facts.absent_with_reason))
+        yield paragraph(text("excused_names", names=away))
+    if facts.absent_without:
+        away = names(map(_absence, facts.absent_without))
+        yield paragraph(text("absent_names", names=away))
+    if facts.roll_called and facts.uncalled:
+        key = "not_yet_called" if facts.running else "uncalled"
+        yield paragraph(text(key, names=names(map(comrade, facts.uncalled))))
+    vouched = [comrade(a.name) for a in facts.attenders if a.vouched]
+    if vouched:
+        yield paragraph(text("vouched", names=names(vouched)))
+    yield from _coming_and_going(facts)
+
+
+def standing_sentences(facts: SessionFacts) -> Iterable[str]:
+    """Who counts otherwise than when convened, since when and by which document."""
+    for one in facts.standings:
+        since = f"{date.fromisoformat(one.since):%d/%m/%Y}" if one.since else ""
+        told = {"time": time_vi(one.at), "name": one.name, "document": quoted(one.document)}
+        yield say(f"reports.standing.{one.standing}", **told, since=since)
+
+
+def _coming_and_going(facts: SessionFacts) -> Iterable[Paragraph]:
+    for who in facts.turned_away:
+        yield paragraph(_left(who, "turned_away"))
+    for attender in facts.attenders:
+        if attender.came_at:
+            yield paragraph(text("late", name=attender.name, time=time_vi(attender.came_at)))
+        if attender.misnoted:
+            until = time_vi(attender.misnoted)
+            yield paragraph(text("misnoted", name=attender.name, time=until))
+        for left, back in attender.returns:
+            told = text("back", name=attender.name, left=time_vi(left), back=time_vi(back))
+            yield paragraph(told)
+        for at, place in attender.moves:
+            yield paragraph(text(f"to_{place}", name=attender.name, time=time_vi(at)))
+        if attender.left_at:
+            yield paragraph(_left(attender))
+
+
+def own_attendance(facts: SessionFacts) -> AttendanceFigures:
+    """This cell's own members; the release before counted guests among them."""
+    if not uses_former_wording():
+        return facts.own
+    return AttendanceFigures(
+        facts.members,
+        facts.official,
+        facts.probationary,
+        facts.exempt,
+        facts.attended,
+        len(facts.absent_with_reason),
+        len(facts.absent_without),
+    )
+
+
+def guests_text(facts: SessionFacts) -> str:
+    """Those of another cell, and how many of them came; nothing where there are none."""
+    if not facts.guests:
+        return ""
+    came = facts.attended - facts.own.attended
+    return say("reports.guests", count=facts.guests, attended=came)
+
+
+def _totals(facts: SessionFacts) -> str:
+    own = own_attendance(facts)
+    return text(
+        "totals",
+        members=own.members,
+        official=own.official,
+        probationary=own.probationary,
+        exempt=own.exempt,
+        guests=guests_text(facts),
+    )
+
+
+def _presence(facts: SessionFacts) -> str:
+    if not facts.roll_called:
+        return text("no_roll")
+    own = own_attendance(facts)
+    return text(
+        "presence",
+        attended=own.attended,
+        excused=own.absent_with_reason,
+        absent=own.absent,
+        guests=guests_text(facts),
+    )
+
+
+def _absence(absence: Absence) -> str:
+    who = comrade(absence.name)
+    if absence.guest and not uses_former_wording():
+        who = text("guest", name=who)
+    if absence.reason:
+        return text("reason", name=who, reason=quoted(absence.reason))
+    return who
+
+
+def _left(who: Attendee, key: str = "") -> str:
+    assert who.left_at is not None
+    key = key or ("removed" if who.removed else "left_reason" if who.reason else "left")
+    return text(key, name=who.name, time=time_vi(who.left_at), reason=sentence(who.reason))
+
+
+def _item(item: ItemFacts, steps: Iterable[Paragraph]) -> Iterable[Paragraph]:
+    lead = text("item", number=item.number, title=item.title.rstrip("."))
+    postponed = item.state == "postponed"
+    put_off = text("postponed", reason=sentence(item.postponed_why)) if postponed else ""
+    if item.started_at is None:
+        yield paragraph(put_off or text("not_reached"), lead)
+        return
+    told = text("started", begin=time_vi(item.started_at))
+    if item.speakers:
+        told += " " + text("spoke", names=names(map(comrade, item.speakers)))
+    yield paragraph(told, lead)
+    yield from steps
+    for said in item.said:
+        yield paragraph(remark_text(said))
+    for vote in item.votes:
+        yield from vote_paragraphs(vote)
+    if item.conclusion:
+        yield paragraph(text("conclusion", text=sentence(item.conclusion)))
+    if put_off:
+        yield paragraph(put_off)
+
+
+def remark_text(said: Remark) -> str:
+    who, words = comrade(said.name) if said.name else "", sentence(said.text)
+    match said.kind:
+        case "opinion":
+            return text("opinion" if who else "opinion_nobody", who=who, text=words)
+        case "reserved":
+            return text("reserved" if who else "reserved_nobody", who=who, text=words)
+        case "task":
+            return text("task" if who else "task_nobody", who=who, text=words)
+        case "conclusion":
+            return text("conclusion", text=words)
+        case "question" | "reply" | "self_criticism" | "criticism":
+            what = course.text(f"note.{said.kind}")
+            return course.text("said" if who else "said_nobody", what=what, who=who, text=words)
+        case other:
+            raise ValueError(f"unknown kind of note {other}")
+
+
+def _attempt(vote: VoteFacts) -> str:
+    return text("attempt", n=vote.attempt) if vote.attempt > 1 else ""
+
+
+def voided_vote_text(vote: VoteFacts) -> str:
+    """That a vote was voided, and why."""
+    why = sentence(vote.void_reason)
+    return text("void", attempt=_attempt(vote), text=quoted(vote.text), reason=why)
+
+
+def override_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
+    """What the chair had to give a reason for, and figures that were not left to stand."""
+    yield from map(paragraph, vote.earlier)
+    words = partial(say, text=quoted(vote.text), names=names(map(comrade, vote.unheard)))
+    if vote.why_ordinary:
+        yield paragraph(words("ballots.minutes.ordinary", reason=sentence(vote.why_ordinary)))
+    if vote.unheard:
+        key = "unheard" if vote.why_unheard else "unheard_silent"
+        yield paragraph(words(f"ballots.minutes.{key}", reason=sentence(vote.why_unheard)))
+
+
+def paper_vote_paragraph(vote: VoteFacts) -> Paragraph:
+    return paragraph(say("ballots.minutes.put", attempt=_attempt(vote), text=quoted(vote.text)))
+
+
+def vote_paragraphs(vote: VoteFacts) -> Iterable[Paragraph]:
+    yield from override_paragraphs(vote)
+    if vote.paper:
+        yield from (paper_vote_paragraph(vote), *paper_paragraphs(vote.paper), *_objections(vote))
+        return
+    if vote.base is None or vote.approve is None:
+        yield paragraph(voided_vote_text(vote))
+        yield from _objections(vote)
+        return
+    told = text(
+        "vote",
+        attempt=_attempt(vote),
+        text=quoted(vote.text),
+        base=vote.base,
+        approve=vote.approve,
+        disapprove=vote.disapprove,
+        abstain=vote.abstain,
+        not_voted=vote.not_voted,
+        percent=percent_vi(vote.approve, vote.base),
+        needed=vote.needed,
+    )
+    yield Paragraph((Run(told), Run(text("passed" if vote.passed else "failed"), True)))
+    for key, people in (
+        ("against", vote.against),
+        ("abstaining", vote.abstaining),
+        ("by_hand", vote.by_hand),
+        ("by_hand_chair", vote.by_hand_chair),
+    ):
+        if people:
+            yield paragraph(text(key, names=names(map(comrade, people))))
+    yield from _objections(vote)
+
+
+def _objections(vote: VoteFacts) -> Iterable[Paragraph]:
+    for name, words in vote.objections:
+        yield paragraph(text("objection", name=name, text=sentence(words)))
+
+
+def _gap(gap: GapFacts, running: bool) -> str:
+    try:
+        why = say(f"recordings.gap.{gap.reason}")
+    except UnknownText:
+        why = gap.reason  # the recorder's own sentence
+    if gap.end is None:
+        return text("gap_now" if running else "gap_open", begin=moment_vi(gap.start), reason=why)
+    return text("gap", begin=moment_vi(gap.start), end=moment_vi(gap.end), reason=why)
+
+
+def _ending(facts: SessionFacts) -> str:
+    end = time_vi(facts.ended_at)
+    if facts.over_midnight and not uses_former_wording():
+        end = f"{end}, {date_vi(facts.ended_at)}"
+    match facts.stage:
+        case "closed":
+            assert facts.minutes_agreed_at is not None
+            return text("closed", agreed=time_vi(facts.minutes_agreed_at), end=end)
+        case "adjourned":
+            until = from_text(facts.adjourned_until)
+            when = f"{time_vi(until)}, {date_vi(until)}"
+            return text("adjourned", end=end, until=when, reason=sentence(facts.end_reason))
+        case "abandoned":
+            key = "abandoned_resolved" if facts.resolved else "abandoned"
+            told = text(key, end=end, reason=sentence(facts.end_reason))
+            return " ".join(filter(None, (told, leaderless_text(facts))))
+        case other:
+            raise ValueError(f"{other} is no end")
+
+
+def leaderless_text(facts: SessionFacts) -> str:
+    """By whom it was ended when nobody entitled to the chair was there; else nothing."""
+    if facts.leaderless_since is None:
+        return ""
+    since = facts.leaderless_since
+    told = {"since": f"{time_vi(since)}, {date_vi(since)}"}
+    if facts.ended_by:
+        return say("reports.leaderless_secretary", **told, name=facts.ended_by)
+    return say("reports.leaderless_itself", **told)

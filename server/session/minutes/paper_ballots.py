@@ -1,0 +1,169 @@
+"""Data and document text for paper ballots and for decisions about named people."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from server.base.texts import say
+from server.session.log.state import Motion, MotionStage, State
+from server.session.minutes.document import Paragraph, Run, Table, paragraph
+from voting.matter import ABOUT_ONE, ELECTIONS, OWN_POWERS
+from voting.paper import PaperResult, Sheet
+
+
+@dataclass(frozen=True, slots=True)
+class MatterFacts:
+    purpose: str  # voting.matter.Purpose
+    names: tuple[str, ...]
+    proposes: bool  # the upper committee decides
+
+
+@dataclass(frozen=True, slots=True)
+class RowFacts:
+    name: str  # empty for a question
+    marks: tuple[int, ...]
+    verdict: str
+    verdict_vi: str
+
+
+@dataclass(frozen=True, slots=True)
+class PaperFacts:
+    form: str  # question, classes, election
+    seats: int
+    base: int
+    board: tuple[str, ...]  # names
+    confirmed_by: tuple[str, ...]
+    in_room: int  # of the base
+    issued: int
+    returned: int
+    valid: int
+    invalid: int
+    columns: tuple[str, ...]  # their heads
+    rows: tuple[RowFacts, ...]
+    sentence: str
+    effect: str
+    photo: str  # SHA-256
+    photo_seq: int  # the line of the log that holds it
+
+
+def matter_facts(state: State, motion: Motion) -> MatterFacts | None:
+    if (matter := motion.matter) is None:
+        return None
+    return MatterFacts(matter.purpose.value, tuple(map(state.name, matter.names)), matter.proposes)
+
+
+def effect_of(motion: Motion) -> str:
+    """Whether what was announced holds at once or waits for the upper committee."""
+    matter = motion.matter
+    if matter is None or motion.result is None or not motion.result.passed:
+        return ""
+    if matter.proposes:
+        return say("ballots.effect.proposed")
+    if matter.purpose in OWN_POWERS:
+        return say("ballots.effect.at_once")
+    return say("ballots.effect.to_approve") if matter.purpose in ELECTIONS else ""
+
+
+def paper_facts(state: State, motion: Motion, result: PaperResult) -> PaperFacts:
+    slip, sheet, counting = result.slip, result.sheet, motion.counting
+    rows = zip(slip.names or ("",), sheet.marks, result.verdicts, strict=True)
+    return PaperFacts(
+        form=slip.form,
+        seats=slip.seats,
+        base=result.base,
+        board=tuple(map(state.name, counting.board)),
+        confirmed_by=tuple(map(state.name, counting.confirmed)),
+        in_room=len(counting.voters),
+        issued=sheet.issued,
+        returned=sheet.returned,
+        valid=sheet.valid,
+        invalid=sheet.invalid,
+        columns=tuple(say(f"ballots.column.{column}") for column in slip.columns),
+        rows=tuple(
+            RowFacts(state.name(person), marks, verdict.value, say(f"ballots.verdict.{verdict}"))
+            for person, marks, verdict in rows
+        ),
+        sentence=result.sentence_vi,
+        effect=effect_of(motion),
+        photo=counting.photo,
+        photo_seq=counting.photo_seq,
+    )
+
+
+def _text(key: str, **params: object) -> str:
+    return say(f"ballots.minutes.{key}", **params)
+
+
+def repeated_question_sentences(state: State, motion: Motion) -> Iterator[str]:
+    """That the same question about the same member had failed before in this session."""
+    matter = motion.matter
+    if matter is None or matter.purpose not in ABOUT_ONE:
+        return
+    failed = sum(
+        (one.matter.purpose, one.matter.names) == (matter.purpose, matter.names)
+        for one in state.motions.values()
+        if one.matter and one.result and not one.result.passed
+        if one.opened_seq < motion.opened_seq
+    )
+    if failed:
+        yield _text("put_again", text=motion.text.rstrip("."), n=failed)
+
+
+def discarded_count_sentences(state: State, motion: Motion) -> Iterator[str]:
+    """Figures that the room saw confirmed, and that were then voided or corrected."""
+    slip, counting = motion.slip, motion.counting
+    if slip is None:
+        return
+    heads = [say(f"ballots.column.{column}") for column in slip.columns]
+    for sheet in counting.shown:
+        if sheet == counting.sheet and motion.stage is not MotionStage.VOID:
+            continue
+        told = [_text("set_aside", text=motion.text.rstrip(".")), _papers(sheet)]
+        for person, marks in zip(slip.names or ("",), sheet.marks, strict=True):
+            key = "row_set_aside" if person else "question"
+            told.append(_text(key, name=state.name(person), marks=_marks(heads, marks)))
+        yield " ".join(told)
+
+
+def _marks(heads: Sequence[str], marks: Sequence[int]) -> str:
+    pairs = zip(heads, marks, strict=True)
+    return "; ".join(_text("mark", column=head.lower(), n=n) for head, n in pairs)
+
+
+def _papers(of: Sheet | PaperFacts) -> str:
+    sums = {name: getattr(of, name) for name in ("issued", "returned", "valid", "invalid")}
+    return _text("papers", **sums)
+
+
+def paper_paragraphs(paper: PaperFacts) -> Iterator[Paragraph]:
+    """All of it in sentences, as minutes are read out."""
+    yield slip_count_paragraph(paper)
+    for row in paper.rows:
+        marks = _marks(paper.columns, row.marks)
+        told = {"name": row.name, "marks": marks, "verdict": row.verdict_vi.lower()}
+        yield paragraph(_text("row" if row.name else "question", **told))
+    yield from paper_outcome(paper)
+
+
+def slip_count_paragraph(paper: PaperFacts) -> Paragraph:
+    away = paper.base - paper.in_room
+    told = (
+        _text("board", names=", ".join(paper.board)),
+        _text("voters_away" if away else "voters", base=paper.base, here=paper.in_room, away=away),
+        _papers(paper),
+    )
+    return paragraph(" ".join(told))
+
+
+def paper_outcome(paper: PaperFacts) -> Iterator[Paragraph]:
+    effect = (Run(f" {paper.effect}"),) if paper.effect else ()
+    yield Paragraph((Run(_text("result", sentence=paper.sentence), True), *effect))
+    names, photo = ", ".join(paper.confirmed_by), paper.photo[:12].upper()
+    yield paragraph(_text("confirmed", names=names, line=paper.photo_seq, photo=photo))
+
+
+def paper_table(paper: PaperFacts) -> Table:
+    first = 1 if paper.form == "question" else 0  # which has no names
+    head = (_text("column_name"), *paper.columns, _text("column_result"))
+    weights = (6, *(3 for _ in paper.columns), 5)
+    rows = ((row.name, *map(str, row.marks), row.verdict_vi) for row in paper.rows)
+    return Table(weights[first:], head[first:], tuple(row[first:] for row in rows))

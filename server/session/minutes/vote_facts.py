@@ -1,0 +1,117 @@
+"""The outcome of one motion, as plain data."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from server.session.log.attendance import tally_of
+from server.session.log.state import Motion, State
+from server.session.minutes.paper_ballots import (
+    MatterFacts,
+    PaperFacts,
+    discarded_count_sentences,
+    matter_facts,
+    paper_facts,
+    repeated_question_sentences,
+)
+from voting.ballot import Choice
+from voting.paper import PaperResult
+from voting.tally import Origin
+
+
+@dataclass(frozen=True, slots=True)
+class VoteFacts:
+    """A motion that was put to the vote; the numbers are those of `voting.tally`, or all None.
+
+    Of classes and elections the four counts are None, and `paper` has a row for each name.
+    """
+
+    motion: str
+    text: str
+    attempt: int
+    void_reason: str
+    base: int | None
+    approve: int | None
+    disapprove: int | None
+    abstain: int | None
+    not_voted: int | None
+    needed: int | None
+    passed: bool | None
+    sentence: str
+    rule_version: str
+    decision: str
+    against: tuple[str, ...]  # names
+    abstaining: tuple[str, ...]
+    by_hand: tuple[str, ...]
+    objections: tuple[tuple[str, str], ...]  # name, text
+    matter: MatterFacts | None = None
+    paper: PaperFacts | None = None
+    why_ordinary: str = ""
+    unheard: tuple[str, ...] = ()  # names of those who still waited for the floor
+    why_unheard: str = ""
+    earlier: tuple[str, ...] = ()  # sentences on failed votes and counts that were set aside
+    by_hand_chair: tuple[str, ...] = ()  # hands that the chair entered; not in `by_hand`
+
+
+def in_order_held(motions: Sequence[Motion]) -> Sequence[Motion]:
+    """An election is proposed before the votes that prepare it, and told after them. Plain motions
+    keep the order of their proposal, in which minutes have always been sealed."""
+    prepared = any(motion.matter for motion in motions)
+    return sorted(motions, key=lambda motion: motion.opened_seq) if prepared else motions
+
+
+def vote_facts(state: State, motion: Motion) -> VoteFacts:
+    objections = tuple((state.name(person), text) for person, text in motion.objections)
+    shared = {
+        "motion": motion.id,
+        "text": motion.text,
+        "attempt": motion.attempt,
+        "void_reason": motion.void_reason,
+        "rule_version": motion.rule.rule_version,
+        "decision": motion.kind.value,
+        "objections": objections,
+        "matter": matter_facts(state, motion),
+        "why_ordinary": motion.why_ordinary,
+        "unheard": tuple(map(state.name, motion.unheard)),
+        "why_unheard": motion.why_unheard,
+        "earlier": (
+            *repeated_question_sentences(state, motion),
+            *discarded_count_sentences(state, motion),
+        ),
+    }
+    if motion.result is None or isinstance(motion.result, PaperResult):
+        numbers = dict.fromkeys(("base", "approve", "disapprove", "abstain", "not_voted", "needed"))
+        nobody = dict.fromkeys(("against", "abstaining", "by_hand"), ())
+        bare = VoteFacts(**shared, **numbers, **nobody, passed=None, sentence="")  # type: ignore[arg-type]
+        return _on_paper(state, motion, motion.result, bare) if motion.result else bare
+    result = tally_of(motion)
+    hands = [v.member for v in result.by_member if v.origin is Origin.HAND]
+    # Logs from before this rule were sealed with minutes that give every hand to the secretary.
+    told_apart = state.rules.flag("vote.hears_queue")
+    of_chair = [person for person in hands if told_apart and motion.hands[person].by_chair]
+
+    def named(choice: Choice) -> tuple[str, ...]:
+        return tuple(state.name(v.member) for v in result.by_member if v.choice is choice)
+
+    return VoteFacts(
+        **shared,  # type: ignore[arg-type]
+        base=result.base,
+        approve=result.approve,
+        disapprove=result.disapprove,
+        abstain=result.abstain,
+        not_voted=result.not_voted,
+        needed=result.needed,
+        passed=result.passed,
+        sentence=result.sentence_vi,
+        against=named(Choice.DISAPPROVE),
+        abstaining=named(Choice.ABSTAIN),
+        by_hand=tuple(state.name(person) for person in hands if person not in of_chair),
+        by_hand_chair=tuple(map(state.name, of_chair)),
+    )
+
+
+def _on_paper(state: State, motion: Motion, result: PaperResult, vote: VoteFacts) -> VoteFacts:
+    if result.slip.form == "question":
+        (yes, no, neither), rest = result.sheet.marks[0], result.base - result.sheet.valid
+        vote = replace(vote, approve=yes, disapprove=no, abstain=neither, not_voted=rest)
+    vote = replace(vote, base=result.base, needed=result.needed, passed=result.passed)
+    return replace(vote, sentence=result.sentence_vi, paper=paper_facts(state, motion, result))

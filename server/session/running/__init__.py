@@ -1,1 +1,0 @@
-"""What holds a session: takes commands, writes the log, tells sockets and the media engine."""

@@ -1,0 +1,104 @@
+"""Builds the view of paper ballots, and the matters that the chair can propose."""
+
+from collections.abc import Iterator
+from dataclasses import asdict
+
+from server.base.texts import say
+from server.session.law import matters
+from server.session.law.paper_ballots import CountSheet, counters
+from server.session.law.refusal import Unlawful
+from server.session.log.attendance import base_now
+from server.session.log.decided import paper_result, voters_now
+from server.session.log.state import Motion, MotionStage, State
+from server.session.minutes.paper_ballots import effect_of
+from server.session.view.paper_models import MatterOffer, PaperRow, PaperVote
+from voting.decision import DecisionRule, decision_rule
+from voting.matter import ABOUT_ONE, KINDS, OWN_POWERS, PROCEDURE, SEVERAL_SEATS, Matter, Purpose
+from voting.paper import CONFIRMATIONS
+
+
+def rule_text(rule: DecisionRule) -> str:
+    return f"{say(f'session.threshold.{rule.threshold}')} {say(f'session.base.{rule.base}')}"
+
+
+def may_see_count(motion: Motion, me: str | None) -> bool:
+    """Whether the viewer may see the figures; a board's typo must not spread as a result."""
+    return me in motion.counting.board or len(motion.counting.confirmed) >= CONFIRMATIONS
+
+
+def paper_vote_view(state: State, motion: Motion, figures: bool) -> PaperVote | None:
+    slip, counting = motion.slip, motion.counting
+    if slip is None:
+        return None
+    base = motion.base or base_now(state, motion.rule.base)
+    voters = counting.voters
+    if motion.stage in (MotionStage.PROPOSED, MotionStage.OPEN):
+        voters = voters.union(voters_now(state, motion))
+    found = paper_result(state, motion) if figures else None
+    return PaperVote(
+        form=slip.form,
+        names=list(slip.names),
+        seats=slip.seats,
+        columns=[say(f"ballots.column.{column}") for column in slip.columns],
+        voters=sorted(voters),
+        without=[person for person in base.members if person not in voters],
+        board=list(counting.board or counters(state, motion)),
+        entered=counting.sheet is not None,
+        photographed=bool(counting.photo),
+        confirmed_by=list(counting.confirmed),
+        confirmations=CONFIRMATIONS,
+        sheet=CountSheet(**asdict(found.sheet)) if found else None,
+        photo=counting.photo if figures else "",
+        rows=[
+            PaperRow(verdict=verdict.value, words=say(f"ballots.verdict.{verdict}"))
+            for verdict in (found.verdicts if found else ())
+        ],
+        effect=effect_of(motion),
+        replaced=motion.repeated_by is not None,
+    )
+
+
+def matter_offers(state: State) -> Iterator[MatterOffer]:
+    """A step of procedure only where there is a motion for it, the newest."""
+    for purpose in Purpose:
+        if purpose not in PROCEDURE:
+            yield _offer(state, Matter(purpose))
+            continue
+        about = [
+            motion.id
+            for motion in state.motions.values()
+            if (motion.item == state.current or motion.result)
+            and matters.procedure_applies(state, purpose, motion)
+        ]
+        if about:
+            yield _offer(state, Matter(purpose, of=about[-1]))
+
+
+def _offer(state: State, matter: Matter) -> MatterOffer:
+    purpose, refused, rule = matter.purpose, "", ""
+    try:
+        matters.require_in_order(state, matter)
+    except Unlawful as why:
+        refused = f"{why.reason} {why.remedy}"
+    else:
+        found = decision_rule(KINDS[purpose], state.rules)
+        rule = say(f"ballots.method.{found.ballot}", rule=rule_text(found))
+    fewest, most = matters.name_count_limits(purpose)
+    about = state.motions[matter.of].text if matter.of else ""
+    who = say(f"ballots.who.{purpose}", about=about)
+    if purpose in ABOUT_ONE and (before := matters.question_waiting(state)):
+        who += " " + say("ballots.replaces", text=before.text)
+    return MatterOffer(
+        purpose=purpose,
+        of=matter.of,
+        decision=KINDS[purpose].value,
+        title=say(f"ballots.title.{purpose}"),
+        rule=rule,
+        who=who,
+        refused=refused,
+        people=[] if refused else matters.nameable_members(state, matter),
+        fewest=fewest,
+        most=most,
+        asks_seats=purpose in SEVERAL_SEATS,
+        asks_from_above=purpose in OWN_POWERS,
+    )

@@ -1,0 +1,303 @@
+"""The parts of a session's view that all viewers share, built once per version."""
+
+from datetime import datetime, timedelta
+from enum import StrEnum
+from functools import cached_property
+from typing import Any
+
+from server.base.texts import say
+from server.base.times import from_text
+from server.session.law import recording
+from server.session.law.chair import answer_due, chair_away_since
+from server.session.law.leaderless import leaderless_notice
+from server.session.law.report import open_return
+from server.session.log.attendance import needed_now, quorum_now
+from server.session.log.events import to_data
+from server.session.log.outage_reasons import reason_text
+from server.session.log.stages import ENDED, GATHERING
+from server.session.log.state import Attendance, ItemStage, Member, Motion, State
+from server.session.minutes.minutes import minutes_to_read_out
+from server.session.view import models as m
+from server.session.view.agenda_models import AgendaItem
+from server.session.view.context import PersonConnection, ViewContext
+from server.session.view.evidence_models import CorrectionShown, Review, Witnessed
+from server.session.view.motions import MotionVisibility, motion_view
+from server.session.view.tasks import work_view
+from voting.electorate import may_vote
+
+_NOT_LIVE = PersonConnection(0, "none", False, False)
+_CHAT_SHOWN = 200
+_HEARD_LATELY = timedelta(seconds=15)
+_DISK_STEP = 100 * 1024 * 1024  # rounded down to this, or every checkpoint would change the view
+
+
+class SharedViewParts:
+    """The parts of the views of one state and its surroundings, each made when first asked for."""
+
+    def __init__(self, state: State, around: ViewContext, now: datetime, head: m.Head) -> None:
+        self.state, self.around, self.now, self.head = state, around, now, head
+        self._motions: dict[tuple[str, MotionVisibility], m.Motion] = {}
+
+    @cached_property
+    def shared_fields(self) -> dict[str, Any]:
+        """The fields of a view that do not depend on the viewer."""
+        state, around, told = self.state, self.around, self.state.convened
+        return {
+            "id": state.session,
+            "cell_name": told.cell_name,
+            "committee": told.committee,
+            "title": told.title,
+            "mode": told.mode,
+            "kind": told.kind,
+            "stage": enum_value(state.stage),
+            "starts_at": state.starts_at,
+            "opened_at": state.opened_at,
+            "closed_at": state.ended_at,
+            "end_reason": state.end_reason,
+            "adjourned_until": from_text(again) if (again := state.adjourned_until) else None,
+            "now": self.now,
+            "chair": state.chair,
+            "secretary": state.secretary,
+            "chair_away_since": chair_away_since(state) if state.stage not in ENDED else None,
+            "chair_asked_until": answer_due(state) if state.stage not in ENDED else None,
+            "leaderless": leaderless_notice(state, around.serving_since, self.now),
+            "people": [_person(state, member, around) for member in state.members.values()],
+            "quorum": _quorum(state),
+            "items": _items(state),
+            "current_item": state.current,
+            "floor": _floor(state),
+            "queue": list(state.queue),
+            "spoke_on_item": len({t.person for t in state.turns if t.item == state.current}),
+            "contributions": _contributions(state),
+            "recorder": _recorder(state, around, self.now),
+            "work": work_view(state),
+            "guests": _guests(state),
+            "chat_allowed": state.chat_allowed,
+            "chat": _chat(state),
+            "minutes_agreed": state.minutes_agreed,
+            "delivery": _delivery(state, around),
+            "head": self.head,
+            "witnessed_seq": state.witnessed_seq,
+            "witnessed": _witnessed(state),
+            "upper_committee_connected": around.upper_connected,
+            "media_down": around.media_down,
+            "trouble": say(f"refused.{around.trouble}") if around.trouble else "",
+        }
+
+    @cached_property
+    def minutes(self) -> str:
+        """As they grow, for the two who see them."""
+        return minutes_to_read_out(self.state)
+
+    def motion(self, motion: Motion, sight: MotionVisibility) -> m.Motion:
+        """The motion as all see it who may see as much."""
+        key = (motion.id, sight)
+        if key not in self._motions:
+            self._motions[key] = motion_view(self.state, motion, sight)
+        return self._motions[key]
+
+
+def enum_value(value: StrEnum) -> Any:
+    """The enum's value, for a Literal field that pydantic validates."""
+    return value.value
+
+
+def _title(state: State, member: Member) -> str:
+    takes_minutes = member.line.id == state.secretary and not member.line.title
+    return say("session.title.secretary") if takes_minutes else member.line.title
+
+
+def _person(state: State, member: Member, around: ViewContext) -> m.Person:
+    line = member.line
+    live = around.people.get(line.id, _NOT_LIVE) if member.connected else _NOT_LIVE
+    barred = member.barred if member.noted else None
+    return m.Person(
+        id=line.id,
+        name=line.name,
+        title=_title(state, member),
+        honour=line.honour,
+        official=line.official,
+        votes=may_vote(member.standing, state.rules),
+        attendance="absent_reason" if barred else enum_value(member.attendance),
+        place=enum_value(member.place) if member.place else None,
+        connected=member.connected,
+        devices=live.devices,
+        since=member.since,
+        checked_in=member.checked_in,
+        entered=member.present and member.unmarked is not None,
+        vouched_by=list(member.vouched_by),
+        reason=barred.text_vi if barred else member.reason or _excuse(member, around),
+        barred=barred is not None,
+        line=live.line,
+        key_id=member.certificates[-1].key_id if member.certificates else None,
+        microphone=live.microphone,
+        camera=live.camera,
+        asked_floor_at=member.asked_at,
+    )
+
+
+def _excuse(member: Member, around: ViewContext) -> str:
+    """Until the roll is finished: then it stands in the log."""
+    waited_for = member.attendance is Attendance.EXPECTED
+    return around.excuses.get(member.line.id, "") if waited_for else ""
+
+
+def _quorum(state: State) -> m.Quorum:
+    count = quorum_now(state)
+    return m.Quorum(
+        present=count.present,
+        base=count.base,
+        needed_half=count.needed_half,
+        needed_two_thirds=count.needed_two_thirds,
+        half_met=count.half_met,
+        two_thirds_met=count.two_thirds_met,
+        attendance_floor=count.floor_needed,
+        floor_met=count.floor_met,
+        needed_now=needed_now(state),
+    )
+
+
+def _items(state: State) -> list[m.ItemState]:
+    """Nothing here moves with the clock: `expected_at` follows from what has begun and the planned
+    minutes, and the reader counts the seconds of an item that is not ended from `started_at`."""
+    shown = []
+    expected = state.opened_at or state.starts_at
+    for item in state.items.values():
+        line = item.line
+        begun = item.started_at
+        at = begun or expected
+        until = item.ended_at or state.ended_at
+        spent = sum(((one.end or until) - one.start).total_seconds() for one in item.spans if until)
+        if item.stage is not ItemStage.POSTPONED:
+            expected = item.ended_at or at + timedelta(minutes=line.minutes)
+        agenda = AgendaItem(
+            id=line.id,
+            number=line.number,
+            kind=line.kind,
+            title=line.title,
+            minutes=line.minutes,
+            motion=line.motion,
+            decision=line.decision,
+            contents=list(line.contents),
+        )
+        shown.append(
+            m.ItemState(
+                item=agenda,
+                state=enum_value(item.stage),
+                started_at=begun,
+                seconds=int(spent),
+                expected_at=at,
+                conclusion=item.conclusion,
+                postponed_why=item.postponed_why,
+            )
+        )
+    return shown
+
+
+def _floor(state: State) -> m.Speaking | None:
+    if state.floor is None:
+        return None
+    return m.Speaking(
+        person=state.floor.person,
+        since=state.floor.began_at,
+        limit_seconds=state.rules.number("floor.seconds"),
+    )
+
+
+def _recorder(state: State, around: ViewContext, now: datetime) -> m.RecorderState:
+    said = around.recorder
+    kept = state.recorder
+    stage = enum_value(kept.stage)
+    if state.stage in GATHERING and said is not None and now - said.at < _HEARD_LATELY:
+        stage = said.state  # before the opening nothing of it is in the log yet
+    reason = kept.reason
+    if unlogged := recording.unlogged_outage_reason(state, said, now):
+        stage, reason = "stopped", unlogged
+    return m.RecorderState(
+        state=stage,
+        since=kept.since,
+        reason=reason_text(reason),
+        gaps=[
+            m.Gap(**{"from": g.start}, to=g.end, reason=reason_text(g.reason)) for g in kept.gaps
+        ],
+        tracks=len(said.tracks) if said else 0,
+        disk_free=said.disk_free // _DISK_STEP * _DISK_STEP if said else 0,
+    )
+
+
+def _delivery(state: State, around: ViewContext) -> m.Delivery:
+    facts = around.delivery
+    receipt = None
+    if state.report_received is not None:
+        event = state.report_received
+        receipt = m.Receipt(
+            committee=event.committee,
+            number=event.number,
+            received_at=from_text(event.received_at),
+            sha256=event.sha256,
+            key_id=event.key_id,
+        )
+    # One called off before it was opened has nothing to report.
+    reported = state.stage in ENDED and state.opened_at is not None
+    due = None
+    if reported and state.ended_at is not None:
+        due = state.ended_at + timedelta(days=state.rules.number("report.deadline_days"))
+    stages: list[tuple[bool, m.DeliveryStage]] = [
+        (not reported, "none"),
+        (receipt is not None, "acknowledged"),
+        (not state.report_sealed, "drafting"),
+        (facts.attempts > 0, "sending"),
+    ]
+    return m.Delivery(
+        state=next((name for holds, name in stages if holds), "sealed"),
+        attempts=facts.attempts,
+        next_try_at=facts.next_try_at,
+        error=facts.error,
+        receipt=receipt,
+        documents=list(facts.documents),
+        minutes_due_at=due,
+        review=_review(state),
+        numbers=dict(state.numbers),
+        corrections=[
+            CorrectionShown(
+                version=c.version, reason=c.reason, text=c.text, by=state.name(c.person), at=c.at
+            )
+            for c in state.corrections
+        ],
+    )
+
+
+def _review(state: State) -> Review | None:
+    found = state.review
+    if found is None:
+        return None
+    return Review(
+        state=found.state,
+        note=found.note,
+        at=from_text(found.reviewed_at),
+        asks=open_return(state) is not None,
+    )
+
+
+def _contributions(state: State) -> list[m.Contribution]:
+    return [
+        m.Contribution(person=t.person, item_id=t.item, began_at=t.began_at, ended_at=t.ended_at)
+        for t in state.turns
+    ]
+
+
+def _guests(state: State) -> tuple[m.GuestShown, ...]:
+    return tuple(
+        m.GuestShown(id=key, name=one.name, committee=one.committee, admitted=one.stage == "in")
+        for key, one in state.guests.items()
+        if one.stage != "out" and state.stage not in ENDED
+    )
+
+
+def _chat(state: State) -> list[m.Message]:
+    return [m.Message(person=c.person, text=c.text, at=c.at) for c in state.chat[-_CHAT_SHOWN:]]
+
+
+def _witnessed(state: State) -> Witnessed | None:
+    found = state.witnessed
+    return Witnessed.model_validate(to_data(found)) if found else None

@@ -1,0 +1,42 @@
+"""Builds the view of tasks, petitions and the score."""
+
+from datetime import datetime
+
+from server.base.model import Model
+from server.session.law.scoring import duration_counted_from, score_sheet
+from server.session.log.events import AnswerLine, Step
+from server.session.log.stages import Stage
+from server.session.log.state import State
+from server.session.minutes import course_facts as told
+from voting.kinds import MONTHLY, least_minutes
+from voting.score import ScoreLine
+
+
+class WorkShown(Model):
+    step: Step  # of the item at hand
+    reviewed: list[told.ReviewFacts]
+    answers: list[AnswerLine]
+    tasks: list[told.TaskFacts]
+    petitions: list[told.PetitionFacts]
+    score: told.ScoreFacts | None
+    sheet: list[ScoreLine]  # to be filled in, once the chair has concluded
+    least_minutes: int  # that the session should last; 0: any length
+    counted_from: datetime  # its length, which leaves out recesses
+    secretary_unelected: bool  # by a congress
+
+
+def work_view(state: State) -> WorkShown:
+    facts, kind = told.course_facts(state), state.convened.kind
+    scoring = kind in MONTHLY and state.stage in (Stage.CONCLUDING, Stage.MINUTES)
+    return WorkShown(
+        step=state.work.step_of(state.current),
+        reviewed=list(facts.reviewed),
+        answers=list(facts.answers),
+        tasks=list(facts.tasks),
+        petitions=list(facts.petitions),
+        score=facts.score,
+        sheet=list(score_sheet(state, state.time, {})) if scoring else [],
+        least_minutes=least_minutes(kind, state.rules),
+        counted_from=duration_counted_from(state),
+        secretary_unelected=facts.secretary_unelected,
+    )

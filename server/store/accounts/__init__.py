@@ -1,0 +1,1 @@
+"""Queries for people, accounts, sign-ins, permissions, messages and access logs."""

@@ -1,0 +1,49 @@
+"""Queries for the access log, which is append-only."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from sqlalchemy import Connection, insert, select
+from sqlalchemy.exc import IntegrityError
+
+from server.store.accounts.people import Line
+from server.store.tables.federation import access_line, inbox
+from server.store.tables.main import account
+
+
+class AccessEntryConflict(Exception):
+    """Another process wrote the same entry concurrently."""
+
+
+def last_entry(conn: Connection, session_id: str) -> Line | None:
+    query = select(access_line).where(access_line.c.session_id == session_id)
+    return conn.execute(query.order_by(access_line.c.seq.desc()).limit(1)).mappings().first()
+
+
+def put(conn: Connection, line: Line) -> None:
+    """Raises AccessEntryConflict."""
+    try:
+        conn.execute(insert(access_line).values(**line))
+    except IntegrityError:
+        raise AccessEntryConflict from None
+
+
+def list_entries(conn: Connection, session_id: str) -> Sequence[Line]:
+    query = select(access_line).where(access_line.c.session_id == session_id)
+    return conn.execute(query.order_by(access_line.c.seq)).mappings().all()
+
+
+def entries_since(conn: Connection, when: datetime) -> Sequence[Line]:
+    """Of every session. Lines from before their hour had a column are not among them."""
+    return conn.execute(select(access_line).where(access_line.c.at >= when)).mappings().all()
+
+
+def reported_by(conn: Connection, peer_id: str) -> set[str]:
+    """The sessions of which that installation sent a report."""
+    return set(conn.execute(select(inbox.c.session_id).where(inbox.c.peer_id == peer_id)).scalars())
+
+
+def name_of(conn: Connection, account_id: str) -> str:
+    return str(
+        conn.execute(select(account.c.name).where(account.c.id == account_id)).scalar() or ""
+    )

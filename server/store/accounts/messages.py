@@ -1,0 +1,145 @@
+"""Queries for the outbox of e-mail and SMS."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Connection, delete, func, insert, select, update
+
+from server.session.log.stages import GATHERING
+from server.store.accounts.people import Line
+from server.store.tables.main import agenda_item, member, message, session, summons
+
+AHEAD = tuple(map(str, GATHERING))  # stages in which somebody can still be called
+NEWS = ("summons", "moved", "cancelled")  # the others are reminders
+_UNSENT = message.c.state != "sent"  # one in a worker's hands may come back to be tried again
+
+
+def summoned_member_ids(conn: Connection, session_id: str) -> Sequence[str]:
+    """Ids of those summoned who have not left the cell."""
+    query = (
+        select(summons.c.member_id)
+        .join(member, member.c.id == summons.c.member_id)
+        .where(summons.c.session_id == session_id, member.c.left_at.is_(None))
+    )
+    return conn.execute(query.order_by(summons.c.person)).scalars().all()
+
+
+def put(conn: Connection, rows: Sequence[Mapping[str, Any]]) -> None:
+    if rows:
+        conn.execute(insert(message), [dict(row) for row in rows])
+
+
+def change(conn: Connection, message_id: str, values: Mapping[str, Any]) -> None:
+    conn.execute(update(message).where(message.c.id == message_id).values(**values))
+
+
+def drop(conn: Connection, message_id: str) -> None:
+    conn.execute(delete(message).where(message.c.id == message_id))
+
+
+def drop_unsent(conn: Connection, session_id: str) -> None:
+    conn.execute(delete(message).where(message.c.session_id == session_id, _UNSENT))
+
+
+def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
+    """Ids, the longest due first; also of those that a worker took and never told the end of."""
+    query = select(message.c.id).where(*_due(way, now))
+    return conn.execute(query.order_by(message.c.next_try_at).limit(most)).scalars().all()
+
+
+def postpone_channel(
+    conn: Connection, way: str, now: datetime, until: datetime, error: str
+) -> None:
+    """Postpones every message that is due on this channel."""
+    conn.execute(update(message).where(*_due(way, now)).values(next_try_at=until, error=error))
+
+
+def _due(way: str, now: datetime) -> tuple[Any, ...]:
+    pending = message.c.state.in_(("waiting", "sending"))
+    return (pending, message.c.way == way, message.c.next_try_at <= now)
+
+
+def get_message(conn: Connection, message_id: str) -> Line | None:
+    """With its person and their answer, and the session's stage and planned minutes."""
+    minutes = select(func.sum(agenda_item.c.minutes)).where(
+        agenda_item.c.session_id == session.c.id
+    )
+    query = (
+        select(
+            message,
+            member.c.phone,
+            member.c.email,
+            member.c.left_at,
+            summons.c.person,
+            summons.c.reply,
+            session.c.stage,
+            func.coalesce(minutes.scalar_subquery(), 0).label("minutes"),
+        )
+        .join(session, session.c.id == message.c.session_id)
+        .join(member, member.c.id == message.c.member_id)
+        .join(
+            summons,
+            (summons.c.session_id == message.c.session_id)
+            & (summons.c.member_id == message.c.member_id),
+        )
+        .where(message.c.id == message_id)
+        .with_for_update(of=message)
+    )
+    return conn.execute(query).mappings().first()
+
+
+def already_sent_to(conn: Connection, like: Line, email: str) -> bool:
+    """Whether the same was sent to that address already, for somebody else who shares it."""
+    query = (
+        select(message.c.id)
+        .join(member, member.c.id == message.c.member_id)
+        .where(
+            *(message.c[name] == like[name] for name in ("session_id", "kind", "way", "due_at")),
+            message.c.state == "sent",
+            member.c.email == email,
+        )
+    )
+    return conn.execute(query.limit(1)).first() is not None
+
+
+def last_notified_start(conn: Connection, like: Line) -> datetime | None:
+    """The start time that this person was last sent on this channel."""
+    query = select(message.c.starts_at).where(
+        *(message.c[name] == like[name] for name in ("session_id", "member_id", "way")),
+        message.c.state == "sent",
+    )
+    return conn.execute(query.order_by(message.c.due_at.desc()).limit(1)).scalar()
+
+
+def requeue_failed(conn: Connection, member_id: str, now: datetime) -> None:
+    """News of sessions still ahead that did not reach this person, who can be reached now."""
+    ahead = select(session.c.id).where(session.c.stage.in_(AHEAD), session.c.starts_at > now)
+    conn.execute(
+        update(message)
+        .where(
+            message.c.member_id == member_id,
+            message.c.session_id.in_(ahead),
+            message.c.state == "failed",
+        )
+        .values(state="waiting", next_try_at=now, error="")
+    )
+
+
+def latest_notifications(conn: Connection, session_id: str) -> Sequence[Line]:
+    """What everybody was told last about the session, by each way."""
+    news = message.c.session_id == session_id, message.c.kind.in_(NEWS)
+    newest = select(func.max(message.c.due_at)).where(*news).scalar_subquery()
+    return conn.execute(select(message).where(*news, message.c.due_at == newest)).mappings().all()
+
+
+def sent_lately(conn: Connection, phone: str) -> Sequence[Line]:
+    """The newest e-mail and text message to whoever has that telephone."""
+    query = (
+        select(message)
+        .join(member, member.c.id == message.c.member_id)
+        .where(member.c.phone == phone, message.c.state == "sent")
+        .order_by(message.c.sent_at.desc())
+    )
+    newest = {row["way"]: row for row in reversed(conn.execute(query).mappings().all())}
+    return list(newest.values())

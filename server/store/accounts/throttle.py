@@ -1,0 +1,54 @@
+"""Queries for brute-force throttling: failed attempts per key.
+
+A key is the hash of a client address, or of an address and an account.
+"""
+
+from datetime import datetime
+
+from sqlalchemy import Connection, RowMapping, delete, insert, select, update
+from sqlalchemy.exc import IntegrityError
+
+from server.store.tables.main import throttle
+
+
+def lock_row(conn: Connection, key: str, now: datetime) -> RowMapping:
+    """The key's row, made if there is none; parallel attempts wait for each other here."""
+    query = select(throttle).where(throttle.c.key == key).with_for_update()
+    while (row := conn.execute(query).mappings().first()) is None:
+        try:
+            with conn.begin_nested():
+                conn.execute(insert(throttle).values(key=key, failures=0, last_at=now))
+        except IntegrityError:
+            pass  # another attempt was first; it is waited for, and may forget the row again
+    return row
+
+
+def record(
+    conn: Connection, key: str, count: int, now: datetime, blocked_until: datetime | None
+) -> None:
+    values = {"failures": count, "last_at": now, "blocked_until": blocked_until}
+    conn.execute(update(throttle).where(throttle.c.key == key).values(**values))
+
+
+def forget(conn: Connection, keys: list[str]) -> None:
+    conn.execute(delete(throttle).where(throttle.c.key.in_(keys)))
+
+
+def refund_attempt(conn: Connection, keys: list[str]) -> None:
+    """One attempt fewer against each key."""
+    counted = throttle.c.key.in_(keys) & (throttle.c.failures > 0)
+    conn.execute(update(throttle).where(counted).values(failures=throttle.c.failures - 1))
+
+
+def any_above(conn: Connection, prefix: str, failures: int, since: datetime) -> bool:
+    """Whether a key that begins so has had more failures than that."""
+    query = select(throttle.c.key).where(
+        throttle.c.key.startswith(prefix, autoescape=True),
+        throttle.c.failures > failures,
+        throttle.c.last_at > since,
+    )
+    return conn.execute(query.limit(1)).first() is not None
+
+
+def forget_older(conn: Connection, before: datetime) -> None:
+    conn.execute(delete(throttle).where(throttle.c.last_at < before))

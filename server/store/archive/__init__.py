@@ -1,0 +1,1 @@
+"""Queries for fixity checks, filings and disposals."""

@@ -1,0 +1,51 @@
+"""Queries for holds on, and destruction of, attachments and lesser documents."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from sqlalchemy import Connection, RowMapping, insert, select, update
+from sqlalchemy.exc import IntegrityError
+
+from server.store.tables.archive import disposal
+from server.store.tables.federation import inbox
+from server.store.tables.recordings import kept_recording
+
+
+def get_disposal(conn: Connection, session_id: str, kind: str) -> Mapping[Any, Any]:
+    """Empty while nothing was decided."""
+    query = select(disposal).filter_by(session_id=session_id, kind=kind)
+    return conn.execute(query).mappings().first() or {}
+
+
+def change(conn: Connection, session_id: str, kind: str, values: Mapping[str, Any]) -> None:
+    of = {"session_id": session_id, "kind": kind}
+    with suppress(IntegrityError), conn.begin_nested():
+        conn.execute(insert(disposal).values(**of))
+    conn.execute(update(disposal).filter_by(**of).values(**values))
+
+
+def destroyed(conn: Connection, session_id: str, kind: str) -> Any:
+    return get_disposal(conn, session_id, kind).get("destroyed")
+
+
+def pending(conn: Connection) -> Sequence[RowMapping]:
+    query = select(disposal).where(disposal.c.asked.is_not(None), disposal.c.wiped_at.is_(None))
+    return conn.execute(query.order_by(*disposal.primary_key)).mappings().all()
+
+
+def on_hold(conn: Connection, peer_id: str) -> list[str]:
+    """Sessions of that installation of which anything is held here."""
+    theirs = select(inbox.c.session_id).filter_by(peer_id=peer_id)
+    one, other = (
+        select(table.c.session_id).where(table.c.hold.is_not(None), table.c.session_id.in_(theirs))
+        for table in (disposal, kept_recording)
+    )
+    return list(conn.execute(one.union(other)).scalars())
+
+
+def without_documents(conn: Connection, peer_id: str) -> list[str]:
+    """Sessions of that installation whose lesser documents were destroyed here."""
+    theirs = disposal.c.session_id.in_(select(inbox.c.session_id).filter_by(peer_id=peer_id))
+    query = select(disposal.c.session_id).filter_by(kind="documents")
+    return list(conn.execute(query.where(theirs, disposal.c.destroyed.is_not(None))).scalars())

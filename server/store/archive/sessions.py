@@ -1,0 +1,108 @@
+"""Queries for the archive: own and received sessions, fixity checks and filings."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Connection, RowMapping, delete, func, insert, literal, select, true
+from sqlalchemy.exc import IntegrityError
+
+from server.store.tables.archive import archive_check, filing
+from server.store.tables.federation import followed, followed_header, inbox
+from server.store.tables.main import cell, report, session
+
+WHOLE = ""  # in the place of a session: the check of every file in the store
+_s, _f, _c = session.c, followed.c, archive_check.c
+_received = select(
+    _f.session_id, _f.peer_id, _f.cell_id, _f.cell_name, _f.title, _f.starts_at,
+    inbox.c.received_at.label("since"),
+).join(inbox, (inbox.c.peer_id == _f.peer_id) & (inbox.c.session_id == _f.session_id))  # fmt: skip
+_own = (
+    select(_s.id, literal(""), _s.cell_id, cell.c.name, _s.title, _s.starts_at, _s.closed_at)
+    .join(cell, cell.c.id == _s.cell_id)
+    .where(_s.closed_at.is_not(None))
+)
+_kept = _received.union_all(_own).subquery()
+_with_checks = _kept.outerjoin(archive_check, _c.session_id == _kept.c.session_id)
+_ALL = select(_kept, _c.checked_at, _c.faults).select_from(_with_checks)
+
+
+def sessions(conn: Connection, cell_id: str | None) -> Sequence[RowMapping]:
+    query = (
+        _ALL if cell_id is None else _ALL.where(_kept.c.cell_id == cell_id, _kept.c.peer_id == "")
+    )
+    return conn.execute(query.order_by(_kept.c.cell_name, _kept.c.starts_at)).mappings().all()
+
+
+def get_session(conn: Connection, session_id: str) -> RowMapping | None:
+    """None until it has ended."""
+    return conn.execute(_ALL.where(_kept.c.session_id == session_id)).mappings().first()
+
+
+def due_for_fixity_check(
+    conn: Connection, new: datetime, sound: datetime, bad: datetime
+) -> list[str]:
+    """A few of those that came before `new` and were never read, or were last found sound before
+    `sound`, or damaged before `bad`."""
+    never = _c.checked_at.is_(None) & (_kept.c.since < new)
+    due = never | (_c.checked_at < sound) | (_c.damaged & (_c.checked_at < bad))
+    return list(conn.execute(_ALL.where(due).limit(5)).scalars())
+
+
+def record_fixity_check(
+    conn: Connection, session_id: str, files: int, faults: list[str], at: datetime
+) -> None:
+    conn.execute(delete(archive_check).where(_c.session_id == session_id))
+    found = {"files": files, "faults": faults, "damaged": bool(faults)}
+    conn.execute(insert(archive_check).values(session_id=session_id, checked_at=at, **found))
+
+
+def last_full_fixity_check(conn: Connection) -> RowMapping | None:
+    return conn.execute(select(archive_check).filter_by(session_id=WHOLE)).mappings().first()
+
+
+def witnessed(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
+    query = select(followed_header).filter_by(peer_id=peer_id, session_id=session_id)
+    return conn.execute(query.order_by(followed_header.c.seq)).mappings().all()
+
+
+def damaged(conn: Connection) -> Sequence[RowMapping]:
+    return conn.execute(_ALL.where(_c.damaged).order_by(_kept.c.since).limit(100)).mappings().all()
+
+
+def count_damaged(conn: Connection) -> int:
+    return conn.execute(select(func.count(_c.session_id)).where(_c.damaged)).scalar_one()
+
+
+def archive_totals(conn: Connection, asked: datetime | None) -> dict[str, Any]:
+    fresh = func.count(_c.checked_at).filter(_c.checked_at >= asked if asked else true())
+    query = select(
+        func.count().label("sessions"),
+        (func.count() - fresh).label("waiting"),
+        func.coalesce(func.sum(_c.files), 0).label("files"),
+        func.max(_c.checked_at).label("last_at"),
+    )
+    return dict(conn.execute(query.select_from(_with_checks)).mappings().one())
+
+
+def report_files(conn: Connection, session_id: str) -> dict[str, str]:
+    """Their hashes, by their names in the blob store."""
+    rows = conn.execute(select(report).where(report.c.session_id == session_id))
+    return {row.blob: row.sha256 for row in rows}
+
+
+def add_filing(conn: Connection, session_id: str, told: Mapping[str, object]) -> None:
+    with suppress(IntegrityError), conn.begin_nested():
+        conn.execute(insert(filing).values(session_id=session_id, **told))
+
+
+def filings(conn: Connection, session_id: str) -> Sequence[RowMapping]:
+    query = select(filing).where(filing.c.session_id == session_id).order_by(filing.c.at)
+    return conn.execute(query).mappings().all()
+
+
+def transferred(conn: Connection) -> dict[str, RowMapping]:
+    """The last entry of each session that went to the historical archive."""
+    query = select(filing).where(filing.c.place == "archive").order_by(filing.c.at)
+    return {row["session_id"]: row for row in conn.execute(query).mappings()}

@@ -1,0 +1,69 @@
+"""Queries for the blob inventory: each file's hash and its last fixity check."""
+
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+from datetime import datetime
+
+from sqlalchemy import Connection, RowMapping, delete, func, insert, select, update
+from sqlalchemy.exc import IntegrityError
+
+from server.store.tables.archive import stored_file
+
+_f = stored_file.c
+
+
+def known(conn: Connection, names: Collection[str]) -> set[str]:
+    return set(conn.execute(select(_f.name).where(_f.name.in_(names))).scalars())
+
+
+def names(conn: Connection) -> set[str]:
+    return set(conn.execute(select(_f.name)).scalars())
+
+
+def add(conn: Connection, name: str, sha256: str) -> None:
+    """Unless it is listed."""
+    with suppress(IntegrityError), conn.begin_nested():
+        conn.execute(insert(stored_file).values(name=name, sha256=sha256))
+
+
+def put(conn: Connection, name: str, sha256: str) -> None:
+    add(conn, name, sha256)
+    conn.execute(update(stored_file).filter_by(name=name).values(sha256=sha256, fault=""))
+
+
+def forget(conn: Connection, name: str) -> None:
+    conn.execute(delete(stored_file).filter_by(name=name))
+
+
+def forget_folder(conn: Connection, folder: str) -> None:
+    # Not LIKE, which on SQLite takes capital and small letters for the same.
+    conn.execute(
+        delete(stored_file).where(func.substr(_f.name, 1, len(folder) + 1) == f"{folder}/")
+    )
+
+
+def due_for_fixity_check(
+    conn: Connection, before: datetime, after: str, most: int
+) -> Sequence[RowMapping]:
+    """The next by name that have not been found sound since `before`."""
+    unread = _f.checked_at.is_(None) | (_f.checked_at < before) | (_f.fault != "")
+    query = select(stored_file).where(_f.name > after, unread).order_by(_f.name).limit(most)
+    return conn.execute(query).mappings().all()
+
+
+def record_fixity_checks(
+    conn: Connection, found: Sequence[tuple[RowMapping, str]], at: datetime
+) -> None:
+    """Each with its fault. One that was replaced or deleted while it was read has none."""
+    for row, fault in found:
+        same = update(stored_file).filter_by(name=row["name"], sha256=row["sha256"])
+        conn.execute(same.values(checked_at=at, fault=fault))
+
+
+def faults(conn: Connection) -> dict[str, str]:
+    query = select(_f.name, _f.fault).where(_f.fault != "").order_by(_f.name)
+    return {row.name: row.fault for row in conn.execute(query)}
+
+
+def count(conn: Connection) -> int:
+    return conn.execute(select(func.count(_f.name))).scalar_one()

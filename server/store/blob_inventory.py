@@ -1,0 +1,71 @@
+"""Blob inventory: a wrapper of the blob store that lists each file with its hash.
+
+Every process uses the store through it. The fixity check reads the files on this list,
+so a new kind of file needs no check of its own. A name is removed before its file
+changes and added afterwards, so a crash causes no false alarm.
+"""
+
+import asyncio
+import hashlib
+
+from server.store.archive import stored_files as store
+from server.store.core import Blobs, BlobStream
+from server.store.database import Database
+
+# A committee's copies of recordings have a list of their own, by which they are fetched again.
+LISTED_ELSEWHERE = "recording/"
+
+
+class InventoriedBlobs:
+    def __init__(self, files: Blobs, database: Database) -> None:
+        self.files, self.database = files, database
+
+    async def put(self, name: str, data: bytes) -> None:
+        if name.startswith(LISTED_ELSEWHERE):
+            return await self.files.put(name, data)
+        await self._forget(name)
+        await self.files.put(name, data)
+        digest = await asyncio.to_thread(hashlib.sha256, data)
+        return await self.database.write(store.put, name, digest.hexdigest())
+
+    async def put_if_absent(self, name: str, data: bytes) -> None:
+        await self.files.put_if_absent(name, data)
+        there = await stream_sha256(await self.files.read(name))
+        ours = there == hashlib.sha256(data).hexdigest()
+        await self.database.write(store.put if ours else store.add, name, there)
+
+    async def delete(self, name: str) -> None:
+        await self._forget(name)
+        await self.files.delete(name)
+        await self._forget(name)  # a round may have entered it meanwhile
+
+    async def clear(self, folder: str) -> None:
+        await self.database.write(store.forget_folder, folder)
+        await self.files.clear(folder)
+        await self.database.write(store.forget_folder, folder)
+
+    async def get(self, name: str) -> bytes:
+        return await self.files.get(name)
+
+    async def read(self, name: str, first: int = 0, last: int | None = None) -> BlobStream:
+        return await self.files.read(name, first, last)
+
+    async def list_folder(self, folder: str) -> list[str]:
+        return await self.files.list_folder(folder)
+
+    async def check(self) -> None:
+        await self.files.check()
+
+    def free_bytes(self) -> int | None:
+        return self.files.free_bytes()
+
+    async def _forget(self, name: str) -> None:
+        if await self.database.read(store.known, [name]):
+            await self.database.write(store.forget, name)
+
+
+async def stream_sha256(piece: BlobStream) -> str:
+    digest = hashlib.sha256()
+    async for chunk in piece.chunks:
+        digest.update(chunk)
+    return digest.hexdigest()

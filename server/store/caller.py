@@ -1,0 +1,45 @@
+"""The authenticated caller (`Principal`) and the author of a change (`Actor`)."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import date, datetime
+
+from server.base.times import VIETNAM
+from server.store.accounts import people as store
+from server.store.database import Connection
+
+
+@dataclass(frozen=True, slots=True)
+class Principal:
+    """The caller of a request.
+
+    `roles` are (role, cell id or None) pairs. An empty string never identifies a person.
+    """
+
+    kind: str  # anonymous, account, recorder, peer
+    account_id: str | None = None
+    member_id: str | None = None
+    cell_id: str | None = None
+    roles: frozenset[tuple[str, str | None]] = frozenset()
+    sign_in_id: str | None = None
+    complete: bool = False  # second factor given in this sign-in
+    factor_at: datetime | None = None
+    stepped_up_at: datetime | None = None
+    peer_id: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Actor:
+    """Who makes a change, when, and where its new ids come from."""
+
+    account_id: str | None
+    now: datetime
+    new_id: Callable[[], str]
+    stepped_up_at: datetime | None = None
+
+    @property
+    def today(self) -> date:
+        return self.now.astimezone(VIETNAM).date()
+
+    def audit(self, conn: Connection, action: str, subject: str) -> None:
+        store.write_audit(conn, self.now, self.account_id, action, subject)

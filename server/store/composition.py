@@ -1,0 +1,33 @@
+"""Builds the services that the application and the worker share from one Config.
+
+This is separate from the application so that a worker restarts without loading what
+only handlers need.
+"""
+
+from collections.abc import Callable
+from datetime import UTC, datetime
+
+from server.base.keys import new_id
+from server.config import Config
+from server.store.blob_inventory import InventoriedBlobs
+from server.store.blobs import open_blobs
+from server.store.core import CoreServices
+from server.store.database import Database
+from server.store.installation_keys import open_keys
+
+
+def utc_now() -> datetime:
+    return datetime.now(UTC)
+
+
+def build_core(config: Config, clock: Callable[[], datetime] = utc_now) -> CoreServices:
+    """Builds the shared services, without starting them."""
+    database = Database(config.database_url)
+    return CoreServices(
+        config=config,
+        database=database,
+        keys=open_keys(config, database),
+        blobs=InventoriedBlobs(open_blobs(config.blob_url), database),
+        clock=clock,
+        new_id=new_id,
+    )

@@ -1,0 +1,1 @@
+"""Queries for reports, issued documents, document numbers and the search index."""

@@ -1,0 +1,165 @@
+"""Queries for issued documents: drafts, versions, personal keys and reminders."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Connection, RowMapping, Table, delete, insert, select, update
+from sqlalchemy.exc import IntegrityError
+
+from server.store.documents import register
+from server.store.tables.documents import issued_document as document
+from server.store.tables.documents import (
+    issued_draft,
+    signatures_owed,
+    signing_key,
+    signing_reminder,
+)
+from server.store.tables.main import member, message, notice, session, summons
+
+OURS = ""  # in the place of a sender's id
+KEY = ("peer_id", "session_id", "name", "version")
+Values = Mapping[Any, Any]
+
+
+def _added(conn: Connection, table: Table, values: Values) -> bool:
+    """False when somebody else was first."""
+    try:
+        with conn.begin_nested():
+            conn.execute(insert(table).values(**values))
+    except IntegrityError:
+        return False
+    return True
+
+
+def drafts(conn: Connection, session_id: str) -> dict[str, RowMapping]:
+    rows = conn.execute(select(issued_draft).filter_by(session_id=session_id)).mappings()
+    return {row["name"]: row for row in rows}
+
+
+def put_draft(conn: Connection, session_id: str, name: str, after: int, texts: Values) -> bool:
+    """False unless `after` is the revision that stands; 0 where there is none yet."""
+    key, values = {"session_id": session_id, "name": name}, {"revision": after + 1, "texts": texts}
+    if after == 0:
+        return _added(conn, issued_draft, key | values)
+    changed = update(issued_draft).filter_by(**key, revision=after).values(**values)
+    return conn.execute(changed).rowcount == 1
+
+
+def number_of(
+    conn: Connection, session_id: str, name: str, cell_id: str, years: range, kind: str
+) -> int:
+    """The draft's number, taken from the register the first time."""
+    key = {"session_id": session_id, "name": name}
+    query = select(issued_draft.c.number).filter_by(**key).with_for_update()
+    number = conn.execute(query).scalar() or register.take(conn, session_id, cell_id, years, kind)
+    conn.execute(update(issued_draft).filter_by(**key).values(number=number))
+    return number
+
+
+def versions(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
+    query = select(document).filter_by(peer_id=peer_id, session_id=session_id)
+    return conn.execute(query.order_by(document.c.name, document.c.version)).mappings().all()
+
+
+def put(conn: Connection, old: Values | None, values: Values) -> bool:
+    """Adds a version, or changes `old`. False when its file has become another meanwhile."""
+    if old is None:
+        return _added(conn, document, values)
+    same = {name: old[name] for name in (*KEY, "sha256")}
+    return conn.execute(update(document).filter_by(**same).values(**values)).rowcount == 1
+
+
+def session_versions(conn: Connection, session_id: str) -> Sequence[RowMapping]:
+    return conn.execute(select(document).filter_by(session_id=session_id)).mappings().all()
+
+
+def drop(conn: Connection, peer_id: str, session_id: str, names: Sequence[str]) -> None:
+    """Versions and drafts; the register keeps their numbers."""
+    versions = delete(document).filter_by(peer_id=peer_id, session_id=session_id)
+    conn.execute(versions.where(document.c.name.in_(names)))
+    drafts = delete(issued_draft).filter_by(session_id=session_id)
+    conn.execute(drafts.where(issued_draft.c.name.in_(names)))
+
+
+def to_send(conn: Connection, now: datetime) -> Sequence[RowMapping]:
+    query = select(document).where(document.c.send_at <= now).order_by(document.c.send_at)
+    return conn.execute(query.limit(20)).mappings().all()
+
+
+def next_due_for_check(conn: Connection, now: datetime) -> RowMapping | None:
+    query = select(document).where(document.c.send_at.is_(None), document.c.look_at <= now)
+    return conn.execute(query.order_by(document.c.look_at).limit(1)).mappings().first()
+
+
+def delivered(conn: Connection, peer_id: str) -> Sequence[RowMapping]:
+    """Key and SHA-256 of all that has arrived at the committee."""
+    query = select(*document.c[(*KEY, "sha256")]).where(
+        document.c.peer_id == peer_id,
+        document.c.received_at.is_not(None),
+        document.c.send_at.is_(None),
+    )
+    return conn.execute(query).mappings().all()
+
+
+def put_owed(conn: Connection, session_id: str, names: Values, due: datetime) -> None:
+    conn.execute(delete(signatures_owed).filter_by(session_id=session_id))
+    _added(conn, signatures_owed, {"session_id": session_id, "owed": names, "sign_by": due})
+
+
+def owed(conn: Connection, session_id: str) -> RowMapping | None:
+    query = select(signatures_owed).filter_by(session_id=session_id).with_for_update()
+    return conn.execute(query).mappings().first()
+
+
+def set_signature_status(conn: Connection, session_id: str, word: str) -> None:
+    conn.execute(update(signatures_owed).filter_by(session_id=session_id).values(signatures=word))
+
+
+def accounts_of(conn: Connection, session_id: str) -> dict[str, str]:
+    """Of those summoned who are still in the cell, by their pseudonym in the session."""
+    query = (
+        select(summons.c.person, member.c.account_id)
+        .join(member, member.c.id == summons.c.member_id)
+        .where(summons.c.session_id == session_id, member.c.left_at.is_(None))
+    )
+    return {person: account for person, account in conn.execute(query) if account}
+
+
+def key_of(conn: Connection, account_id: str) -> RowMapping | None:
+    return conn.execute(select(signing_key).filter_by(account_id=account_id)).mappings().first()
+
+
+def put_key(conn: Connection, account_id: str, certificate: bytes, locked: bytes) -> None:
+    """The one before is destroyed."""
+    conn.execute(delete(signing_key).filter_by(account_id=account_id))
+    values = {"account_id": account_id, "certificate": certificate, "locked": locked}
+    _added(conn, signing_key, values)
+
+
+def to_remind(conn: Connection, since: datetime, before: datetime) -> Sequence[str]:
+    """Sessions that ended between those times and of which nobody was reminded after them."""
+    lately = select(signing_reminder.c.session_id).where(signing_reminder.c.reminded_at > before)
+    query = select(session.c.id).where(
+        session.c.opened_at.is_not(None),
+        session.c.closed_at.between(since, before),
+        session.c.id.not_in(lately),
+    )
+    return conn.execute(query).scalars().all()
+
+
+def mark_reminded(conn: Connection, session_id: str, now: datetime) -> None:
+    conn.execute(delete(signing_reminder).filter_by(session_id=session_id))
+    _added(conn, signing_reminder, {"session_id": session_id, "reminded_at": now})
+
+
+def replace_notices(conn: Connection, ids: Sequence[str], notices: Sequence[Values]) -> None:
+    conn.execute(delete(notice).where(notice.c.id.in_(ids)))
+    for one in notices:
+        _added(conn, notice, one)
+
+
+def drop_messages(conn: Connection, session_id: str, but: Sequence[str]) -> None:
+    """Reminders to sign that have not gone out, `but` to these members."""
+    unsent = delete(message).filter_by(session_id=session_id, kind="sign", state="waiting")
+    conn.execute(unsent.where(message.c.member_id.not_in(but)))

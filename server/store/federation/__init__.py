@@ -1,0 +1,1 @@
+"""Queries for peers, their keys, the outbox, and what peers have sent."""

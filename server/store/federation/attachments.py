@@ -1,0 +1,48 @@
+"""Queries for the attachments of reported sessions, at a cell and at a committee."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+
+from sqlalchemy import Connection, RowMapping, func, insert, select
+from sqlalchemy.exc import IntegrityError
+
+from server.store.tables.archive import received_paper, stored_file
+from server.store.tables.federation import outbox
+from server.store.tables.main import agenda_item, document
+
+_ACKNOWLEDGED = select(outbox.c.session_id).filter_by(kind="report", state="acknowledged")
+
+
+def count_reports(conn: Connection) -> int:
+    return conn.execute(select(func.count()).select_from(_ACKNOWLEDGED.subquery())).scalar_one()
+
+
+def reported(conn: Connection, peer_id: str) -> Sequence[RowMapping]:
+    """The newest first, each with what its agenda item is about."""
+    query = (
+        select(document, agenda_item.c.decision, agenda_item.c.contents.label("item_contents"))
+        .outerjoin_from(document, agenda_item, agenda_item.c.id == document.c.item_id)
+        .where(document.c.session_id.in_(_ACKNOWLEDGED.filter_by(peer_id=peer_id)))
+    )
+    return conn.execute(query.order_by(document.c.uploaded_at.desc())).mappings().all()
+
+
+def add(conn: Connection, peer_id: str, session_id: str, sha256: str, blob: str) -> None:
+    values = {"peer_id": peer_id, "session_id": session_id, "sha256": sha256, "blob": blob}
+    with suppress(IntegrityError), conn.begin_nested():
+        conn.execute(insert(received_paper).values(**values))
+
+
+def received(conn: Connection, peer_id: str, session_id: str) -> dict[str, str]:
+    """Their names in the blob store, by SHA-256."""
+    query = select(received_paper).filter_by(peer_id=peer_id, session_id=session_id)
+    return {row.sha256: row.blob for row in conn.execute(query)}
+
+
+def intact_attachments(conn: Connection, peer_id: str) -> list[tuple[str, str]]:
+    """Session and SHA-256 of each, but for those that were found damaged: they are to come anew."""
+    damaged = select(stored_file).where(
+        stored_file.c.name == received_paper.c.blob, stored_file.c.fault != ""
+    )
+    query = select(received_paper).filter_by(peer_id=peer_id).where(~damaged.exists())
+    return [(row.session_id, row.sha256) for row in conn.execute(query)]

@@ -1,0 +1,111 @@
+"""Signs and verifies dispatches, and groups them and their replies in threads. Pure."""
+
+import hashlib
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence
+from datetime import datetime
+from typing import Any, get_args
+
+from pydantic import ValidationError
+
+from server.base.keys import Keyring
+from server.base.times import VIETNAM
+from server.store.federation.dispatch_models import Dispatch, DispatchShown, Envelope, Reply, Thread
+from voting.errors import VotingError
+from voting.signing import PublicKey, to_base64url
+
+REPLIES: tuple[str, ...] = get_args(Reply)
+
+
+class InvalidDispatch(Exception):
+    """The dispatch has a bad signature, another addressee, or content we cannot accept."""
+
+
+def sign_dispatch(keys: Keyring, now: datetime, **said: Any) -> Envelope:
+    """Sign a dispatch. Its id is an idempotency key.
+
+    The same content from the same person on the same day gets the same id, so a retry after
+    a lost response sends nothing twice.
+    """
+    same = repr((now.astimezone(VIETNAM).date(), sorted(said.items())))
+    named = keys.mac("dispatch", same.encode())[:32]
+    one = Dispatch(id=named, sender=keys.installation_id, at=now, **said)
+    body, spki = one.model_dump_json(exclude_defaults=True), to_base64url(keys.seal.public.spki)
+    return Envelope(body=body, spki=spki, signature=keys.seal.sign(_statement(body)))
+
+
+def sign_reply(keys: Keyring, now: datetime, to: Envelope, **said: Any) -> Envelope:
+    one = parse_dispatch(to)
+    same = {"receiver": one.sender, "cell_id": one.cell_id, "session_id": one.session_id}
+    return sign_dispatch(
+        keys, now, **same, about=one.id, rests_on={one.id: digest([to.body])}, **said
+    )
+
+
+def parse_dispatch(envelope: Envelope) -> Dispatch:
+    """Parse an envelope without verifying it, ignoring fields of newer versions."""
+    return Dispatch.model_validate_json(envelope.body, extra="ignore")
+
+
+def verify_dispatch(
+    envelope: Envelope, sender: str, keys: Collection[str], receiver: str
+) -> Dispatch:
+    """Verify signature, sender and receiver, and return the dispatch.
+
+    `keys` are the sender's, including former ones. Raises InvalidDispatch.
+    """
+    if envelope.spki not in keys or not has_valid_signature(envelope):
+        raise InvalidDispatch("signature")
+    try:
+        one = parse_dispatch(envelope)
+    except ValidationError:
+        raise InvalidDispatch("shape") from None
+    if (one.sender, one.receiver) != (sender, receiver):
+        raise InvalidDispatch("address")
+    return one
+
+
+def digest(texts: Iterable[str]) -> str:
+    return hashlib.sha256("\n".join(sorted(texts)).encode()).hexdigest()
+
+
+def enclosure_blob(sha256: str) -> str:
+    return f"enclosure/{sha256}.pdf"
+
+
+def build_threads(envelopes: Sequence[Envelope]) -> list[Thread]:
+    """The newest first."""
+    every = sorted(map(_shown, envelopes), key=lambda one: one.at)
+    settled = {name for one in every if one.kind == "conclusion" for name in one.rests_on}
+    replies = defaultdict[tuple[str, str], list[DispatchShown]](list)
+    for one in every:
+        replies[one.kind, one.about].append(one)
+    return [
+        Thread(
+            dispatch=one,
+            received_at=next((receipt.at for receipt in replies["receipt", one.id]), None),
+            answers=replies["answer", one.id],
+            concluded=all(part.id in settled for part in (one, *replies["answer", one.id])),
+        )
+        for one in reversed(every)
+        if one.kind not in REPLIES
+    ]
+
+
+def _statement(body: str) -> dict[str, Any]:
+    return {"purpose": "dispatch", "body": body}
+
+
+def has_valid_signature(envelope: Envelope) -> bool:
+    try:
+        key = PublicKey.from_text(envelope.spki)
+        return key.verify(_statement(envelope.body), envelope.signature)
+    except VotingError:
+        return False
+
+
+def _shown(envelope: Envelope) -> DispatchShown:
+    key_id = PublicKey.from_text(envelope.spki).key_id
+    return DispatchShown(
+        **dict(parse_dispatch(envelope)), key_id=key_id, intact=has_valid_signature(envelope)
+    )

@@ -1,0 +1,135 @@
+"""API models of a dispatch: the signed body, its envelope, and the forms and views."""
+
+from datetime import date, datetime
+from typing import Annotated, Literal
+
+from pydantic import AwareDatetime, Field
+
+from server.base.model import Model
+from server.base.user_text import OneLine, Paragraphs
+
+OnDossier = Literal["finding", "conclusion", "petition_answer"]
+ToCells = Literal["reminder", "permit", "paper", "notice"]
+Reply = Literal["receipt", "answer"]
+Ident = Annotated[str, Field(max_length=40)]
+DispatchId = Annotated[str, Field(pattern=r"^[0-9a-f]{32}$")]
+Digest = Annotated[str, Field(pattern=r"^([0-9a-f]{64})?$")]
+MAX_DISPATCH_TEXT = 4000
+
+
+class Dispatch(Model):
+    """What is signed. `sender` and `receiver` are installations."""
+
+    id: DispatchId
+    kind: Literal[OnDossier, ToCells, Reply, "visit"]
+    sender: str
+    receiver: str
+    cell_id: Ident
+    issuer: OneLine  # the body, by name
+    by: OneLine  # the person; nobody writes a receipt
+    at: AwareDatetime
+    session_id: Ident = ""
+    about: Ident = ""  # the dispatch replied to, the petition, or the guest
+    title: OneLine = ""
+    text: Paragraphs = ""
+    moment: AwareDatetime | None = None  # in the session
+    number: OneLine = ""
+    until: date | None = None  # a permit's last day
+    file: Digest = ""  # SHA-256 of the PDF enclosed
+    report: Digest = ""  # of the sealed report that was read
+    rests_on: dict[str, Digest] = Field(
+        default={}
+    )  # other dispatches, with the SHA-256 of their bodies
+
+
+class Envelope(Model):
+    body: str  # a Dispatch as JSON
+    spki: str
+    signature: str
+
+
+class DispatchesHere(Model):
+    """A cell's installation tells whom it serves, and sums up the dispatches that it has."""
+
+    cells: dict[Ident, Annotated[OneLine, Field(max_length=500)]] = Field(max_length=5000)
+    digest: Digest
+
+
+class DispatchesThere(Model):
+    """The committee's dispatches and the replies that it has; none if both have the `same`."""
+
+    same: bool
+    sent: list[DispatchId] = Field(default=[])
+    replies: list[DispatchId] = Field(default=[])
+
+
+class DispatchShown(Dispatch):
+    key_id: str
+    intact: bool  # the signature was checked just now
+
+
+class Thread(Model):
+    dispatch: DispatchShown
+    received_at: datetime | None  # by the cell's server, as it signed
+    answers: list[DispatchShown]
+    concluded: bool  # a conclusion rests on it and on all its answers
+
+
+class OpenPetition(Model):
+    id: str
+    text: str
+
+
+class Threads(Model):
+    threads: list[Thread]  # the newest first
+    petitions: list[OpenPetition] = Field(default=[])
+
+
+class Addressee(Model):
+    peer_id: str
+    cell_id: str
+    name: str = ""
+
+
+class Addressees(Model):
+    cells: list[Addressee]
+
+
+class Enclosure(Model):
+    sha256: str
+
+
+class SendBody(Model):
+    kind: ToCells
+    cells: list[Addressee] = Field(min_length=1, max_length=5000)
+    title: OneLine = Field(max_length=600)
+    text: Paragraphs = Field(default="", max_length=MAX_DISPATCH_TEXT)
+    number: OneLine = Field(default="", max_length=160)
+    until: date | None = None
+    file: Digest = ""
+
+
+class RemarkBody(Model):
+    kind: OnDossier
+    text: Paragraphs = Field(max_length=MAX_DISPATCH_TEXT)
+    moment: AwareDatetime | None = None
+    petition: Ident = ""
+    seen: list[str] = Field(
+        default=[]
+    )  # for a conclusion: the findings and answers that its author has read
+
+
+class DispatchAnswerBody(Model):
+    text: Paragraphs = Field(max_length=MAX_DISPATCH_TEXT)
+
+
+class DeskTask(Model):
+    kind: Literal["answered", "petition"]
+    session_id: str
+    cell_name: str
+    starts_at: datetime
+    count: int
+
+
+class DeskTasks(Model):
+    tasks: list[DeskTask]

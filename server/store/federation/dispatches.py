@@ -1,0 +1,92 @@
+"""Queries for signed dispatches and their replies, which are append-only."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Connection, RowMapping, delete, exists, func, insert, literal, select
+from sqlalchemy.exc import IntegrityError
+
+from server.base.access_scope import AccessScope
+from server.store.accounts.assignments import scope_filter
+from server.store.federation.dispatch_envelopes import parse_dispatch
+from server.store.federation.dispatch_models import Envelope
+from server.store.tables.oversight import dispatch, petition, summary, told_cell
+
+
+def put(conn: Connection, peer_id: str, envelope: Envelope, now: datetime) -> bool:
+    """False when it is here already."""
+    named = parse_dispatch(envelope).model_dump(
+        include={"id", "cell_id", "session_id", "kind", "about"}
+    )
+    values = {**named, **envelope.model_dump(), "peer_id": peer_id, "kept_at": now}
+    try:
+        with conn.begin_nested():
+            conn.execute(insert(dispatch).values(values))
+    except IntegrityError:
+        return False
+    return True
+
+
+def find(conn: Connection, /, **having: str) -> list[Envelope]:
+    """Those with these values in their columns, the oldest first."""
+    query = select(*dispatch.c["body", "spki", "signature"]).filter_by(**having)
+    return [Envelope(**row) for row in conn.execute(query.order_by(dispatch.c.kept_at)).mappings()]
+
+
+def kinds(conn: Connection, peer_id: str) -> dict[str, str]:
+    """Of all that passed between us and that installation, by id; the oldest first."""
+    query = select(dispatch.c.id, dispatch.c.kind).filter_by(peer_id=peer_id)
+    return {row.id: row.kind for row in conn.execute(query.order_by(dispatch.c.kept_at))}
+
+
+def reported_cells(conn: Connection, peer_id: str) -> dict[str, str]:
+    rows = conn.execute(select(told_cell).filter_by(peer_id=peer_id))
+    return {row.cell_id: row.name for row in rows}
+
+
+def put_cells(conn: Connection, peer_id: str, cells: Mapping[str, str]) -> None:
+    conn.execute(delete(told_cell).filter_by(peer_id=peer_id))
+    if rows := [{"peer_id": peer_id, "cell_id": one, "name": cells[one]} for one in cells]:
+        conn.execute(insert(told_cell), rows)
+
+
+def answers_to_petitions(conn: Connection, cell_id: str) -> dict[tuple[str, str], str]:
+    """The committee's last word on each, by session and petition."""
+    found = map(parse_dispatch, find(conn, cell_id=cell_id, kind="petition_answer"))
+    return {(one.session_id, one.about): one.text for one in found}
+
+
+def petitions(conn: Connection, session_id: str) -> dict[str, str]:
+    rows = conn.execute(select(petition).filter_by(session_id=session_id).order_by(petition.c.id))
+    return {row.id: row.text for row in rows}
+
+
+def awaiting_answer(conn: Connection, sight: AccessScope) -> Sequence[RowMapping]:
+    """By session: answers to findings that no conclusion rests on, petitions without an answer."""
+    other = dispatch.alias()
+    to_finding = exists().where(other.c.id == dispatch.c.about, other.c.kind == "finding")
+    concluded = exists().where(
+        other.c.session_id == dispatch.c.session_id,
+        other.c.kind == "conclusion",
+        other.c.body.contains(dispatch.c.id),
+    )
+    answered = exists().where(
+        other.c.session_id == petition.c.session_id,
+        other.c.kind == "petition_answer",
+        other.c.about == petition.c.id,
+    )
+
+    def counted(kind: str, table: Any, *open_: Any) -> Sequence[RowMapping]:
+        named = summary.c["session_id", "cell_name", "starts_at"]
+        query = (
+            select(*named, literal(kind).label("kind"), func.count().label("count"))
+            .join_from(table, summary, summary.c.session_id == table.c.session_id)
+            .where(*open_, summary.c.peer_id != "", scope_filter(sight, summary))
+        )
+        return conn.execute(query.group_by(*named).order_by(summary.c.starts_at)).mappings().all()
+
+    return [
+        *counted("answered", dispatch, dispatch.c.kind == "answer", to_finding, ~concluded),
+        *counted("petition", petition, ~answered),
+    ]

@@ -1,0 +1,119 @@
+"""Queries for other installations' keys: current, former and proposed."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any, Literal
+
+from sqlalchemy import Connection, RowMapping, delete, exists, insert, or_, select, update
+
+from server.store.tables.federation import former_key, peer, proposed_key
+
+How = Literal["rotation", "administrator"]
+
+
+def replace_key(
+    conn: Connection,
+    old: RowMapping,
+    key_id: str,
+    spki: str,
+    how: How,
+    now: datetime,
+    *,
+    rotation: str = "",
+    acceptance: str = "",
+) -> bool:
+    """Puts another key in the place of `old`'s, a row of `peer`; False if it changed meanwhile.
+
+    In JSON, `rotation` is the change as the old key signed for it, or `acceptance` our own word
+    for one that it did not sign.
+    """
+    done = conn.execute(
+        update(peer)
+        .where(
+            peer.c.id == old["id"],
+            peer.c.key_id == old["key_id"],
+            peer.c.confirmed_at.is_not(None),
+        )
+        .values(key_id=key_id, spki=spki)
+    )
+    if done.rowcount == 0:
+        return False
+    gone = {"peer_id": old["id"], "key_id": old["key_id"], "spki": old["spki"]}
+    said = {"rotation": rotation, "acceptance": acceptance}
+    conn.execute(insert(former_key).values(**gone, **said, ended_at=now, how=how))
+    drop_proposal(conn, old["id"])
+    return True
+
+
+def is_key_known(conn: Connection, key_id: str) -> bool:
+    """Whether any installation has, or had, that key."""
+    has = exists().where(peer.c.key_id == key_id)
+    had = exists().where(former_key.c.key_id == key_id)
+    return bool(conn.execute(select(or_(has, had))).scalar())
+
+
+def keys_of(conn: Connection, peer_id: str) -> list[str]:
+    """The SPKI of that installation's key, then those of the keys it had, the newest first."""
+    now = select(peer.c.spki).where(peer.c.id == peer_id)
+    before = select(former_key.c.spki).where(former_key.c.peer_id == peer_id)
+    ended = before.order_by(former_key.c.ended_at.desc())
+    return [*conn.execute(now).scalars(), *conn.execute(ended).scalars()]
+
+
+def rotations(conn: Connection, peer_id: str) -> Sequence[str]:
+    """The signed changes of that installation's key, in JSON, the oldest first."""
+    query = select(former_key.c.rotation).where(
+        former_key.c.peer_id == peer_id, former_key.c.rotation != ""
+    )
+    return conn.execute(query.order_by(former_key.c.ended_at)).scalars().all()
+
+
+def acceptances(conn: Connection, peer_id: str) -> Sequence[str]:
+    """Our signed words for changes that its key did not sign, in JSON, the oldest first."""
+    query = select(former_key.c.acceptance).where(
+        former_key.c.peer_id == peer_id, former_key.c.acceptance != ""
+    )
+    return conn.execute(query.order_by(former_key.c.ended_at)).scalars().all()
+
+
+def committees(conn: Connection) -> Sequence[dict[str, Any]]:
+    """Every key, also those given up, of the upper committees: name, key_id, spki."""
+    ours = (peer.c.kind == "committee") & peer.c.confirmed_at.is_not(None)
+    now = select(peer.c.name, peer.c.key_id, peer.c.spki).where(ours)
+    before = (
+        select(peer.c.name, former_key.c.key_id, former_key.c.spki)
+        .join(peer, peer.c.id == former_key.c.peer_id)
+        .where(ours)
+    )
+    rows = [*conn.execute(now).mappings(), *conn.execute(before).mappings()]
+    return sorted((dict(row) for row in rows), key=lambda row: str(row["key_id"]))
+
+
+def propose(conn: Connection, peer_id: str, key_id: str, spki: str, now: datetime) -> None:
+    """Keeps the key until an administrator has judged it; an earlier proposal gives way."""
+    drop_proposal(conn, peer_id)
+    values = {"peer_id": peer_id, "key_id": key_id, "spki": spki, "proposed_at": now}
+    conn.execute(insert(proposed_key).values(**values))
+
+
+def proposals(conn: Connection) -> dict[str, RowMapping]:
+    """By installation."""
+    return {row["peer_id"]: row for row in conn.execute(select(proposed_key)).mappings()}
+
+
+def drop_proposal(conn: Connection, peer_id: str) -> bool:
+    done = conn.execute(delete(proposed_key).where(proposed_key.c.peer_id == peer_id))
+    return done.rowcount == 1
+
+
+def peers_unaware_of_key(conn: Connection, key_id: str) -> Sequence[RowMapping]:
+    """Confirmed installations that are not known to have taken that key of ours."""
+    query = select(peer).where(
+        peer.c.confirmed_at.is_not(None),
+        or_(peer.c.told_key_id.is_(None), peer.c.told_key_id != key_id),
+    )
+    return conn.execute(query.order_by(peer.c.id)).mappings().all()
+
+
+def mark_key_delivered(conn: Connection, peer_id: str, key_id: str) -> None:
+    conn.execute(update(peer).where(peer.c.id == peer_id).values(told_key_id=key_id))

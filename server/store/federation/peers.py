@@ -1,0 +1,425 @@
+"""Queries for other installations: peers, the outbox and what was received."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
+from typing import Any
+
+from sqlalchemy import (
+    Connection,
+    RowMapping,
+    Table,
+    and_,
+    delete,
+    exists,
+    func,
+    insert,
+    or_,
+    select,
+    update,
+)
+from sqlalchemy.exc import IntegrityError
+
+from server.base.access_scope import AccessScope
+from server.store.accounts.assignments import scope_filter
+from server.store.tables.documents import signatures_owed
+from server.store.tables.federation import (
+    enrolment_code,
+    followed,
+    followed_header,
+    inbox,
+    inbox_former,
+    outbox,
+    peer,
+)
+
+Values = Mapping[str, Any]
+A_YEAR = timedelta(days=365)
+
+
+class WriteConflict(Exception):
+    """Another process wrote the same row concurrently."""
+
+
+# Each other installation, and the codes by which they come.
+
+
+def peers(conn: Connection) -> Sequence[RowMapping]:
+    return conn.execute(select(peer).order_by(peer.c.enrolled_at, peer.c.id)).mappings().all()
+
+
+def peer_by_id(conn: Connection, peer_id: str) -> RowMapping | None:
+    return conn.execute(select(peer).where(peer.c.id == peer_id)).mappings().first()
+
+
+def committee(conn: Connection) -> RowMapping | None:
+    """The upper committee's installation: the first that both sides have confirmed."""
+    query = select(peer).where(peer.c.kind == "committee", peer.c.confirmed_at.is_not(None))
+    return conn.execute(query.order_by(peer.c.enrolled_at).limit(1)).mappings().first()
+
+
+def put_peer(conn: Connection, values: Values) -> bool:
+    """Adds a peer, or replaces one that is not confirmed; False when a confirmed one is there."""
+    old = peer_by_id(conn, values["id"])
+    if old is None:
+        conn.execute(insert(peer).values(**values))
+        return True
+    if old["confirmed_at"] or old["removed_at"]:  # its reports are checked with the key it has
+        return bool(old["key_id"] == values["key_id"] and old["url"] == values["url"])
+    conn.execute(update(peer).where(peer.c.id == values["id"]).values(**values))
+    return True
+
+
+def set_peer_url(conn: Connection, peer_id: str, url: str, now: datetime) -> None:
+    """Sets the address, and makes due what was put off because nobody answered at the old one."""
+    conn.execute(update(peer).where(peer.c.id == peer_id).values(url=url))
+    waiting = (outbox.c.peer_id == peer_id) & (outbox.c.state == "waiting")
+    conn.execute(update(outbox).where(waiting).values(next_try_at=now))
+
+
+def set_peer_contact(conn: Connection, peer_id: str, contact: str, phone: str) -> bool:
+    """False when there is no such installation."""
+    values = {"contact": contact, "phone": phone}
+    return conn.execute(update(peer).where(peer.c.id == peer_id).values(**values)).rowcount == 1
+
+
+def confirm_peer(conn: Connection, peer_id: str, now: datetime) -> RowMapping | None:
+    conn.execute(
+        update(peer)
+        .where(peer.c.id == peer_id, peer.c.confirmed_at.is_(None))
+        .values(confirmed_at=now, removed_at=None)
+    )
+    return peer_by_id(conn, peer_id)
+
+
+def remove_peer(conn: Connection, peer_id: str, now: datetime) -> None:
+    conn.execute(update(peer).where(peer.c.id == peer_id).values(confirmed_at=None, removed_at=now))
+
+
+def put_code(conn: Connection, code_hash: str, expires_at: datetime) -> None:
+    """The one code that is good now; earlier ones end."""
+    conn.execute(delete(enrolment_code).where(enrolment_code.c.used_at.is_(None)))
+    conn.execute(insert(enrolment_code).values(code_hash=code_hash, expires_at=expires_at))
+
+
+def use_code(conn: Connection, code_hash: str, now: datetime) -> bool:
+    """Uses a code up; False when it is unknown, expired or used."""
+    done = conn.execute(
+        update(enrolment_code)
+        .where(
+            enrolment_code.c.code_hash == code_hash,
+            enrolment_code.c.used_at.is_(None),
+            enrolment_code.c.expires_at > now,
+        )
+        .values(used_at=now)
+    )
+    return done.rowcount == 1
+
+
+# What we send.
+
+
+def due(conn: Connection, now: datetime) -> Sequence[RowMapping]:
+    """Messages to send now, with the address and key of the receiver; oldest first."""
+    query = (
+        select(outbox, peer.c.url, peer.c.spki)
+        .join(peer, peer.c.id == outbox.c.peer_id)
+        .where(
+            outbox.c.state == "waiting",
+            outbox.c.next_try_at <= now,
+            peer.c.confirmed_at.is_not(None),
+        )
+        .order_by(outbox.c.created_at)
+        .limit(50)
+    )
+    return conn.execute(query).mappings().all()
+
+
+def report_message(conn: Connection, session_id: str) -> RowMapping | None:
+    query = (
+        select(outbox, peer.c.url, peer.c.spki)
+        .join(peer, peer.c.id == outbox.c.peer_id)
+        .where(outbox.c.session_id == session_id, outbox.c.kind == "report")
+        .order_by(outbox.c.created_at.desc())
+    )
+    return conn.execute(query.limit(1)).mappings().first()
+
+
+def put_message(conn: Connection, values: Values) -> None:
+    conn.execute(insert(outbox).values(**values))
+
+
+def schedule_retry(conn: Connection, message_id: str, next_try_at: datetime, error: str) -> None:
+    conn.execute(
+        update(outbox)
+        .where(outbox.c.id == message_id)
+        .values(attempts=outbox.c.attempts + 1, next_try_at=next_try_at, error=error)
+    )
+
+
+def acknowledge(conn: Connection, message_id: str, state: str, receipt: str | None) -> None:
+    """The other side has it. A report is `received` until the log tells it, then `acknowledged`."""
+    attempts = outbox.c.attempts + 1
+    conn.execute(
+        update(outbox)
+        .where(outbox.c.id == message_id)
+        .values(state=state, attempts=attempts, error="", receipt=receipt)
+    )
+
+
+def finish_message(conn: Connection, message_id: str) -> None:
+    conn.execute(update(outbox).where(outbox.c.id == message_id).values(state="acknowledged"))
+
+
+# What we heard, as the upper committee's installation.
+
+
+def followed_row(conn: Connection, peer_id: str, session_id: str) -> RowMapping | None:
+    query = select(followed).where(
+        followed.c.peer_id == peer_id, followed.c.session_id == session_id
+    )
+    return conn.execute(query.with_for_update()).mappings().first()
+
+
+def claimed_by_other_peer(conn: Connection, peer_id: str, session_id: str) -> bool:
+    """Whether another installation has told of that session, or reported it."""
+    told, reported = (
+        exists().where(table.c.session_id == session_id, table.c.peer_id != peer_id)
+        for table in (followed, inbox)
+    )
+    return bool(conn.execute(select(or_(told, reported))).scalar())
+
+
+def put_followed(conn: Connection, values: Values) -> None:
+    """Adds or replaces what was last heard of a session."""
+    key = and_(
+        followed.c.peer_id == values["peer_id"], followed.c.session_id == values["session_id"]
+    )
+    if conn.execute(update(followed).where(key).values(**values)).rowcount == 0:
+        _insert(conn, followed, [values])
+
+
+def all_followed(conn: Connection, since: datetime, seen: AccessScope) -> Sequence[RowMapping]:
+    """Sessions of every cell that begin since then, or still want something, and a year's of those
+    that are `seen`; with their reports."""
+    query = (
+        select(
+            followed,
+            peer.c.name.label("peer_name"),
+            inbox.c.received_at,
+            inbox.c.state.label("review"),
+            select(inbox_former.c.session_id)
+            .where(
+                inbox_former.c.peer_id == followed.c.peer_id,
+                inbox_former.c.session_id == followed.c.session_id,
+            )
+            .exists()
+            .label("corrected"),
+            *signatures_owed.c["signatures", "sign_by"],
+        )
+        .outerjoin_from(
+            followed, signatures_owed, signatures_owed.c.session_id == followed.c.session_id
+        )
+        .join(peer, peer.c.id == followed.c.peer_id)
+        .outerjoin(
+            inbox,
+            and_(
+                inbox.c.peer_id == followed.c.peer_id, inbox.c.session_id == followed.c.session_id
+            ),
+        )
+        .where(
+            or_(
+                followed.c.starts_at >= since,
+                inbox.c.state.is_(None),
+                inbox.c.state != "accepted",
+                (followed.c.starts_at >= since - A_YEAR) & scope_filter(seen, followed),
+            )
+        )
+        # Nothing more is waited for from an installation that was removed.
+        .where(or_(peer.c.removed_at.is_(None), inbox.c.state.is_not(None)))
+        .order_by(followed.c.starts_at, followed.c.session_id)
+    )
+    return conn.execute(query).mappings().all()
+
+
+def hashes(
+    conn: Connection, peer_id: str, session_id: str, first: int, last: int
+) -> dict[int, str]:
+    """The hashes of the lines we have witnessed, by seq."""
+    query = select(followed_header.c.seq, followed_header.c.hash).where(
+        followed_header.c.peer_id == peer_id,
+        followed_header.c.session_id == session_id,
+        followed_header.c.seq.between(first, last),
+    )
+    return {row.seq: row.hash for row in conn.execute(query)}
+
+
+def arrivals(conn: Connection, peer_id: str, session_id: str) -> dict[int, datetime | None]:
+    """When each line came, by seq; None where that was not written down."""
+    query = select(followed_header.c.seq, followed_header.c.told_at).where(
+        followed_header.c.peer_id == peer_id, followed_header.c.session_id == session_id
+    )
+    return {row.seq: row.told_at for row in conn.execute(query)}
+
+
+def put_headers(conn: Connection, rows: Sequence[Values]) -> None:
+    """Raises WriteConflict."""
+    if rows:
+        _insert(conn, followed_header, list(rows))
+
+
+def reported_live_results(conn: Connection, peer_id: str, session_id: str) -> list[str]:
+    """Results as they were told while the session ran, if its report has others."""
+    row = conn.execute(
+        select(followed.c.status).where(
+            followed.c.peer_id == peer_id, followed.c.session_id == session_id
+        )
+    ).scalar()
+    return list((row or {}).get("told", ()))
+
+
+def opened_around(
+    conn: Connection, peer_id: str, session_id: str, within: timedelta
+) -> Sequence[RowMapping]:
+    """Other sessions of the same cell that were opened and began so near to that one."""
+    this = conn.execute(
+        select(followed.c.cell_id, followed.c.starts_at).where(
+            followed.c.peer_id == peer_id, followed.c.session_id == session_id
+        )
+    ).first()
+    if this is None:
+        return []
+    query = select(followed).where(
+        followed.c.peer_id == peer_id,
+        followed.c.cell_id == this.cell_id,
+        followed.c.session_id != session_id,
+        followed.c.starts_at.between(this.starts_at - within, this.starts_at + within),
+    )
+    rows = conn.execute(query.order_by(followed.c.starts_at)).mappings()
+    return [row for row in rows if row["status"].get("opened")]
+
+
+def reported_before(conn: Connection, peer_id: str, session_id: str, most: int) -> Sequence[str]:
+    """Where the reports lie of the same cell's sessions before that one, the last first."""
+    this = followed.alias()
+    query = (
+        select(inbox.c.blob)
+        .join(
+            followed,
+            and_(
+                followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id
+            ),
+        )
+        .join(
+            this,
+            and_(this.c.peer_id == followed.c.peer_id, this.c.cell_id == followed.c.cell_id),
+        )
+        .where(
+            this.c.peer_id == peer_id,
+            this.c.session_id == session_id,
+            followed.c.starts_at < this.c.starts_at,
+        )
+        .order_by(followed.c.starts_at.desc())
+    )
+    return conn.execute(query.limit(most)).scalars().all()
+
+
+def inbox_row(
+    conn: Connection, peer_id: str, session_id: str, lock: bool = False
+) -> RowMapping | None:
+    """`lock` makes other changes of this row wait for this transaction (SQLite always does)."""
+    query = select(inbox).where(inbox.c.peer_id == peer_id, inbox.c.session_id == session_id)
+    if lock:
+        query = query.with_for_update()
+    return conn.execute(query).mappings().first()
+
+
+def received(conn: Connection, session_id: str) -> RowMapping | None:
+    """A report by its session alone, with its sender; ids of sessions are random and long."""
+    query = (
+        select(
+            inbox,
+            peer.c.name.label("peer_name"),
+            peer.c.url,
+            peer.c.spki,
+            peer.c.key_id.label("peer_key_id"),
+        )
+        .join(peer, peer.c.id == inbox.c.peer_id)
+        .where(inbox.c.session_id == session_id)
+        .order_by(inbox.c.received_at)
+    )
+    return conn.execute(query.limit(1)).mappings().first()
+
+
+def received_since(conn: Connection, since: datetime) -> Sequence[RowMapping]:
+    """Reports that came since then, with the sender's address and the session's status."""
+    of = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
+    query = (
+        select(inbox, peer.c.url, followed.c.status)
+        .join(peer, peer.c.id == inbox.c.peer_id)
+        .join(followed, of)
+        .where(inbox.c.received_at >= since)
+    )
+    return conn.execute(query.order_by(inbox.c.received_at)).mappings().all()
+
+
+def next_number(conn: Connection) -> int:
+    """The next running number of receipts; the unique column decides between two at once."""
+    last = conn.execute(select(func.max(inbox.c.number))).scalar()
+    return int(last or 0) + 1
+
+
+def put_received(conn: Connection, values: Values) -> None:
+    """Raises WriteConflict when the number is, or the report."""
+    _insert(conn, inbox, [values])
+
+
+def _insert(conn: Connection, table: Table, rows: Sequence[Values]) -> None:
+    try:
+        conn.execute(insert(table), [dict(row) for row in rows])
+    except IntegrityError:
+        raise WriteConflict from None
+
+
+def save_returned_report(conn: Connection, row: RowMapping) -> None:
+    """The returned report as it was, before a corrected one takes its place in the inbox."""
+    names = inbox_former.c.keys()
+    conn.execute(insert(inbox_former).values(**{name: row[name] for name in names}))
+
+
+def returned_reports(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
+    """Returned reports of that session, the oldest first."""
+    query = select(inbox_former).where(
+        inbox_former.c.peer_id == peer_id, inbox_former.c.session_id == session_id
+    )
+    return conn.execute(query.order_by(inbox_former.c.received_at)).mappings().all()
+
+
+def correct_received(conn: Connection, values: Values) -> None:
+    """A corrected report takes the place of one that was returned."""
+    conn.execute(
+        update(inbox)
+        .where(inbox.c.peer_id == values["peer_id"], inbox.c.session_id == values["session_id"])
+        .values(**values)
+    )
+
+
+def review(
+    conn: Connection,
+    of: RowMapping,
+    state: str,
+    note: str,
+    account_id: str,
+    now: datetime,
+) -> bool:
+    """False when meanwhile another report has come in place of `of`, or this one was accepted."""
+    done = conn.execute(
+        update(inbox)
+        .where(
+            inbox.c.peer_id == of["peer_id"],
+            inbox.c.session_id == of["session_id"],
+            inbox.c.sha256 == of["sha256"],
+            inbox.c.state != "accepted",
+        )
+        .values(state=state, review_note=note, reviewed_by=account_id, reviewed_at=now)
+    )
+    return done.rowcount == 1

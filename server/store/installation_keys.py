@@ -1,0 +1,36 @@
+"""Checks that the key files and the database belong to the same installation."""
+
+from pathlib import Path
+
+from server.base.keys import FILES, Keyring, KeysUnusable
+from server.base.texts import say
+from server.config import Config
+from server.store.accounts import accounts
+from server.store.database import Connection, Database
+from server.store.schema import current
+
+
+def open_keys(config: Config, database: Database) -> Keyring:
+    """The keys, made at the first start only. Raises KeysUnusable, or Unavailable."""
+    if not any((config.keys_dir / name).exists() for name in FILES) and _begun(database):
+        database.write_blocking(require_keys, config)
+    return Keyring.open(config.keys_dir)
+
+
+def require_keys(conn: Connection, config: Config) -> None:
+    """Raises KeysUnusable unless the keys of this database's installation are there."""
+    ours = accounts.installation_id(conn) if current(conn) else None
+    if ours is None:
+        return
+    told = {"folder": config.keys_dir, "ours": ours}
+    try:
+        found = (config.keys_dir / "installation.id").read_text("ascii").strip()
+    except FileNotFoundError:
+        raise KeysUnusable(say("keys.none", **told)) from None
+    if found != ours:
+        raise KeysUnusable(say("keys.of_another", found=found, **told))
+
+
+def _begun(database: Database) -> bool:
+    """Whether the database may exist. Querying a missing SQLite file would create it."""
+    return not database.sqlite or Path(str(database.url.database)).exists()

@@ -1,0 +1,58 @@
+"""A key-value store for the installation's operational state."""
+
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Connection, delete, func, insert, select, update
+
+from server.session.log.stages import ENDED
+from server.store.tables.federation import outbox
+from server.store.tables.main import session, upkeep
+
+# Names: `recorder` (its last word), `alarms` (what each receiver was told), `unsent` (whom alarms
+# did not reach), `backup` (what came of the last scheduled one), `committee_away` (it countersigns
+# nothing), `copy` (restored, and nobody has said that the original is off), `audit_key` (the
+# committee's), `upload_waits` (the store of recordings takes nothing), `scribe` (its last word),
+# `overloaded` (when pictures last had to be recorded smaller), `history_differs` (the committee
+# holds other lines of a session).
+
+
+def put(conn: Connection, name: str, value: Any, now: datetime) -> None:
+    values = {"value": value, "at": now}
+    if conn.execute(update(upkeep).where(upkeep.c.name == name).values(**values)).rowcount == 0:
+        conn.execute(insert(upkeep).values(name=name, **values))
+
+
+def get(conn: Connection, name: str) -> tuple[Any, datetime] | None:
+    """The value, and since when it stands."""
+    row = conn.execute(select(upkeep).where(upkeep.c.name == name)).first()
+    return (row.value, row.at) if row else None
+
+
+def set_flag(conn: Connection, name: str, stands: bool, now: datetime) -> None:
+    """Sets or clears a flag. A flag that stays set keeps its start time."""
+    if not stands:
+        forget(conn, name)
+    elif get(conn, name) is None:
+        put(conn, name, {}, now)
+
+
+def forget(conn: Connection, name: str) -> None:
+    conn.execute(delete(upkeep).where(upkeep.c.name == name))
+
+
+def waiting_since(conn: Connection) -> datetime | None:
+    """When the oldest thing that another installation has not taken was ready to go."""
+    query = select(func.min(outbox.c.created_at)).where(outbox.c.state == "waiting")
+    return conn.execute(query).scalar()
+
+
+def unsealed_since(conn: Connection) -> datetime | None:
+    """When the first session ended of which there is no report yet."""
+    sealed = select(outbox.c.session_id).where(outbox.c.kind == "report")
+    query = select(func.min(session.c.closed_at)).where(
+        session.c.stage.in_([str(stage) for stage in ENDED]),
+        session.c.opened_at.is_not(None),
+        session.c.id.not_in(sealed),
+    )
+    return conn.execute(query).scalar()

@@ -1,0 +1,1 @@
+"""Queries for drafts, summonses, the event log and presence."""

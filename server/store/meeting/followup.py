@@ -1,0 +1,81 @@
+"""Queries for the follow-up of sessions.
+
+It is read from their logs and summaries and has no table of its own.
+"""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime
+
+from sqlalchemy import Connection, and_, exists, select
+
+from server.base.access_scope import AccessScope
+from server.store.accounts.assignments import scope_filter
+from server.store.accounts.people import Line
+from server.store.tables.federation import followed, inbox
+from server.store.tables.main import event, event_payload, member, session, summons
+from server.store.tables.oversight import summary
+
+
+def log_entries(conn: Connection, cell_id: str, types: Iterable[str]) -> Sequence[Line]:
+    """Of sessions that were opened and have ended, in order; none whose content was destroyed."""
+    beside = and_(
+        event_payload.c.session_id == event.c.session_id, event_payload.c.seq == event.c.seq
+    )
+    query = (
+        select(event.c.session_id, event.c.type, event_payload.c.body)
+        .add_columns(session.c.kind, session.c.opened_at, session.c.stage)
+        .select_from(session)
+        .join(event, event.c.session_id == session.c.id)
+        .join(event_payload, beside)
+        .where(
+            session.c.cell_id == cell_id,
+            session.c.opened_at.is_not(None),
+            session.c.closed_at.is_not(None),
+            event.c.type.in_(list(types)),
+            event_payload.c.body != "",
+        )
+    )
+    return conn.execute(query.order_by(session.c.closed_at, event.c.seq)).mappings().all()
+
+
+def summoned_members(conn: Connection, cell_id: str) -> dict[tuple[str, str], tuple[str, str]]:
+    """Member id and name, by session and pseudonym."""
+    query = (
+        select(summons.c.session_id, summons.c.person, member.c.id, member.c.name)
+        .join(member, member.c.id == summons.c.member_id)
+        .where(member.c.cell_id == cell_id)
+    )
+    return {(row.session_id, row.person): (row.id, row.name) for row in conn.execute(query)}
+
+
+def memberships(conn: Connection, account_id: str) -> dict[str, str]:
+    """The cell of each member that this account is."""
+    query = select(member.c.id, member.c.cell_id).filter_by(account_id=account_id, left_at=None)
+    return {row.id: row.cell_id for row in conn.execute(query)}
+
+
+def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Line]:
+    received = exists().where(event.c.session_id == session.c.id, event.c.type == "report-received")
+    query = (
+        select(session, summary.c.figures, received.label("received"))
+        .outerjoin(summary, summary.c.session_id == session.c.id)
+        .where(
+            session.c.cell_id == cell_id,
+            session.c.stage != "draft",
+            (session.c.starts_at >= since) | (session.c.kind == "congress"),
+        )
+    )
+    return conn.execute(query).mappings().all()
+
+
+def followed_sessions(conn: Connection, sight: AccessScope, since: datetime) -> Sequence[Line]:
+    reported, summed = (
+        and_(table.c.peer_id == followed.c.peer_id, table.c.session_id == followed.c.session_id)
+        for table in (inbox, summary)
+    )
+    query = (
+        select(followed, summary.c.figures, exists().where(reported).label("received"))
+        .outerjoin(summary, summed)
+        .where(followed.c.starts_at >= since, scope_filter(sight, followed))
+    )
+    return conn.execute(query).mappings().all()

@@ -1,0 +1,124 @@
+"""Presence: leases of members' devices, and reminders for their owners.
+
+The live socket renews a lease, and it expires by the database's clock.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from operator import itemgetter
+from typing import NamedTuple
+
+from sqlalchemy import Connection, bindparam, delete, select, text
+from sqlalchemy.dialects import postgresql, sqlite
+
+from server.store.tables.main import presence, reminder
+
+LEASE = timedelta(seconds=15)
+_KEY = ("session_id", "person", "device")
+_TOLD = ("instance", "line", "microphone", "camera", "expires_at")
+_PUT = {
+    dialect: new.on_conflict_do_update(
+        index_elements=_KEY, set_={name: new.excluded[name] for name in _TOLD}
+    )
+    for dialect, new in (
+        ("sqlite", sqlite.insert(presence)),
+        ("postgresql", postgresql.insert(presence)),
+    )
+}
+# Asked every second of every session, and dearer to build than to run.
+_DEVICES = select(*(presence.c[name] for name in (*_KEY, "line", "microphone", "camera"))).where(
+    presence.c.session_id.in_(bindparam("sessions", expanding=True)),
+    presence.c.expires_at > bindparam("now"),
+)
+_REMINDED = select(reminder).where(reminder.c.session_id == bindparam("session"))
+
+
+@dataclass(frozen=True, slots=True)
+class Lease:
+    """A device last heard from `age` ago.
+
+    `line` is the connection quality: good, fair, poor or none. `microphone` and `camera`
+    are as the device reports them.
+    """
+
+    session: str
+    person: str
+    device: str
+    line: str
+    microphone: bool
+    camera: bool
+    age: timedelta
+
+
+class Device(NamedTuple):
+    session: str
+    person: str
+    device: str
+    line: str
+    microphone: bool
+    camera: bool
+
+
+def database_now(conn: Connection) -> datetime:
+    """The one clock that all instances share."""
+    if conn.dialect.name == "sqlite":
+        told = conn.exec_driver_sql("SELECT strftime('%Y-%m-%dT%H:%M:%f', 'now')").scalar_one()
+        return datetime.fromisoformat(told).replace(tzinfo=UTC)
+    told = conn.execute(text("SELECT clock_timestamp()")).scalar_one()
+    assert isinstance(told, datetime)
+    return told.astimezone(UTC)
+
+
+def renew(conn: Connection, instance: str, leases: Iterable[Lease]) -> None:
+    """Writes these devices as heard; whichever instance holds a device's socket owns its lease."""
+    now = database_now(conn)
+    rows = [
+        {
+            "session_id": lease.session,
+            "person": lease.person,
+            "device": lease.device,
+            "instance": instance,
+            "line": lease.line,
+            "microphone": lease.microphone,
+            "camera": lease.camera,
+            "expires_at": now - lease.age + LEASE,
+        }
+        for lease in leases
+    ]
+    if rows:  # in one order, so that two who write at once cannot wait for each other
+        conn.execute(_PUT[conn.dialect.name], sorted(rows, key=itemgetter(*_KEY)))
+
+
+def drop_person(conn: Connection, session_id: str, person: str) -> None:
+    conn.execute(
+        delete(presence).where(presence.c.session_id == session_id, presence.c.person == person)
+    )
+
+
+def reap(conn: Connection) -> None:
+    """Forgets leases that ran out, whoever's they were."""
+    conn.execute(delete(presence).where(presence.c.expires_at <= database_now(conn)))
+
+
+def devices(conn: Connection, session_ids: Iterable[str]) -> list[Device]:
+    """The devices with a running lease in these sessions."""
+    rows = conn.execute(_DEVICES, {"sessions": list(session_ids), "now": database_now(conn)})
+    return [Device(*row) for row in rows.all()]
+
+
+def sessions_with_leases(conn: Connection) -> set[str]:
+    return set(conn.execute(select(presence.c.session_id).distinct()).scalars())
+
+
+def remind(conn: Connection, session_id: str, person: str, at: datetime) -> None:
+    """Only the last time counts."""
+    theirs = (reminder.c.session_id == session_id, reminder.c.person == person)
+    conn.execute(delete(reminder).where(*theirs))
+    conn.execute(reminder.insert().values(session_id=session_id, person=person, reminded_at=at))
+
+
+def last_reminders(conn: Connection, session_id: str) -> dict[str, datetime]:
+    """When each person was last reminded."""
+    rows = conn.execute(_REMINDED, {"session": session_id})
+    return {row.person: row.reminded_at for row in rows}

@@ -1,0 +1,259 @@
+"""Queries for running sessions besides the log: device keys, pairing, checkpoints."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Connection, RowMapping, and_, bindparam, insert, select, update
+
+from server.session.log.stages import ENDED, RUNNING, Stage
+from server.store.tables.federation import outbox
+from server.store.tables.main import (
+    account,
+    checkpoint,
+    device_key,
+    document,
+    member,
+    read_mark,
+    report,
+    room_device,
+    session,
+    sign_in,
+    summons,
+)
+from voting.kinds import ONE_ROOM
+
+GOING_ON = tuple(str(stage) for stage in (*RUNNING, Stage.WAITING))
+NOT_ENDED = tuple(str(stage) for stage in Stage if stage not in ENDED)
+
+# Asked every second of every session, and dearer to build than to run.
+_LAST_CHECKPOINT = (
+    select(checkpoint)
+    .where(checkpoint.c.session_id == bindparam("session"))
+    .order_by(checkpoint.c.n.desc())
+    .limit(1)
+)
+_CERTIFIED = select(device_key.c.sign_in_id, device_key.c.key_id).where(
+    device_key.c.session_id == bindparam("session")
+)
+_EXCUSES = select(summons.c.person, summons.c.reason).where(
+    summons.c.session_id == bindparam("session"), summons.c.reply == "absent"
+)
+_READ_MARKS = (
+    select(read_mark.c.document_id, read_mark.c.member_id, read_mark.c.last_page)
+    .join(document, document.c.id == read_mark.c.document_id)
+    .where(document.c.session_id == bindparam("session"))
+)
+_DOCUMENTS = (
+    select(document)
+    .where(document.c.session_id == bindparam("session"))
+    .order_by(document.c.uploaded_at, document.c.id)
+)
+
+
+def running(conn: Connection) -> list[str]:
+    """Sessions between the first arrival and the end."""
+    return list(conn.execute(select(session.c.id).where(session.c.stage.in_(GOING_ON))).scalars())
+
+
+def to_record(conn: Connection) -> list[str]:
+    """Those of them that are not held in one room."""
+    query = select(session.c.id).where(session.c.stage.in_(GOING_ON), session.c.mode != ONE_ROOM)
+    return list(conn.execute(query).scalars())
+
+
+def titles(conn: Connection, stages: Sequence[str]) -> list[str]:
+    """Of the sessions in one of these stages, in the order of their hours."""
+    query = select(session.c.title).where(session.c.stage.in_(stages))
+    return list(conn.execute(query.order_by(session.c.starts_at)).scalars())
+
+
+def due(conn: Connection, now: datetime) -> list[str]:
+    """Titles of those that go on, or whose hour has come, in the order of their hours."""
+    summoned = and_(session.c.stage == Stage.CONVENED, session.c.starts_at <= now)
+    query = select(session.c.title).where(session.c.stage.in_(GOING_ON) | summoned)
+    return list(conn.execute(query.order_by(session.c.starts_at)).scalars())
+
+
+def excuses(conn: Connection, session_id: str) -> dict[str, str]:
+    """By person: the reasons of those who answered the summons that they do not come."""
+    return {row.person: row.reason for row in conn.execute(_EXCUSES, {"session": session_id})}
+
+
+def held_since(conn: Connection, when: datetime) -> list[str]:
+    """Titles of the sessions opened after that moment, oldest first."""
+    query = select(session.c.title).where(session.c.opened_at > when)
+    return list(conn.execute(query.order_by(session.c.opened_at)).scalars())
+
+
+def documents(conn: Connection, session_id: str) -> list[RowMapping]:
+    return list(conn.execute(_DOCUMENTS, {"session": session_id}).mappings())
+
+
+def read_marks(conn: Connection, session_id: str) -> list[RowMapping]:
+    """document_id, member_id, last_page of every member who opened a document."""
+    return list(conn.execute(_READ_MARKS, {"session": session_id}).mappings())
+
+
+def report_delivery(conn: Connection, session_id: str) -> RowMapping | None:
+    """The outbox line of the session's report, or None before it is sealed."""
+    query = (
+        select(outbox.c.state, outbox.c.attempts, outbox.c.next_try_at, outbox.c.error)
+        .where(outbox.c.session_id == session_id, outbox.c.kind == "report")
+        .order_by(outbox.c.created_at.desc())
+    )
+    return conn.execute(query).mappings().first()
+
+
+def report_kinds(conn: Connection, session_id: str) -> list[str]:
+    """Kinds of which at least one form is ready, e.g. minutes, report."""
+    query = select(report.c.kind).where(report.c.session_id == session_id).distinct()
+    return sorted(conn.execute(query).scalars())
+
+
+def add_device_key(conn: Connection, values: dict[str, Any]) -> None:
+    """Keeps whose sign-in holds a certified key. The same key certified again changes nothing."""
+    known = conn.execute(
+        select(device_key.c.key_id).where(
+            device_key.c.key_id == values["key_id"],
+            device_key.c.session_id == values["session_id"],
+        )
+    ).first()
+    if known is None:
+        conn.execute(insert(device_key).values(**values))
+
+
+def certified_sign_ins(conn: Connection, session_id: str) -> frozenset[tuple[str, str]]:
+    """Sign-ins and the keys certified by them; whether a key still counts is for the log to say."""
+    return frozenset(
+        (sign_in, key_id) for sign_in, key_id in conn.execute(_CERTIFIED, {"session": session_id})
+    )
+
+
+def device_keys_of(
+    conn: Connection, account_id: str, sign_in_id: str | None
+) -> Sequence[RowMapping]:
+    """Keys of an account, or of one sign-in of it, in sessions not ended: session_id,
+    sign_in_id, person, key_id."""
+    query = (
+        select(
+            device_key.c.session_id,
+            device_key.c.key_id,
+            device_key.c.sign_in_id,
+            summons.c.person,
+        )
+        .join(session, session.c.id == device_key.c.session_id)
+        .join(sign_in, sign_in.c.id == device_key.c.sign_in_id)
+        .join(
+            summons,
+            and_(
+                summons.c.session_id == device_key.c.session_id,
+                summons.c.member_id == device_key.c.member_id,
+            ),
+        )
+        .where(
+            sign_in.c.account_id == account_id,
+            session.c.stage.not_in([stage.value for stage in ENDED]),
+        )
+    )
+    if sign_in_id is not None:
+        query = query.where(device_key.c.sign_in_id == sign_in_id)
+    return conn.execute(query).mappings().all()
+
+
+def add_checkpoint(conn: Connection, values: dict[str, Any]) -> None:
+    conn.execute(insert(checkpoint).values(**values))
+
+
+def last_checkpoint(conn: Connection, session_id: str) -> RowMapping | None:
+    return conn.execute(_LAST_CHECKPOINT, {"session": session_id}).mappings().first()
+
+
+def checkpoints(conn: Connection, session_id: str) -> list[RowMapping]:
+    query = select(checkpoint).where(checkpoint.c.session_id == session_id)
+    return list(conn.execute(query.order_by(checkpoint.c.n)).mappings())
+
+
+def add_pairing(conn: Connection, values: dict[str, Any], now: datetime) -> None:
+    """A code not used yet is worth nothing after the next."""
+    of = room_device.c.session_id == values["session_id"]
+    unused = room_device.c.paired_at.is_(None)
+    conn.execute(update(room_device).where(of, unused, _holds()).values(ended_at=now))
+    conn.execute(insert(room_device).values(**values))
+
+
+def use_pairing(conn: Connection, code_hash: str, now: datetime) -> RowMapping | None:
+    """The pairing of an unused code that still holds, which this uses up; else None."""
+    row = (
+        conn.execute(
+            select(room_device).where(
+                room_device.c.code_hash == code_hash,
+                room_device.c.expires_at > now,
+                room_device.c.paired_at.is_(None),
+                _holds(),
+            )
+        )
+        .mappings()
+        .first()
+    )
+    if row is None:
+        return None
+    used = conn.execute(
+        update(room_device)
+        .where(room_device.c.id == row["id"], room_device.c.paired_at.is_(None))
+        .values(paired_at=now)
+    )
+    return row if used.rowcount == 1 else None
+
+
+def active_sign_ins(conn: Connection, session_id: str, now: datetime) -> list[tuple[str, str]]:
+    """(person, sign-in) of everybody summoned who is still of the cell and signed in."""
+    query = (
+        select(summons.c.person, sign_in.c.id)
+        .join(member, member.c.id == summons.c.member_id)
+        .join(account, account.c.id == member.c.account_id)
+        .join(sign_in, sign_in.c.account_id == account.c.id)
+        .where(
+            summons.c.session_id == session_id,
+            member.c.left_at.is_(None),
+            account.c.disabled.is_(False),
+            sign_in.c.factor_at.is_not(None),
+            sign_in.c.revoked_at.is_(None),
+            sign_in.c.expires_at > now,
+        )
+    )
+    return [(person, sign_in_id) for person, sign_in_id in conn.execute(query)]
+
+
+def paired_rooms(conn: Connection, session_id: str) -> Sequence[RowMapping]:
+    """The meeting room's devices that are paired to this session, the oldest first."""
+    query = select(room_device).where(
+        room_device.c.session_id == session_id, room_device.c.paired_at.is_not(None), _holds()
+    )
+    return conn.execute(query.order_by(room_device.c.paired_at)).mappings().all()
+
+
+def paired_room(conn: Connection, device: str) -> RowMapping | None:
+    """A meeting room's device; None if it is not paired."""
+    query = select(room_device).where(
+        room_device.c.id == device, room_device.c.paired_at.is_not(None), _holds()
+    )
+    return conn.execute(query).mappings().first()
+
+
+def end_pairing(conn: Connection, session_id: str, device: str, now: datetime) -> bool:
+    """False when there is none such."""
+    done = conn.execute(
+        update(room_device)
+        .where(room_device.c.id == device, room_device.c.session_id == session_id, _holds())
+        .values(ended_at=now)
+    )
+    return done.rowcount == 1
+
+
+def _holds() -> Any:
+    return room_device.c.ended_at.is_(None)
+
+
+def stage(conn: Connection, session_id: str) -> str | None:
+    return conn.execute(select(session.c.stage).where(session.c.id == session_id)).scalar()

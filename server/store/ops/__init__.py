@@ -1,0 +1,1 @@
+"""Queries for heartbeats, metrics and the database's integrity check."""

@@ -1,0 +1,34 @@
+"""Database integrity check: pages, foreign keys and each session's hash chain."""
+
+from sqlalchemy import Connection, select
+from sqlalchemy.exc import DatabaseError
+
+from server.session.log.chain import GENESIS
+from server.store.meeting.events import entries_after
+from server.store.tables.main import session
+from voting.signing import statement_hash
+
+
+def check_integrity(conn: Connection) -> str:
+    """What is wrong in an SQLite database; empty if nothing is."""
+    try:
+        return _damage(conn)
+    except DatabaseError as error:
+        return str(error.orig)
+
+
+def _damage(conn: Connection) -> str:
+    for pragma in ("integrity_check", "foreign_key_check"):
+        for row in conn.exec_driver_sql(f"PRAGMA {pragma}"):
+            if row[0] != "ok":
+                return f"{pragma}: {row[0]}"
+    for one in conn.execute(select(session.c.id, session.c.head_seq, session.c.head_hash)).all():
+        seq, prev = 0, GENESIS
+        for line in entries_after(conn, one.id, 0):
+            seq += 1
+            if (line.seq, line.prev) != (seq, prev) or statement_hash(line.header()) != line.hash:
+                return f"session {one.id}, line {seq}"
+            prev = line.hash
+        if one.head_seq != seq or (seq and one.head_hash != prev):
+            return f"session {one.id}, head {one.head_seq}"
+    return ""

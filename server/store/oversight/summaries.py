@@ -1,0 +1,88 @@
+"""Queries for the summary figures of ended sessions, and sessions that lack them."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Connection, RowMapping, delete, exists, insert, literal, select
+
+from server.base.access_scope import AccessScope, Cell
+from server.session.log.stages import ENDED
+from server.store.accounts.assignments import scope_filter
+from server.store.tables.federation import followed, inbox
+from server.store.tables.main import cell, session
+from server.store.tables.oversight import petition, summary
+
+NAMED = ("session_id", "peer_id", "cell_id", "cell_name", "title", "starts_at")
+
+
+def _lacking(session_id: Any, version: Any, reckoning: int) -> Any:
+    return ~exists().where(
+        summary.c.session_id == session_id,
+        summary.c.version == version,
+        summary.c.reckoning == reckoning,
+    )
+
+
+def reports_without_summary(
+    conn: Connection, reckoning: int, after: int, most: int
+) -> Sequence[RowMapping]:
+    """Received reports by the number of their receipt, which a corrected one gets anew."""
+    same = (followed.c.peer_id == inbox.c.peer_id) & (followed.c.session_id == inbox.c.session_id)
+    query = (
+        select(*followed.c[NAMED], inbox.c.number.label("version"), inbox.c.blob)
+        .join_from(inbox, followed, same)
+        .where(inbox.c.number > after, _lacking(inbox.c.session_id, inbox.c.number, reckoning))
+    )
+    return conn.execute(query.order_by(inbox.c.number).limit(most)).mappings().all()
+
+
+def own_sessions_without_summary(
+    conn: Connection, reckoning: int, most: int
+) -> Sequence[RowMapping]:
+    query = (
+        select(
+            session.c.id.label("session_id"),
+            literal("").label("peer_id"),
+            *session.c["cell_id", "title", "starts_at"],
+            cell.c.name.label("cell_name"),
+            session.c.corrections.label("version"),
+        )
+        .join_from(session, cell)
+        .where(
+            session.c.stage.in_([stage.value for stage in ENDED]),
+            session.c.opened_at.is_not(None),
+            _lacking(session.c.id, session.c.corrections, reckoning),
+        )
+    )
+    return conn.execute(query.order_by(session.c.starts_at.desc()).limit(most)).mappings().all()
+
+
+def put(conn: Connection, of: RowMapping, reckoning: int, figures: Any) -> None:
+    conn.execute(delete(summary).where(summary.c.session_id == of["session_id"]))
+    named = {name: of[name] for name in (*NAMED, "version")}
+    conn.execute(insert(summary).values(**named, reckoning=reckoning, figures=figures))
+
+
+def put_petitions(conn: Connection, session_id: str, texts: Mapping[str, str]) -> None:
+    conn.execute(delete(petition).where(petition.c.session_id == session_id))
+    for one, text in texts.items():
+        conn.execute(insert(petition).values(session_id=session_id, id=one, text=text))
+
+
+def cell_summaries(conn: Connection, sight: AccessScope, which: Cell) -> Sequence[RowMapping]:
+    query = _seen(sight).filter_by(peer_id=which[0], cell_id=which[1])
+    return conn.execute(query).mappings().all()
+
+
+def summaries_between(
+    conn: Connection, sight: AccessScope, begin: datetime, end: datetime, most: int
+) -> Sequence[RowMapping]:
+    query = _seen(sight).where(summary.c.starts_at >= begin, summary.c.starts_at < end)
+    return conn.execute(query.limit(most)).mappings().all()
+
+
+def _seen(sight: AccessScope) -> Any:
+    """Reported sessions that this officer may see, the oldest first."""
+    query = select(summary).where(summary.c.peer_id != "", scope_filter(sight, summary))
+    return query.order_by(summary.c.starts_at, summary.c.session_id)

@@ -1,0 +1,1 @@
+"""Queries for recordings, their handover and retention, films and transcripts."""

@@ -1,0 +1,29 @@
+"""Queries for the recording files that this committee received (append-only)."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from sqlalchemy import Connection, RowMapping, insert, select, update
+
+from server.store.tables.federation import received_file
+
+
+def put_file(
+    conn: Connection, peer_id: str, session_id: str, name: str, sha256: str, now: datetime
+) -> None:
+    """What came as before only gets a later time. `sha256` is empty when the cell had no such
+    file."""
+    key = {"peer_id": peer_id, "session_id": session_id, "name": name, "sha256": sha256}
+    known = update(received_file).filter_by(**key).values(received_at=now)
+    if not conn.execute(known).rowcount:
+        conn.execute(insert(received_file).values(**key, received_at=now))
+
+
+def files(conn: Connection, peer_id: str, session_id: str, name: str = "") -> Sequence[RowMapping]:
+    """All of that name, or of all names; the oldest first."""
+    query = select(received_file).where(
+        received_file.c.peer_id == peer_id, received_file.c.session_id == session_id
+    )
+    if name:
+        query = query.where(received_file.c.name == name)
+    return conn.execute(query.order_by(received_file.c.received_at)).mappings().all()

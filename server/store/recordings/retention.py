@@ -1,0 +1,199 @@
+"""Queries for recording retention: key escrow, uploads, holds and destruction."""
+
+import json
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import (
+    Connection,
+    RowMapping,
+    Select,
+    Subquery,
+    and_,
+    case,
+    exists,
+    func,
+    insert,
+    literal,
+    or_,
+    select,
+    update,
+)
+from sqlalchemy.exc import IntegrityError
+
+from server.store.accounts.people import CURRENT, Line
+from server.store.recordings.handovers import TAKEN
+from server.store.tables.federation import followed, inbox, outbox, received_file
+from server.store.tables.main import (
+    agenda_item,
+    cell,
+    event,
+    event_payload,
+    member,
+    recording,
+    session,
+)
+from server.store.tables.recordings import kept_recording as kept
+
+
+def get_row(conn: Connection, session_id: str) -> RowMapping | None:
+    return conn.execute(select(kept).where(kept.c.session_id == session_id)).mappings().first()
+
+
+def lock_row(conn: Connection, session_id: str) -> RowMapping:
+    """Its row, made if need be; nobody else changes it until this transaction ends."""
+    if get_row(conn, session_id) is None:
+        with suppress(IntegrityError), conn.begin_nested():  # another process was as quick
+            conn.execute(insert(kept).values(session_id=session_id))
+    query = select(kept).where(kept.c.session_id == session_id).with_for_update()
+    return conn.execute(query).mappings().one()
+
+
+def change(conn: Connection, session_id: str, values: Line) -> None:
+    lock_row(conn, session_id)
+    conn.execute(update(kept).where(kept.c.session_id == session_id).values(**values))
+
+
+def destroyed(conn: Connection, session_id: str) -> bool:
+    query = select(kept.c.certificate).where(kept.c.session_id == session_id)
+    return bool(conn.execute(query).scalar())
+
+
+def certificates(conn: Connection, session_id: str) -> list[Any]:
+    """Of destruction: the cell's first."""
+    found = get_row(conn, session_id)
+    texts = (found["cells_certificate"], found["certificate"]) if found else ()
+    return [json.loads(text) for text in texts if text]
+
+
+def set_wait_reason(conn: Connection, session_id: str, why: str) -> None:
+    this = update(kept).where(kept.c.session_id == session_id, kept.c.approved.is_not(None))
+    conn.execute(this.values(waits=why))
+
+
+def to_destroy(conn: Connection) -> Sequence[RowMapping]:
+    query = select(kept).where(kept.c.approved.is_not(None), kept.c.wiped_at.is_(None))
+    return conn.execute(query).mappings().all()
+
+
+def pending(conn: Connection) -> Sequence[str]:
+    """Those whose destruction was asked for, then those that are held."""
+    either = or_(kept.c.asked.is_not(None), kept.c.hold.is_not(None))
+    query = select(kept.c.session_id).where(either, kept.c.wiped_at.is_(None))
+    return conn.execute(query.order_by(kept.c.asked.is_(None), kept.c.session_id)).scalars().all()
+
+
+def subject(conn: Connection, session_id: str) -> RowMapping | None:
+    """A session of ours or one reported to us, with its row here; that part may be all null."""
+    known = _subjects()
+    query = select(known, kept).outerjoin_from(known, kept, kept.c.session_id == known.c.id)
+    return (
+        conn.execute(query.where(known.c.id == session_id).order_by(known.c.since))
+        .mappings()
+        .first()
+    )
+
+
+def oldest(conn: Connection, most: int) -> Sequence[RowMapping]:
+    """Of those that have ended, and about which nobody has decided anything."""
+    known = _subjects()
+    query = (
+        select(known)
+        .outerjoin_from(known, kept, kept.c.session_id == known.c.id)
+        .where(known.c.since.is_not(None), kept.c.asked.is_(None), kept.c.hold.is_(None))
+    )
+    return conn.execute(query.order_by(known.c.since).limit(most)).mappings().all()
+
+
+def _subjects() -> Subquery:
+    """The term runs `since` the recording ended; at a committee, since it received the report.
+    It is null where no recording is known to have ended."""
+    ours = (
+        select(
+            session.c.id,
+            session.c.title,
+            session.c.cell_id,
+            cell.c.name.label("cell_name"),
+            recording.c.finished_at.label("since"),
+            literal("").label("peer_id"),
+            literal("").label("review"),
+        )
+        .join_from(session, cell, cell.c.id == session.c.cell_id)
+        .outerjoin(recording, recording.c.session_id == session.c.id)
+    )
+    same = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
+    named = (func.coalesce(followed.c[name], "") for name in ("title", "cell_id", "cell_name"))
+    recorded = or_(
+        followed.c.status[("recorded", "head")].as_string().is_not(None),
+        exists().where(
+            received_file.c.peer_id == inbox.c.peer_id,
+            received_file.c.session_id == inbox.c.session_id,
+        ),
+    )
+    since = case((recorded, inbox.c.received_at))
+    theirs = select(inbox.c.session_id, *named, since, inbox.c.peer_id, inbox.c.state)
+    return ours.union_all(theirs.outerjoin_from(inbox, followed, same)).subquery()
+
+
+def all_sessions(conn: Connection) -> Sequence[str]:
+    return conn.execute(select(_subjects().c.id)).scalars().all()
+
+
+def logged_payloads(conn: Connection, session_id: str, kind: str) -> list[Any]:
+    """What the lines of that type say in the log of a session of ours."""
+    same = and_(
+        event.c.session_id == event_payload.c.session_id, event.c.seq == event_payload.c.seq
+    )
+    query = select(event_payload.c.body).where(
+        same, event.c.session_id == session_id, event.c.type == kind
+    )
+    return [json.loads(body)["data"] for body in conn.execute(query).scalars() if body]
+
+
+def without_escrowed_key(
+    conn: Connection, peer_id: str, between: str, but: Collection[str], most: int
+) -> Sequence[str]:
+    """Finished recordings whose report that committee has, but not their key as of today."""
+    reported = select(outbox.c.session_id).where(
+        outbox.c.peer_id == peer_id, outbox.c.kind == "report", outbox.c.state.in_(TAKEN)
+    )
+    query = _recordings().where(
+        recording.c.finished_at.is_not(None),
+        recording.c.session_id.in_(reported),
+        recording.c.session_id.not_in(but),
+        func.coalesce(kept.c.escorted, "") != between,
+    )
+    return conn.execute(query.limit(most)).scalars().all()
+
+
+def unmoved(conn: Connection) -> Sequence[RowMapping]:
+    return conn.execute(_recordings().where(kept.c.moved_at.is_(None))).mappings().all()
+
+
+def _recordings() -> Select[Any]:
+    """Those that were not destroyed: the running ones first, then the newest."""
+    return (
+        select(recording.c.session_id, recording.c.finished_at, kept.c.uploaded)
+        .outerjoin_from(recording, kept, kept.c.session_id == recording.c.session_id)
+        .where(func.coalesce(kept.c.certificate, "") == "")
+        .order_by(recording.c.finished_at.desc().nulls_first())
+    )
+
+
+def upcoming_sessions(conn: Connection, since: datetime, also: str) -> Sequence[RowMapping]:
+    """Convened sessions that have not opened, and that draft: their people and planned minutes."""
+    people = select(func.count()).where(member.c.cell_id == session.c.cell_id, CURRENT)
+    minutes = select(func.sum(agenda_item.c.minutes)).where(
+        agenda_item.c.session_id == session.c.id
+    )
+    recorded = session.c.mode != "in_room"
+    convened = and_(session.c.stage.in_(("convened", "waiting")), session.c.starts_at >= since)
+    query = select(
+        session.c.id,
+        session.c.starts_at,
+        people.scalar_subquery().label("people"),
+        minutes.scalar_subquery().label("minutes"),
+    )
+    return conn.execute(query.where(recorded, or_(convened, session.c.id == also))).mappings().all()

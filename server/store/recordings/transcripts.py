@@ -1,0 +1,82 @@
+"""Queries for each session's encrypted transcript and captions, and their progress."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from datetime import datetime
+
+from sqlalchemy import Connection, delete, insert, select, update
+from sqlalchemy.exc import IntegrityError
+
+from server.store.accounts.people import Line
+from server.store.tables.transcripts import caption, transcript
+
+_listed = select(*(column for column in transcript.c if column.name != "sealed"))
+
+
+def begin(conn: Connection, session_id: str, peer_id: str, cell_id: str, at: datetime) -> None:
+    """The first time counts."""
+    values = {"session_id": session_id, "peer_id": peer_id, "cell_id": cell_id, "held_at": at}
+    with suppress(IntegrityError), conn.begin_nested():
+        stage = "received" if peer_id else "open"
+        conn.execute(insert(transcript).values(**values, stage=stage, places={}))
+        if not peer_id:
+            conn.execute(insert(caption).values(session_id=session_id))
+
+
+def begun(conn: Connection, session_id: str) -> bool:
+    return conn.execute(_listed.where(transcript.c.session_id == session_id)).first() is not None
+
+
+def get_transcript(conn: Connection, session_id: str) -> Line | None:
+    query = select(transcript).where(transcript.c.session_id == session_id)
+    return conn.execute(query).mappings().first()
+
+
+def unfinished(conn: Connection) -> Sequence[Line]:
+    query = _listed.where(transcript.c.stage.in_(("open", "made")))
+    return conn.execute(query.order_by(transcript.c.held_at)).mappings().all()
+
+
+def with_text(conn: Connection, cell_id: str = "") -> Sequence[Line]:
+    """Of all cells or of one, the newest first."""
+    query = _listed.where(transcript.c.sealed.is_not(None))
+    if cell_id:
+        query = query.where(transcript.c.cell_id == cell_id)
+    order = transcript.c.held_at.desc(), transcript.c.session_id
+    return conn.execute(query.order_by(*order)).mappings().all()
+
+
+def replace(conn: Connection, row: Line, values: Line) -> bool:
+    """False when somebody else has changed it since `row` was read."""
+    same = (transcript.c.session_id == row["session_id"], transcript.c.version == row["version"])
+    changed = update(transcript).where(*same).values(**values, version=row["version"] + 1)
+    return conn.execute(changed).rowcount == 1
+
+
+def to_hand_over(conn: Connection, now: datetime) -> Line | None:
+    query = select(transcript).where(transcript.c.stage == "logged", transcript.c.hand_at <= now)
+    return conn.execute(query.order_by(transcript.c.hand_at).limit(1)).mappings().first()
+
+
+def captions_of(conn: Connection, session_id: str) -> Line | None:
+    query = select(caption).where(caption.c.session_id == session_id)
+    return conn.execute(query).mappings().first()
+
+
+def captioned(conn: Connection, now: datetime) -> frozenset[str]:
+    """The sessions in which somebody reads captions."""
+    query = select(caption.c.session_id).where(caption.c.wanted_until > now)
+    return frozenset(conn.execute(query).scalars())
+
+
+def set_captions(conn: Connection, session_id: str, values: Line) -> None:
+    conn.execute(update(caption).where(caption.c.session_id == session_id).values(**values))
+
+
+def end_captions(conn: Connection, session_id: str) -> None:
+    conn.execute(delete(caption).where(caption.c.session_id == session_id))
+
+
+def forget(conn: Connection, session_id: str) -> None:
+    end_captions(conn, session_id)
+    conn.execute(delete(transcript).where(transcript.c.session_id == session_id))

@@ -1,0 +1,69 @@
+"""Tables of documents that cells issue and sign, and of files received in chunks."""
+
+from sqlalchemy import JSON, Column, Index, Integer, LargeBinary, Table
+
+from server.store.tables.columns import BoundedString, at, text
+from server.store.tables.federation import metadata
+
+issued_draft = Table(  # the secretary's words for the next version
+    "issued_draft",
+    metadata,
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("name", BoundedString(40), primary_key=True),
+    Column("revision", Integer, nullable=False),  # two who write at once learn of each other
+    Column("texts", JSON, nullable=False),
+    Column("number", Integer),  # from the register, for all its versions
+)
+
+issued_document = Table(  # each version; its file only grows, by signatures and time stamps
+    "issued_document",
+    metadata,
+    Column("peer_id", BoundedString(40), primary_key=True),  # who sent it; empty: issued here
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("name", BoundedString(40), primary_key=True),
+    Column("version", Integer, primary_key=True),
+    Column("sha256", BoundedString(64), nullable=False),
+    text("sealed"),  # its record with the installation's seal, as JSON
+    Column("findings", JSON, nullable=False),  # of the last check: level and sentence
+    at("look_at", nullable=True),  # cell: to renew its stamp; committee: to check it again
+    at("send_at", nullable=True),
+    # Cell: sendings that failed in a row; committee: files that it took.
+    Column("attempts", Integer, nullable=False, server_default="0"),
+    text("error"),
+    at("received_at", nullable=True),
+    Index("ix_issued_document_due", "send_at", "look_at"),
+)
+
+signatures_owed = Table(  # upper committee, for its board; follows from logs and findings
+    "signatures_owed",
+    metadata,
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("owed", JSON, nullable=False),  # by name, the least version
+    at("sign_by"),
+    text("signatures"),  # broken, unchecked, missing; empty: nothing is amiss
+)
+
+signing_key = Table(  # personal keys: under their owner's password, and that under the master key
+    "signing_key",
+    metadata,
+    Column("account_id", BoundedString(40), primary_key=True),
+    Column("certificate", LargeBinary, nullable=False),
+    Column("locked", LargeBinary, nullable=False),
+)
+
+signing_reminder = Table(
+    "signing_reminder",
+    metadata,
+    Column("session_id", BoundedString(40), primary_key=True),
+    at("reminded_at"),
+)
+
+parcel_piece = Table(
+    "parcel_piece",
+    metadata,
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("sha256", BoundedString(64), primary_key=True),  # of the whole
+    Column("place", Integer, primary_key=True),
+    Column("data", LargeBinary, nullable=False),
+    at("received_at"),
+)

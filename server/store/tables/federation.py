@@ -1,0 +1,217 @@
+"""Tables for exchanges between installations: keys, deliveries, followed sessions."""
+
+from sqlalchemy import (
+    JSON,
+    BigInteger,
+    Column,
+    ForeignKey,
+    Index,
+    Integer,
+    MetaData,
+    Table,
+    Text,
+)
+
+from server.store.tables.columns import NAMING, BoundedString, Id, at, ref, text
+
+metadata = MetaData(naming_convention=NAMING)
+
+peer = Table(
+    "peer",
+    metadata,
+    Id(),
+    text("name"),
+    Column("kind", BoundedString(20), nullable=False),
+    text("url"),
+    text("spki"),
+    Column("key_id", BoundedString(40), nullable=False),
+    at("enrolled_at"),
+    at("confirmed_at", nullable=True),
+    at("removed_at", nullable=True),  # and then not confirmed any more
+    Column("told_key_id", BoundedString(40)),  # the key of ours that it last took
+    Column("contact", Text, nullable=False, server_default=""),  # whom to phone when it is late
+    Column("phone", Text, nullable=False, server_default=""),
+)
+
+former_key = Table(  # keys of other installations that gave way to another
+    "former_key",
+    metadata,
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("key_id", BoundedString(40), primary_key=True),
+    text("spki"),
+    at("ended_at"),
+    Column("how", BoundedString(20), nullable=False),  # rotation, administrator
+    text("rotation"),  # the signed change to its successor, as JSON; empty without one
+    text("acceptance"),  # our signed word that an administrator took the successor; likewise
+)
+
+proposed_key = Table(  # a key that came with a one-time code but without the old one's signature
+    "proposed_key",
+    metadata,
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("key_id", BoundedString(40), nullable=False),
+    text("spki"),
+    at("proposed_at"),
+)
+
+peer_nonce = Table(  # of signed requests in the last minutes, so that none counts twice
+    "peer_nonce",
+    metadata,
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("nonce", BoundedString(64), primary_key=True),
+    at("at"),
+)
+
+enrolment_code = Table(
+    "enrolment_code",
+    metadata,
+    Column("code_hash", BoundedString(64), primary_key=True),
+    at("expires_at"),
+    at("used_at", nullable=True),
+)
+
+outbox = Table(
+    "outbox",
+    metadata,
+    Id(),
+    ref("peer_id", "peer"),
+    Column("kind", BoundedString(20), nullable=False),  # schedule, running, report
+    ref("session_id", "session"),
+    Column("blob", BoundedString(120)),
+    Column("body", Text),
+    Column("sha256", BoundedString(64), nullable=False),
+    Column("state", BoundedString(20), nullable=False),  # waiting, acknowledged
+    Column("attempts", Integer, nullable=False, server_default="0"),
+    at("created_at"),
+    at("next_try_at"),
+    text("error"),
+    Column("receipt", Text),
+)
+
+followed = Table(  # upper committee: each session of each cell installation, as last heard
+    "followed",
+    metadata,
+    Column("peer_id", BoundedString(40), ForeignKey("peer.id"), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("cell_id", BoundedString(40), nullable=False),
+    text("cell_name"),
+    text("title"),
+    at("starts_at"),
+    Column("stage", BoundedString(20), nullable=False),
+    Column("status", JSON, nullable=False),
+    Column("seq", Integer, nullable=False, server_default="0"),
+    Column("head", BoundedString(64), nullable=False, server_default=""),
+    at("heard_at"),
+)
+
+followed_header = Table(  # the upper committee's own copy of the chain it witnessed
+    "followed_header",
+    metadata,
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("seq", Integer, primary_key=True),
+    Column("hash", BoundedString(64), nullable=False),
+    Column("header", Text, nullable=False),
+    at("told_at", nullable=True),  # unknown of lines that came before it was written down
+)
+
+received_file = Table(  # what each cell gave out of a recording; never taken back
+    "received_file",
+    metadata,
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column(
+        "name", BoundedString(200), primary_key=True
+    ),  # as the manifest names it, or the manifest
+    Column("sha256", BoundedString(64), primary_key=True),  # empty: the cell had no such file
+    at("received_at"),  # the last time
+)
+
+handed_file = Table(  # upper committee: each file of a recording that it wants to have itself
+    "handed_file",
+    metadata,
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column(
+        "name", BoundedString(200), primary_key=True
+    ),  # its last part in the manifest, or the manifest
+    Column(
+        "sha256", BoundedString(64), nullable=False
+    ),  # of the manifest its end, as the cell told it
+    Column("bytes", Integer, nullable=False),
+    Column("turn", Integer, nullable=False),  # the lowest is wanted first
+    at("kept_at", nullable=True),  # null: it is not here
+    at("refused_at", nullable=True),  # the cell gave another one, or had none
+)
+
+handover = Table(  # cell: each finished recording on its way to the upper committee
+    "handover",
+    metadata,
+    Column("session_id", BoundedString(40), ForeignKey("session.id"), primary_key=True),
+    Column("state", BoundedString(10), nullable=False),  # waiting, done
+    Column("files_left", Integer, nullable=False, server_default="0"),
+    Column("bytes_left", BigInteger, nullable=False, server_default="0"),
+    Column("attempts", Integer, nullable=False, server_default="0"),  # failed in a row
+    at("next_try_at"),
+    text("error"),  # why it waits, as people read it
+    at("changed_at"),
+)
+
+access_line = Table(  # who opened, played or judged: a hash chain for each session, only added to
+    "access_line",
+    metadata,
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("seq", Integer, primary_key=True),
+    Column("prev", BoundedString(64), nullable=False),
+    Column("hash", BoundedString(64), nullable=False),
+    Column("body", Text, nullable=False),  # canonical JSON, as hashed with `prev`
+    at("at", nullable=True),  # the time in it, to look for; unknown of older lines
+    Index("ix_access_line_at", "at"),
+)
+
+key_directory = Table(  # device keys as each cell told them while its session ran; never changed
+    "key_directory",
+    metadata,
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("seq", Integer, primary_key=True),
+    Column("type", BoundedString(30), nullable=False),  # of the event: device-certified, …-revoked
+    Column("person", BoundedString(12), nullable=False),
+    Column("key_id", BoundedString(40), nullable=False, index=True),
+    Column("spki", Text, nullable=False),
+    at("told_at"),
+)
+
+inbox_former = Table(  # reports that were returned and have been corrected since; never changed
+    "inbox_former",
+    metadata,
+    Column("peer_id", BoundedString(40), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("sha256", BoundedString(64), primary_key=True),
+    text("blob"),
+    at("received_at"),
+    text("receipt"),
+    text("review_note"),
+    at("reviewed_at", nullable=True),
+)
+
+inbox = Table(
+    "inbox",
+    metadata,
+    Column("peer_id", BoundedString(40), ForeignKey("peer.id"), primary_key=True),
+    Column("session_id", BoundedString(40), primary_key=True),
+    Column("number", Integer, nullable=False, unique=True),
+    Column("sha256", BoundedString(64), nullable=False),
+    Column("blob", BoundedString(120), nullable=False),
+    at("received_at"),
+    Column("receipt", Text, nullable=False),
+    Column("state", BoundedString(20), nullable=False, server_default="received"),
+    text("review_note"),
+    Column("reviewed_by", BoundedString(40)),
+    at("reviewed_at", nullable=True),
+)
+
+Index("ix_followed_session_id", followed.c.session_id)
+Index("ix_inbox_session_id", inbox.c.session_id)
+Index("ix_outbox_due", outbox.c.state, outbox.c.next_try_at)
+Index("ix_handed_file_missing", handed_file.c.peer_id, handed_file.c.kept_at)

@@ -1,0 +1,24 @@
+"""The table of recording retention, at a cell's installation and at a committee's."""
+
+from sqlalchemy import JSON, Column, Integer, Table
+
+from server.store.tables.columns import BoundedString, at, text
+from server.store.tables.federation import metadata
+
+kept_recording = Table(
+    "kept_recording",
+    metadata,
+    Column("session_id", BoundedString(40), primary_key=True),
+    text("end_statement"),  # cell: the recorder's signed word that it has finished, as JSON
+    text("escorted"),  # cell: its own and the committee's public key when that was given the key
+    Column("uploaded", Integer, nullable=False, server_default="0"),  # lines of the manifest
+    at("moved_at", nullable=True),  # since when its segments lie in the store alone
+    # Each of these three: who, when and why.
+    Column("hold", JSON(none_as_null=True)),
+    Column("asked", JSON(none_as_null=True)),
+    Column("approved", JSON(none_as_null=True)),
+    text("waits"),  # why what was approved is not done, as people read it
+    text("certificate"),  # of destruction, as JSON; never taken back
+    at("wiped_at", nullable=True),  # when the last file was gone
+    text("cells_certificate"),  # committee: of the cell's own copy, with our consent
+)

@@ -1,1 +1,0 @@
-"""The way from a cell to its committee: enrolment, witnessing, delivery, returns."""

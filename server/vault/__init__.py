@@ -1,1 +1,0 @@
-"""How recordings are kept: their keys, where they lie, for how long, and their destruction."""

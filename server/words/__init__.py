@@ -1,1 +1,0 @@
-"""The session in words: transcript, captions, search and the secretary's draft. No evidence."""

@@ -1,0 +1,201 @@
+"""A phone's own lock as the second factor, from the first sign-in to the day it is lost."""
+
+import asyncio
+from typing import Any
+
+from webauthn.helpers import bytes_to_base64url
+
+from server.store.accounts import accounts, factors
+from tests.server.accounts.identity.conftest import ADMINISTRATOR, MEMBER, SECRETARY, Village
+from tests.server.accounts.identity.phone import Phone, options_of
+from tests.server.site import PASSWORD, Browser
+
+MAKE, UNLOCK = "/api/sign-in/new-passkey", "/api/sign-in/passkey"
+
+
+async def half_way(village: Village, phone: str) -> tuple[Browser, dict[str, Any]]:
+    browser = village.browser()
+    given = {"phone": phone, "password": PASSWORD}
+    return browser, await browser.ok("POST", "/api/sign-in/password", given)
+
+
+async def record(browser: Browser, phone: Phone) -> dict[str, Any]:
+    made = phone.make(options_of(await browser.ok("POST", f"{MAKE}/question")))
+    me: dict[str, Any] = await browser.ok("POST", MAKE, {"credential": made})
+    browser.csrf = me["csrf"]
+    return me
+
+
+async def unlock(browser: Browser, phone: Phone, path: str = UNLOCK) -> Any:
+    asked = options_of(await browser.ok("POST", f"{UNLOCK}/question"))
+    return await browser("POST", path, {"credential": phone.unlock(asked)})
+
+
+def name(phone: Phone) -> str:
+    return bytes_to_base64url(phone.id)
+
+
+async def newcomer(village: Village) -> None:
+    """A member who has set a password and has no second factor yet."""
+    account_id = await village.person(MEMBER, "Quàng Văn Thịnh")
+    await village.services.database.write(factors.revoke, account_id, village.clock())
+
+
+async def told(browser: Browser) -> str:
+    notices = (await browser.ok("GET", "/api/me/notices"))["notices"]
+    return " ".join(notice["text"] for notice in notices)
+
+
+async def test_the_first_sign_in_needs_nothing_but_the_phone(village: Village) -> None:
+    await newcomer(village)
+    phone = Phone()
+    browser, step = await half_way(village, MEMBER)
+    assert step["enrol"]
+    me = await record(browser, phone)
+    assert me["name"] == "Quàng Văn Thịnh"
+    assert "vừa được ghi để mở khóa" in await told(browser)
+
+    again, step = await half_way(village, MEMBER)
+    assert ([each["kind"] for each in step["factors"]], step["enrol"]) == (["passkey"], False)
+    answer = await unlock(again, phone)
+    assert answer.status_code == 200, answer.text
+    # As good as any code where one is asked for again.
+    village.clock.forward(minutes=61)
+    again.csrf = answer.json()["csrf"]
+    answer = await unlock(again, phone, "/api/me/passkey")
+    assert answer.json()["factor_fresh_until"] > village.clock().isoformat()
+
+
+async def test_another_way_in_needs_a_fresh_factor(village: Village) -> None:
+    thief, _ = await half_way(village, SECRETARY)
+    assert (await thief("POST", f"{MAKE}/question")).json()["code"] == "step_up_needed"
+    secretary = await village.signed_in(SECRETARY)
+    asked = options_of(await secretary.ok("POST", f"{MAKE}/question"))
+    village.clock.forward(hours=2)
+    made = {"credential": Phone().make(asked)}
+    assert (await secretary("POST", MAKE, made)).json()["code"] == "step_up_needed"
+    code = {"kind": "totp", "code": village.code(SECRETARY)}
+    await secretary.ok("POST", "/api/me/factor", code)
+    await record(secretary, Phone())
+    _, step = await half_way(village, SECRETARY)
+    assert [each["kind"] for each in step["factors"]] == ["passkey", "totp"]
+
+
+async def test_a_question_is_for_one_sign_in_one_answer_and_five_minutes(village: Village) -> None:
+    phone = Phone()
+    await record(await village.signed_in(SECRETARY), phone)
+    here, _ = await half_way(village, SECRETARY)
+    there, _ = await half_way(village, SECRETARY)
+    asked = [options_of(await b.ok("POST", f"{UNLOCK}/question")) for b in (here, there)]
+    elsewhere = await there("POST", UNLOCK, {"credential": phone.unlock(asked[0])})
+    assert (elsewhere.status_code, elsewhere.json()["code"]) == (401, "passkey_wrong")
+
+    answer = {"credential": phone.unlock(asked[0])}
+    both = await asyncio.gather(*(here("POST", UNLOCK, answer) for _ in range(2)))
+    assert sorted(one.status_code for one in both) == [200, 409]
+
+    late, _ = await half_way(village, SECRETARY)
+    asked_late = options_of(await late.ok("POST", f"{UNLOCK}/question"))
+    village.clock.forward(minutes=6)
+    answer = {"credential": phone.unlock(asked_late)}
+    assert (await late("POST", UNLOCK, answer)).json()["code"] == "passkey_late"
+
+
+async def test_only_this_phone_unlocked_by_its_owner_on_our_page_is_taken(village: Village) -> None:
+    phone = Phone()
+    await record(await village.signed_in(SECRETARY), phone)
+    browser, _ = await half_way(village, SECRETARY)
+    phone.unlocked = False
+    assert (await unlock(browser, phone)).json()["code"] == "passkey_wrong"
+    phone.unlocked, phone.origin = True, "https://hop-chibo.example"
+    assert (await unlock(browser, phone)).json()["code"] == "passkey_wrong"
+    stranger = Phone()
+    stranger.id = phone.id
+    assert (await unlock(browser, stranger)).json()["code"] == "passkey_wrong"
+    known = stranger.unlock(
+        {"rpId": "", "challenge": "", "allowCredentials": [{"id": name(phone)}]}
+    )
+    broken = known | {"response": dict.fromkeys(known["response"], "W1tb")}
+    for hostile in ({}, {"id": 5}, broken, known | {"rawId": "é"}):
+        await browser.ok("POST", f"{UNLOCK}/question")
+        answer = await browser("POST", UNLOCK, {"credential": hostile})
+        assert answer.status_code in (400, 401, 429)
+    # And guessing is slowed as it is with codes.
+    assert answer.status_code == 429
+
+
+async def test_a_copied_passkey_is_noticed(village: Village) -> None:
+    phone = Phone()
+    secretary = await village.signed_in(SECRETARY)
+    await record(secretary, phone)
+    copied = phone.counter
+    browser, _ = await half_way(village, SECRETARY)
+    assert (await unlock(browser, phone)).status_code == 200
+    phone.counter = copied  # the copy has not seen that sign-in
+    browser, _ = await half_way(village, SECRETARY)
+    assert (await unlock(browser, phone)).json()["code"] == "passkey_copied"
+    assert "có thể đã bị sao chép" in await told(secretary)
+
+
+async def test_phones_that_do_not_count_can_be_used_again(village: Village) -> None:
+    phone = Phone()
+    phone.counts = False
+    await record(await village.signed_in(SECRETARY), phone)
+    for _ in range(2):
+        browser, _ = await half_way(village, SECRETARY)
+        assert (await unlock(browser, phone)).status_code == 200
+
+
+async def test_ones_own_factors_are_listed_named_and_removed_but_for_the_last(
+    village: Village,
+) -> None:
+    secretary, phone = await village.signed_in(SECRETARY), Phone()
+    await record(secretary, phone)
+    listed = (await secretary.ok("GET", "/api/me/factors"))["factors"]
+    assert [one["kind"] for one in listed] == ["totp", "passkey"]
+    app, passkey = (f"/api/me/factors/{one['id']}" for one in listed)
+    await secretary.ok("PUT", passkey, {"label": " Điện thoại  của tôi "})
+    assert (await secretary("PUT", passkey, {"label": " "})).json()["code"] == "label_length"
+    listed = (await secretary.ok("GET", "/api/me/factors"))["factors"]
+    assert listed[1]["label"] == "Điện thoại của tôi"
+
+    await village.person(MEMBER, "Quàng Văn Thịnh")
+    member = await village.signed_in(MEMBER)
+    assert (await member("DELETE", passkey)).status_code == 404
+    assert (await member("PUT", passkey, {"label": "của tôi"})).status_code == 404
+
+    village.clock.forward(hours=2)
+    assert (await secretary("DELETE", app)).json()["code"] == "step_up_needed"
+    await unlock(secretary, phone, "/api/me/passkey")
+    await secretary.ok("DELETE", app)
+    assert (await secretary("DELETE", passkey)).json()["code"] == "last_way_in"
+    assert "Ứng dụng tạo mã không còn dùng được" in await told(secretary)
+    browser, _ = await half_way(village, SECRETARY)
+    assert (await unlock(browser, phone)).status_code == 200
+
+
+async def test_a_reset_by_two_people_ends_passkeys_too(village: Village) -> None:
+    await newcomer(village)
+    phone = Phone()
+    browser, _ = await half_way(village, MEMBER)
+    await record(browser, phone)
+    secretary = await village.signed_in(SECRETARY)
+    path = f"/api/members/{village.members[MEMBER]}/reset"
+    reset = await secretary.ok("POST", path, {"reason": "mất điện thoại"})
+    administrator = await village.signed_in(ADMINISTRATOR)
+    await administrator.ok("POST", f"/api/admin/resets/{reset['id']}/approve")
+    account = await village.services.database.read(
+        accounts.account_of_member, village.members[MEMBER]
+    )
+    assert account is not None
+    assert await village.services.database.read(factors.passkeys, account["id"]) == []
+
+
+async def test_a_passkey_belongs_to_one_address(village: Village) -> None:
+    """Each person of the demo has one of their own at this machine."""
+    phone = Phone()
+    await record(await village.signed_in(SECRETARY), phone)
+    browser, _ = await half_way(village, SECRETARY)
+    other = {"Origin": "http://127.0.0.1:8000", "Host": "127.0.0.1:8000"}
+    answer = await browser("POST", f"{UNLOCK}/question", headers=other)
+    assert answer.json()["code"] == "passkey_elsewhere"

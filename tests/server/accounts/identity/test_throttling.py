@@ -1,0 +1,80 @@
+"""Who is slowed down behind one address, and who is not."""
+
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from server.accounts.identity import throttling as slow
+from server.base.errors import TooMany
+from server.base.keys import Keyring
+from server.store.accounts.people import account_by_phone
+from server.store.database import Connection, Database
+from tests.server.accounts.identity.conftest import SECRETARY, Village
+from tests.server.site import PASSWORD
+
+NOW = datetime(2026, 11, 3, 1, 0, tzinfo=UTC)
+
+
+def keys_of(folder: Path, member: int) -> list[slow.Key]:
+    keyring = Keyring.open(folder)
+    return [
+        slow.key(keyring, slow.SOURCE, "10.0.0.1"),
+        slow.key(keyring, slow.SOURCE_ACCOUNT, "10.0.0.1", f"member {member}"),
+    ]
+
+
+def test_a_whole_cell_signs_in_behind_one_address(database: Database, tmp_path: Path) -> None:
+    for member in range(2 * slow.SOURCE.free):
+        tries = keys_of(tmp_path, member)
+        database.write_blocking(slow.count_attempt, tries, NOW)
+        database.write_blocking(slow.record_success, tries, NOW)
+
+
+def test_right_tries_between_do_not_hide_wrong_ones(database: Database, tmp_path: Path) -> None:
+    own = keys_of(tmp_path, 0)
+    for victim in range(1, slow.SOURCE.free + 1):
+        database.write_blocking(slow.count_attempt, keys_of(tmp_path, victim), NOW)
+        database.write_blocking(slow.count_attempt, own, NOW)
+        database.write_blocking(slow.record_success, own, NOW)
+    with pytest.raises(TooMany):
+        database.write_blocking(slow.count_attempt, own, NOW)
+
+
+async def mistype(village: Village, limit: slow.Limit, *whose: str) -> None:
+    """Others have, as often as costs nothing and once more."""
+    one = slow.key(village.services.keys, limit, *whose)
+
+    def tries(conn: Connection) -> None:
+        for _ in range(limit.free + 1):
+            slow.count_attempt(conn, [one], village.clock())
+
+    await village.services.database.write(tries)
+
+
+async def test_who_shares_a_network_is_not_blamed_for_it(village: Village) -> None:
+    office, right = "10.0.0.1", {"phone": SECRETARY, "password": PASSWORD}
+    await village.browser(office).ok("POST", "/api/sign-in/password", right)
+    await mistype(village, slow.SOURCE, office)
+    answer = await village.browser(office)("POST", "/api/sign-in/password", right)
+    assert answer.status_code == 429
+    assert "mạng này" in answer.json()["message"]
+    assert "dữ liệu di động" in answer.json()["message"]
+    # As told: from another network it works at once. And the administrator can see it.
+    await village.browser("10.9.9.9").ok("POST", "/api/sign-in/password", right)
+    assert (await village.browser()("GET", "/readyz")).json()["sign_in"] == "slowed"
+    village.clock.forward(minutes=61)
+    assert (await village.browser()("GET", "/readyz")).json()["sign_in"] == "ok"
+
+
+async def test_codes_guessed_elsewhere_are_not_called_the_persons_own(village: Village) -> None:
+    browser = village.browser()
+    right = {"phone": SECRETARY, "password": PASSWORD}
+    await browser.ok("POST", "/api/sign-in/password", right)
+    account = await village.services.database.read(account_by_phone, SECRETARY)
+    assert account is not None
+    await mistype(village, slow.FACTOR, account["id"])
+    code = {"kind": "totp", "code": village.code(SECRETARY)}
+    answer = await browser("POST", "/api/sign-in/factor", code)
+    assert answer.status_code == 429
+    assert "có thể từ máy khác" in answer.json()["message"]

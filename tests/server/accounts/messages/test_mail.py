@@ -1,0 +1,176 @@
+"""One e-mail, to real servers in every mood."""
+
+import socket
+import time
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from server.accounts.messages import mail as sender
+from server.accounts.messages.failures import NotSent
+from server.accounts.messages.mail import Mail, SmtpConnection, send
+from server.base.settings.messages import BadMailServer, MailServer, mail_address
+from tests.ports import free_port
+from tests.server.accounts.messages.post_office import PostOffice, certificate
+
+FROM = "Chi bộ bản Phiêng Lót <hop@example.vn>"
+MAIL = Mail("sen@example.vn", "Giấy mời họp", "Kính gửi đồng chí Lường Thị Sen.\n")
+
+
+def server(port: int, url: str = "smtp://localhost:{}") -> MailServer:
+    return MailServer.parse(url.format(port), FROM)
+
+
+def refusal(where: MailServer) -> NotSent:
+    return send(where, [MAIL.to], MAIL.subject, MAIL.text)[MAIL.to]
+
+
+def test_a_message_arrives_as_it_was_written() -> None:
+    with PostOffice().open() as office, SmtpConnection(server(office.port)) as line:
+        line.send(Mail(MAIL.to, "Giấy mời\r\nBcc: ai@example.vn", MAIL.text))
+        line.send(Mail("pao@example.vn", "Khác", "Khác\n", message_id="<mot@example.vn>"))
+    first, second = office.taken
+    assert first["From"] == FROM
+    assert first["Subject"] == "Giấy mời Bcc: ai@example.vn"
+    assert first["Bcc"] is None
+    assert first["Message-ID"].endswith("@example.vn>")
+    assert first.get_content().splitlines() == MAIL.text.splitlines()
+    assert second["Message-ID"] == "<mot@example.vn>"
+
+
+def test_several_are_told_each_once_and_apart() -> None:
+    with PostOffice().open() as office:
+        office.refused = {"day@example.vn": "550 5.1.1 no such user"}
+        people = ["sen@example.vn", "day@example.vn", "pao@example.vn", "sen@example.vn"]
+        missed = send(server(office.port), people, "Máy chủ", "Ổ đĩa sắp đầy.\n")
+    assert list(missed) == ["day@example.vn"]
+    assert [one["To"] for one in office.taken] == ["sen@example.vn", "pao@example.vn"]
+
+
+@pytest.mark.parametrize("scheme", ["smtps", "smtp"])
+def test_a_login_travels_encrypted(
+    scheme: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    context, at_once = certificate(tmp_path), scheme == "smtps"
+    more: dict[str, Any] = {"ssl_context" if at_once else "tls_context": context}
+    more |= {"auth_required": True, "auth_require_tls": not at_once}
+    with PostOffice().open(**more) as office:
+
+        def knowing(password: str) -> MailServer:
+            url = f"{scheme}://hop%40example.vn:{password}@localhost:{office.port}?tls=starttls"
+            return server(office.port, url)
+
+        assert refusal(knowing("dung")).code == "mail_certificate"
+        monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "authority.pem"))
+        assert send(knowing("dung"), [MAIL.to], MAIL.subject, MAIL.text) == {}
+        wrong = refusal(knowing("sai"))
+    assert len(office.taken) == 1
+    assert office.logins[0] == ("hop@example.vn", "dung")
+    assert wrong.code == "mail_login"
+    assert not wrong.final
+    assert "535" in str(wrong)
+
+
+@pytest.mark.parametrize("without", ["PLAIN", "LOGIN"])
+def test_a_password_may_have_accents(without: str) -> None:
+    with PostOffice().open(auth_require_tls=False, auth_exclude_mechanism=[without]) as office:
+        office.password = "mậtkhẩu"
+        right = server(office.port, "smtp://hop:mậtkhẩu@localhost:{}")
+        assert send(right, [MAIL.to], MAIL.subject, MAIL.text) == {}
+        assert refusal(server(office.port, "smtp://hop:nhầm@localhost:{}")).code == "mail_login"
+    assert office.logins[0] == ("hop", "mậtkhẩu")
+    assert len(office.taken) == 1
+
+
+def test_a_server_without_the_encryption_asked_for_gets_nothing() -> None:
+    with PostOffice().open() as office:
+        where = server(office.port, "smtp://localhost:{}?tls=starttls")
+        assert refusal(where).code == "mail_offers_not"
+    assert not office.taken
+
+
+def test_one_refused_address_holds_nobody_else_up() -> None:
+    with PostOffice().open() as office, SmtpConnection(server(office.port)) as line:
+        office.refused = {MAIL.to: "550 5.1.1 no such user", "day@example.vn": "452 full"}
+        office.refused["xa@example.vn"] = "550 5.7.1 relaying denied"
+        with pytest.raises(NotSent) as gone:
+            line.send(MAIL)
+        with pytest.raises(NotSent) as full:
+            line.send(Mail("day@example.vn", "a", "b"))
+        with pytest.raises(NotSent) as elsewhere:
+            line.send(Mail("xa@example.vn", "a", "b"))
+        line.send(Mail("pao@example.vn", "a", "b"))
+        office.answer = "554 5.7.1 looks like spam"
+        with pytest.raises(NotSent) as spam:
+            line.send(Mail("pao@example.vn", "a", "b"))
+    assert gone.value.final
+    assert "no such user" in str(gone.value)
+    assert not full.value.final
+    assert not elsewhere.value.final
+    assert (spam.value.code, spam.value.final) == ("mail_refused", True)
+    assert [one["To"] for one in office.taken] == ["pao@example.vn"]
+
+
+def test_a_server_that_is_away_is_named() -> None:
+    port = free_port()
+    error = refusal(server(port))
+    assert f"localhost:{port}" in str(error)
+    assert not error.final
+
+
+def test_a_silent_server_does_not_hold_for_ever(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(sender, "ANSWER", 0.3)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        before = time.monotonic()
+        assert refusal(server(silent.getsockname()[1])).code == "mail_slow"
+        assert time.monotonic() - before < 5
+
+
+@pytest.mark.parametrize(
+    ("url", "expected"),
+    [
+        ("smtp://mail.example.vn", (25, "starttls")),
+        ("smtp://a@mail.example.vn", (587, "starttls")),
+        ("smtps://a:mat-khau@mail.example.vn", (465, "tls")),
+        ("smtp://10.0.0.5:2525?tls=no", (2525, "none")),
+        ("smtp://localhost", (25, "none")),
+    ],
+)
+def test_an_address_says_how_to_connect(url: str, expected: tuple[int, str]) -> None:
+    found = MailServer.parse(url, FROM)
+    assert (found.port, found.security) == expected
+    assert "mat-khau" not in repr(found)
+
+
+@pytest.mark.parametrize(
+    ("url", "sender"),
+    [
+        ("mail.example.vn", FROM),
+        ("http://mail.example.vn", FROM),
+        ("smtp://mail.example.vn:x", FROM),
+        ("smtp://a@mail.example.vn?tls=no", FROM),
+        ("smtp://mail.example.vn", ""),
+        ("smtp://mail.example.vn", "Chi bộ"),
+        ("smtp://mail.example.vn", "a@b.vn\r\nBcc: c@d.vn"),
+    ],
+)
+def test_a_setting_that_cannot_work_says_so(url: str, sender: str) -> None:
+    with pytest.raises(BadMailServer):
+        MailServer.parse(url, sender)
+
+
+def test_addresses_are_what_mail_servers_take() -> None:
+    assert mail_address(" Sen.Luong@Gmail.com ") == "Sen.Luong@gmail.com"
+    assert mail_address("sen@họp.vn") == "sen@xn--hp-68s.vn"
+    for wrong in (
+        "",
+        "sen",
+        "sen@",
+        "@a.vn",
+        "a b@c.vn",
+        "a@b",
+        "a@b.vn\r\nTo: c@d.vn",
+        "a,b@c.vn",
+    ):
+        assert mail_address(wrong) is None, wrong

@@ -1,0 +1,396 @@
+"""Lists as cells and offices have them: each gives the same seven people, or one sentence."""
+
+import base64
+import csv
+import io
+import time
+import unicodedata
+import zipfile
+from typing import Any
+
+import pytest
+
+from server.accounts.people.lists.legacy_fonts import from_tcvn3, from_vni
+from server.accounts.people.lists.rows import ParsedList, read_list
+from tests.server.conftest import NOW, Desk
+
+PEOPLE = [
+    ("Lường Văn Hòa", "0900000401", "official"),
+    ("Cà Thị Thúy", "0900000402", "official"),
+    ("Quàng Văn Đức", "0900000403", "official"),
+    ("Đinh Thị Ngọc Ánh", "0900000404", "official"),
+    ("Nguyễn Hữu Phước", "0900000405", "official"),
+    ("Vừ A Sùng", "0900000406", "probationary"),
+    ("Tòng Thị Huệ", "0900000407", "probationary"),
+]
+TCVN3 = ["L\u00adêng V¨n Hßa", "Cµ ThÞ Thóy", "Quµng V¨n §øc", "§inh ThÞ Ngäc ¸nh"]
+TCVN3 += ["NguyÔn H÷u Ph\u00adíc", "Võ A Sïng", "Tßng ThÞ HuÖ"]
+VNI = ["Löôøng Vaên Hoøa", "Caø Thò Thuùy", "Quaøng Vaên Ñöùc", "Ñinh Thò Ngoïc AÙnh"]
+VNI += ["Nguyeãn Höõu Phöôùc", "Vöø A Suøng", "Toøng Thò Hueä"]
+WORDS = {"official": "chính thức", "probationary": "dự bị"}
+FORM = ["họ tên", "điện thoại", "loại"]
+USUAL = ["STT", "Họ và tên", "Năm sinh", "Ngày vào Đảng", "Ngày chính thức", "Số điện thoại"]
+
+
+def form(names: list[str] | None = None) -> list[list[str]]:
+    names = names or [name for name, _, _ in PEOPLE]
+    lines = [
+        [name, phone, WORDS[kind]] for name, (_, phone, kind) in zip(names, PEOPLE, strict=True)
+    ]
+    return [FORM, *lines]
+
+
+def usual() -> list[list[str]]:
+    days = {"official": ("03/02/1994", "03/02/1995"), "probationary": ("26/03/2026", "")}
+    lines = [
+        [str(n), name, "1971", *days[kind], phone]
+        for n, (name, phone, kind) in enumerate(PEOPLE, 1)
+    ]
+    return [USUAL, *lines]
+
+
+def written(rows: list[list[str]], separator: str = ";") -> str:
+    out = io.StringIO()
+    csv.writer(out, delimiter=separator).writerows(rows)
+    return out.getvalue()
+
+
+def html(rows: list[list[str]]) -> str:
+    cells = "".join("<tr>" + "".join(f"<td>{v}</td>" for v in row) + "</tr>" for row in rows)
+    return f"<html><body><table>{cells}</table></body></html>"
+
+
+def workbook(rows: list[list[str]], name: str = "Danh sách") -> bytes:
+    """The least that is an XLSX; digits alone become numbers, as when typed."""
+
+    def cell(value: str) -> str:
+        if value.isdigit():
+            return f"<c><v>{int(value)}</v></c>"
+        return f'<c t="inlineStr"><is><t>{value}</t></is></c>'
+
+    body = "".join("<row>" + "".join(map(cell, row)) + "</row>" for row in rows)
+    return zipped(f"<sheetData>{body}</sheetData>", name)
+
+
+def zipped(sheet: str, name: str = "Danh sách") -> bytes:
+    main = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'
+    office = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
+    package = "http://schemas.openxmlformats.org/package/2006"
+    link = f'<Relationships xmlns="{package}/relationships"><Relationship Id="r1" '
+    kind = f'Type="{office}'
+    parts = {
+        "[Content_Types].xml": f'<Types xmlns="{package}/content-types"/>',
+        "_rels/.rels": f'{link}{kind}/officeDocument" Target="xl/workbook.xml"/></Relationships>',
+        "xl/workbook.xml": f'<workbook {main} xmlns:r="{office}"><sheets>'
+        f'<sheet name="{name}" sheetId="1" r:id="r1"/></sheets></workbook>',
+        "xl/_rels/workbook.xml.rels": f'{link}{kind}/worksheet" '
+        'Target="worksheets/sheet1.xml"/></Relationships>',
+        "xl/worksheets/sheet1.xml": f"<worksheet {main}>{sheet}</worksheet>",
+    }
+    out = io.BytesIO()
+    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as file:
+        for path, text in parts.items():
+            file.writestr(path, text)
+    return out.getvalue()
+
+
+def read(source: str | bytes, **more: Any) -> ParsedList:
+    return read_list(source, NOW.date(), **more)
+
+
+def people(reading: ParsedList) -> list[tuple[str, str, str]]:
+    assert [line.errors for line in reading.lines if line.errors] == []
+    members = [line.member for line in reading.lines if line.member is not None]
+    return [(member.name, member.phone, member.kind) for member in members]
+
+
+TITLED = [
+    ["CHI BỘ BẢN NÀ THỬ"],
+    [""],
+    ["DANH SÁCH ĐẢNG VIÊN NĂM 2026"],
+    *usual(),
+    ["", "Tổng cộng: 07 đồng chí (05 chính thức, 02 dự bị)"],
+    ["", "", "", "", "T/M CHI ỦY"],
+]
+TWO_ROWS = [
+    ["STT", "Họ và tên", "Năm sinh", "", "Ngày vào Đảng", "", "Số điện thoại"],
+    ["", "", "Nam", "Nữ", "Dự bị", "Chính thức", ""],
+    *([n, name, "1971", "", *rest] for n, name, _, *rest in usual()[1:]),
+]
+SECTIONS = [["TT", "Họ tên", "SĐT"], ["I", "Đảng viên chính thức"]]
+SECTIONS += [[str(n), name, phone] for n, (name, phone, _) in enumerate(PEOPLE[:5], 1)]
+SECTIONS += [["II", "Đảng viên dự bị"]]
+SECTIONS += [[str(n), name, phone] for n, (name, phone, _) in enumerate(PEOPLE[5:], 1)]
+MERGED_NAME = [["TT", "Họ và tên", "", "Điện thoại", "Loại"]]
+MERGED_NAME += [["1", *name.rsplit(" ", 1), p, WORDS[k]] for name, p, k in PEOPLE]
+TWO_COLUMNS = [["TT", "Họ và tên đệm", "Tên", "Điện thoại", "Loại"], *MERGED_NAME[1:]]
+TCVN3_WHOLE = written([["hä tªn", "®iÖn tho¹i", "lo¹i"], *form(TCVN3)[1:]])
+TCVN3_WHOLE = TCVN3_WHOLE.replace("chính thức", "chÝnh thøc").replace("dự bị", "dù bÞ")
+MISREAD = written(form()).encode().decode("latin-1")  # as a program shows UTF-8 that it knows not
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        written(form()),
+        written(form(), ","),
+        written(form(), "|"),
+        written(form(), "\t"),  # as cells are pasted
+        "sep=,\r\n" + written(form(), ","),
+        written(form()).encode("utf-8-sig"),
+        written(form(), "\t").encode("utf-16"),
+        written(form(), "\t").encode("utf-16-le"),
+        html(form()).encode(),
+        workbook(form()),
+        workbook(usual()),
+        written(usual()),
+        written(TITLED),
+        written(TWO_ROWS),
+        written(SECTIONS),
+        written(MERGED_NAME),
+        written(TWO_COLUMNS),
+    ],
+)
+def test_every_usual_form_gives_the_same_people(source: str | bytes) -> None:
+    reading = read(source)
+    assert people(reading) == PEOPLE
+    assert reading.guesses == []
+
+
+def windows_1258(text: str) -> bytes:
+    """As Windows saves it: letters with their hat, tones apart."""
+    out = b""
+    for char in text:
+        try:
+            out += char.encode("cp1258")
+        except UnicodeEncodeError:
+            base, tone = (
+                unicodedata.normalize("NFD", char)[:-1],
+                unicodedata.normalize("NFD", char)[-1],
+            )
+            if tone in "\u0306\u0302":  # ặ, ậ: the dot below comes first in Unicode's order
+                base, tone = base[0] + tone, base[1:]
+            out += (unicodedata.normalize("NFC", base) + tone).encode("cp1258")
+    return out
+
+
+@pytest.mark.parametrize(
+    ("source", "shown"),
+    [
+        (windows_1258(written(form())), "bảng mã cũ"),
+        (MISREAD, "bảng mã cũ"),
+        (MISREAD.encode(), "bảng mã cũ"),
+        (written(form(TCVN3)), "“Cµ ThÞ Thóy” → “Cà Thị Thúy”"),
+        (written(form(TCVN3)).encode(), "TCVN3"),
+        (TCVN3_WHOLE.encode("latin-1"), "TCVN3"),
+        (written(form(VNI)), "“Caø Thò Thuùy” → “Cà Thị Thúy”"),
+        (workbook(form(VNI)), "VNI"),
+    ],
+)
+def test_what_was_converted_is_shown_before_it_is_written(source: str | bytes, shown: str) -> None:
+    reading = read(source)
+    assert people(reading) == PEOPLE
+    (guess,) = reading.guesses
+    assert shown in guess
+
+
+def test_every_letter_of_the_old_fonts_is_known() -> None:
+    vowels = "aàảãáạăằẳẵắặâầẩẫấậeèẻẽéẹêềểễếệiìỉĩíịoòỏõóọôồổỗốộơờởỡớợuùủũúụưừửữứựyỳỷỹýỵđ"
+    vni = (
+        "a aø aû aõ aù aï aê aè aú aü aé aë aâ aà aå aã aá aä e eø eû eõ eù eï eâ eà eå eã eá eä "
+        "i ì æ ó í ò o oø oû oõ où oï oâ oà oå oã oá oä ô ôø ôû ôõ ôù ôï u uø uû uõ uù uï "
+        "ö öø öû öõ öù öï y yø yû yõ yù î ñ"
+    )
+    tcvn3 = (
+        "a µ ¶ · ¸ ¹ ¨ » ¼ ½ ¾ Æ © Ç È É Ê Ë e Ì Î Ï Ð Ñ ª Ò Ó Ô Õ Ö i × Ø Ü Ý Þ o ß á â ã ä "
+        "« å æ ç è é ¬ ê ë ì í î u ï ñ ò ó ô \u00ad õ ö ÷ ø ù y ú û ü ý þ ®"
+    )
+    assert "".join(map(from_vni, vni.split())) == vowels
+    assert "".join(map(from_vni, vni.upper().split())) == vowels.upper()
+    assert "".join(map(from_tcvn3, tcvn3.split(" "))) == vowels
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["Y Brô̆ Êban", "H' Kơ̆ng Niê", "Krông Mlô", "Lò Thanh Hà", "Vì Văn Pâng", "Hồ Ý", "Siu Hê"],
+)
+def test_names_in_unicode_are_left_alone(name: str) -> None:
+    reading = read(written([FORM, [name, "0900000401", "ct"]]))
+    assert people(reading) == [(name, "0900000401", "official")]
+    assert reading.guesses == []
+
+
+def test_the_partys_register_tells_who_is_official_and_who_has_left() -> None:
+    titles = ["Số TT", "HỌ VÀ TÊN\nHọ và tên khai sinh", "Ngày vào Đảng, ngày chính thức"]
+    titles += ["Ngày chuyển đi, đến đảng bộ cơ sở", "Ngày từ trần, lý do"]
+    rows = [
+        titles,
+        ["1", "2", "3", "4", "5"],
+        ["1", "LƯỜNG VĂN HÒA\nLường Văn Hòa", "03/02/1994\n03/02/1995", "", ""],
+        ["2", "VỪ A SÙNG\nVừ A Sùng", "26/03/2026\n", "", ""],
+        ["3", "HÀ THỊ MẾN\nHà Thị Mến", "03/02/1994\n03/02/1995", "01/02/2020, Đảng bộ B", ""],
+        ["4", "CẦM VĂN ƠN\nCầm Văn Ơn", "03/02/1954\n03/02/1955", "", "2/9/2021"],
+    ]
+    reading = read(written(rows))
+    assert people(reading) == [("Lường Văn Hòa", "", "official"), ("Vừ A Sùng", "", "probationary")]
+    assert any("Hà Thị Mến, Cầm Văn Ơn" in note for note in reading.notes)
+
+
+# A cell in the last row and column of all: a table of 17 thousand million.
+FAR = '<row r="1"><c r="A1"><v>1</v></c></row><row r="1048576"><c r="XFD1048576"><v>1</v></c></row>'
+
+
+@pytest.mark.parametrize(
+    ("source", "told"),
+    [
+        (written(form()).replace("ư", "?").replace("ọ", "?"), "Chữ có dấu đã mất"),
+        (written(form()).encode().decode("cp1252", "replace"), "Chữ có dấu đã mất"),
+        (b"%PDF-1.7 x", "không phải bảng tính"),
+        (b"PK\x03\x04" + b"x" * 100, "không phải bảng tính"),
+        (zipped(f"<sheetData>{FAR}</sheetData>"), "quá lớn"),
+    ],
+)
+def test_what_cannot_be_read_gives_one_sentence_at_once(source: str | bytes, told: str) -> None:
+    began = time.monotonic()
+    (line,) = read(source).lines
+    (error,) = line.errors
+    assert told in error
+    assert time.monotonic() - began < 20
+
+
+@pytest.mark.parametrize(
+    ("cell", "phone", "said"),
+    [
+        ("9,00E+08", None, "định dạng “Text”"),
+        ("0900000405 - 0900000415", "0900000405", "bỏ 0900000415"),
+        ("0900000405/0900000415", "0900000405", "bỏ 0900000415"),
+        ("09000004051", None, "chưa đúng"),
+        ("không có", "", ""),
+    ],
+)
+def test_telephones_as_spreadsheets_leave_them(cell: str, phone: str | None, said: str) -> None:
+    (line,) = read(written([FORM, ["Lò Văn An", cell, "ct"]])).lines
+    assert (line.member.phone if line.member else None) == phone
+    assert said in " ".join((*line.errors, *line.notes))
+
+
+def test_who_has_no_official_day_for_long_is_asked_about() -> None:
+    rows = [USUAL, ["1", "Lò Văn An", "1950", "03/02/1975", "", "0912000001"], *usual()[1:]]
+    first = read(written(rows)).lines[0]
+    assert first.member is None
+    assert "03/02/1975" in first.errors[0]
+
+
+def test_a_list_that_does_not_say_the_kind_asks_for_it() -> None:
+    rows = [FORM[:2], *([name, phone] for name, phone, _ in PEOPLE)]
+    assert read(written(rows)).asks_kind
+    assert {kind for _, _, kind in people(read(written(rows), kind="official"))} == {"official"}
+
+
+async def load(desk: Desk, cell_id: str, rows: Any, *, preview: bool = False, **more: Any) -> Any:
+    path = "/api/cells/{cell_id}/members/csv" + ("/preview" if preview else "")
+    source = rows if isinstance(rows, bytes) else written(rows).encode()
+    body = {"file": base64.b64encode(source).decode(), "notes_shown": True, **more}
+    return await desk("POST", path, body, cell_id=cell_id)
+
+
+async def roster(desk: Desk, cell_id: str) -> dict[str, Any]:
+    shown = await desk("GET", "/api/cells/{cell_id}/members", cell_id=cell_id)
+    return {member.name: member for member in shown.members}
+
+
+async def test_a_workbook_is_written_and_its_second_spelling_changes_nothing(
+    desk: Desk, cell_id: str
+) -> None:
+    assert (await load(desk, cell_id, workbook(usual()))).written == 7
+    other = ["Lường Văn Hoà", "Cà Thị Thuý", "Quàng Văn Ðức", *(n for n, _, _ in PEOPLE[3:])]
+    again = await load(desk, cell_id, form(other))
+    assert (again.errors, again.written) == (0, 0)
+    assert set(await roster(desk, cell_id)) == {name for name, _, _ in PEOPLE}
+
+
+async def test_right_lines_are_written_without_the_wrong_ones_only_when_asked(
+    desk: Desk, cell_id: str
+) -> None:
+    rows = [*form(), ["Lò Văn 3", "0912000009", "ct"]]
+    assert (await load(desk, cell_id, rows)).written == 0
+    shown = await load(desk, cell_id, rows, without_wrong=True)
+    assert (shown.errors, shown.written) == (1, 7)
+    assert len(await roster(desk, cell_id)) == 7
+
+
+async def test_a_couple_with_one_telephone_and_one_who_has_none_are_all_members(
+    desk: Desk, cell_id: str
+) -> None:
+    couple = [
+        ["Hoàng Văn Thử", "0900000421", "ct"],
+        ["Lò Thị Nghiệm", "0900000421", "ct"],
+        ["Bạc Cầm Khải", "không có", "ct"],
+    ]
+    shown = await load(desk, cell_id, [FORM, *couple], preview=True)
+    assert [bool(line.notes) for line in shown.lines] == [False, True, True]
+    assert (await load(desk, cell_id, [FORM, *couple])).written == 3
+    members = await roster(desk, cell_id)
+    assert members["Hoàng Văn Thử"].phone == "0900000421"
+    numbers = {members[name].phone for name in ("Lò Thị Nghiệm", "Bạc Cầm Khải")}
+    assert len(numbers) == 2
+    assert all(len(number) == 6 and number.isdigit() for number in numbers)
+    # The same list in another order is about the same people.
+    assert (await load(desk, cell_id, [FORM, *reversed(couple)])).written == 0
+    assert await roster(desk, cell_id) == members
+
+
+async def test_a_later_list_with_telephones_gives_them_to_who_had_none(
+    desk: Desk, cell_id: str
+) -> None:
+    await load(desk, cell_id, [FORM, ["Bạc Cầm Khải", "", "ct"]])
+    before = (await roster(desk, cell_id))["Bạc Cầm Khải"]
+    await desk.administer()
+    shown = await load(desk, cell_id, [FORM, ["Bạc Cầm Khải", "0900000431", "ct"]])
+    assert "đã có trong danh sách" in shown.lines[0].notes[0]
+    after = (await roster(desk, cell_id))["Bạc Cầm Khải"]
+    assert (after.id, after.phone) == (before.id, "0900000431")
+
+
+async def test_a_program_that_shows_no_notes_writes_nothing_that_needs_a_look(
+    desk: Desk, cell_id: str
+) -> None:
+    path = "/api/cells/{cell_id}/members/csv"
+    for rows in (form(VNI), [FORM, ["Bạc Cầm Khải", "", "ct"]]):
+        shown = await desk("POST", path, {"text": written(rows)}, cell_id=cell_id)
+        assert (shown.errors, shown.written) == (len(rows) - 1, 0)
+    assert await roster(desk, cell_id) == {}
+
+
+def test_what_decides_who_counts_is_shown_or_asked_on_its_line() -> None:
+    text = (
+        "Họ tên;SĐT;Loại;Miễn sinh hoạt;Ghi chú\n"
+        "Lò Văn An;0912000001;ct;x;\n"
+        "Vi Thị Bình;0912000002;ct;;Miễn SHĐ từ 01/2026\n"
+        "Hà Văn Cường;0912000003;ct;;Đã mất 10/2026\n"
+        "Lò Thị Dung;0912000004;ct;;thích hát\n"
+    )
+    an, binh, cuong, dung = (line.to_csv_line().notes for line in read(text).lines)
+    assert "miễn công tác và sinh hoạt" in an[0]
+    assert "“Miễn SHĐ từ 01/2026”" in binh[0]
+    assert "“Đã mất 10/2026”" in cuong[0]
+    assert dung == []
+
+
+def test_a_second_sheet_with_people_is_named() -> None:
+    both = io.BytesIO(workbook(form(), "Chính thức"))
+    with zipfile.ZipFile(both) as file:
+        parts = {name: file.read(name).decode() for name in file.namelist()}
+    book, links = "xl/workbook.xml", "xl/_rels/workbook.xml.rels"
+    second = '<sheet name="Dự bị" sheetId="2" r:id="r2"/></sheets>'
+    parts[book] = parts[book].replace("</sheets>", second)
+    start = parts[links].index("<Relationship Id")
+    link = parts[links][start:].replace("r1", "r2").replace("sheet1", "sheet2")
+    parts[links] = parts[links].replace("</Relationships>", link)
+    one = parts["xl/worksheets/sheet1.xml"]
+    parts["xl/worksheets/sheet2.xml"] = one[: one.rindex("<row>")] + "</sheetData></worksheet>"
+    with zipfile.ZipFile(both, "w") as file:
+        for name, text in parts.items():
+            file.writestr(name, text)
+    notes = read(both.getvalue()).notes
+    assert any("Trang “Dự bị” cũng có danh sách, chưa đọc." in note for note in notes), notes

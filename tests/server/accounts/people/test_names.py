@@ -1,0 +1,145 @@
+import time
+from collections.abc import Callable
+
+import pytest
+
+from server.base.names import (
+    fold_for_matching,
+    name_order,
+    normalise_name,
+    normalise_phone,
+    same_name,
+    sign_in_number,
+)
+from server.base.user_text import one_line, paragraphs
+
+
+@pytest.mark.parametrize(
+    ("typed", "kept"),
+    [
+        ("0912 345 678", "0912345678"),
+        ("+84 912.345.678", "0912345678"),
+        ("0084912345678", "0912345678"),
+        ("+84(0)912345678", "0912345678"),
+        ("84912345678", "0912345678"),
+        ("912345678", "0912345678"),  # as a spreadsheet leaves it
+        ("０９１２３４５６７８", "0912345678"),
+        ("900000401.0", "0900000401"),
+        ("'0912345678", "0912345678"),
+        ("‘0912345678", "0912345678"),
+        ("\u202a0912 345 678\u202c", "0912345678"),  # copied from a telephone's contacts
+        ("02438234567", "02438234567"),
+        ("+49 151 2345678", "+491512345678"),
+        ("0049 151 2345678", "+491512345678"),
+        ("12345", None),
+        ("", None),
+        ("0912345678; DROP", None),
+        ("٠٩١٢٣٤٥٦٧٨", None),
+    ],
+)
+def test_phones_have_one_spelling(typed: str, kept: str | None) -> None:
+    assert normalise_phone(typed) == kept
+
+
+def test_one_signs_in_with_a_telephone_or_the_number_made_for_them() -> None:
+    assert sign_in_number("+84 912 345 678") == "0912345678"
+    assert sign_in_number("204 518") == "204518"
+
+
+def test_a_tidied_phone_stays_as_it_is() -> None:
+    for phone in ("0912345678", "+491512345678", "02438234567"):
+        assert normalise_phone(phone) == phone
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "Lò Văn Én",
+        "Y'Moan",
+        "H’Hen Niê",
+        "K. Brêu",
+        "Tòng Thị O.",
+        "Y Brô̆ Êban",
+        "H' Kơ̆ng Niê",
+        "H‘Lan Mlô",
+        "Hʼ Mrư̆ Ƀuôn Krông",
+        "Khải",
+    ],
+)
+def test_names_of_many_peoples_are_names(name: str) -> None:
+    assert normalise_name(f"  {name.replace(' ', '   ')} ") == name
+
+
+@pytest.mark.parametrize("text", ["", "A", "=1+2", "Lò Văn 3", "Lò\x00Văn", "<b>Lò</b>", "a" * 81])
+def test_other_text_is_no_name(text: str) -> None:
+    assert normalise_name(text) is None
+
+
+def test_decomposed_letters_are_the_same_name() -> None:
+    assert normalise_name("Lo\u0300 Va\u0306n E\u0301n") == "Lò Văn Én"
+    assert same_name("LÒ VĂN ÉN", "Lo\u0300 Va\u0306n  E\u0301n")
+
+
+@pytest.mark.parametrize(
+    ("one", "other"),
+    [
+        ("Lường Văn Hòa", "Lường Văn Hoà"),
+        ("Cà Thị Thúy", "CÀ THỊ THUÝ"),
+        ("Quàng Văn Đức", "Quàng Văn Ðức"),  # the Icelandic letter
+        ("H' Hen Niê", "H’Hen Niê"),
+        ("Lường Văn Hòa", "Hòa Lường Văn"),
+    ],
+)
+def test_two_offices_spell_one_person(one: str, other: str) -> None:
+    assert same_name(one, other)
+    assert same_name(other, one)
+
+
+@pytest.mark.parametrize(
+    ("one", "other"),
+    [("Lò Văn Hòa", "Lò Văn Hoa"), ("Lò Văn Hóa", "Lò Văn Hòa"), ("Lò Thị Ân", "Lò Thị Ăn")],
+)
+def test_other_tones_and_letters_are_another_person(one: str, other: str) -> None:
+    assert not same_name(one, other)
+
+
+def test_a_letter_that_looks_like_one_of_ours_is_kept_as_ours() -> None:
+    assert normalise_name("Ðinh Văn Thử") == "Đinh Văn Thử"
+    assert name_order("Lò Ðạo") == name_order("Lò Đạo")
+
+
+def test_members_are_listed_by_given_name_in_the_vietnamese_alphabet() -> None:
+    names = ["Vi Đạo", "Lò Ân", "Hà An", "Vi Dũng", "Lò Ăm", "Bùi Ánh", "Lò Ấm", "Ao Anh"]
+    assert sorted(names, key=name_order) == [
+        "Hà An",
+        "Ao Anh",
+        "Bùi Ánh",
+        "Lò Ăm",
+        "Lò Ấm",
+        "Lò Ân",
+        "Vi Dũng",
+        "Vi Đạo",
+    ]
+
+
+def test_headers_are_recognised_without_marks() -> None:
+    assert fold_for_matching("  Họ_và  TÊN: ") == "ho va ten"
+    assert fold_for_matching("Đình chỉ") == "dinh chi"
+
+
+@pytest.mark.parametrize(
+    "read", [normalise_phone, normalise_name, fold_for_matching, one_line, paragraphs]
+)
+def test_marks_heaped_on_a_letter_cost_no_more_than_other_letters(
+    read: Callable[[str], object],
+) -> None:
+    """Signing in takes 64 kB from anybody, and an upload's fields a megabyte, on the one loop."""
+    heaped = "a" + "\u0300" * 20_000 + "\u0323" * 20_000
+    began = time.thread_time()
+    read(heaped)
+    assert time.thread_time() - began < 0.5  # it was three seconds
+
+
+def test_a_letter_keeps_the_marks_that_any_language_has() -> None:
+    assert normalise_name("Lo\u0300 Va\u0306n Thi\u0323nh") == "Lò Văn Thịnh"
+    assert one_line("Te\u0302\u0301t") == "Tết"

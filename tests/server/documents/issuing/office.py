@@ -1,0 +1,103 @@
+"""A closed session whose people can sign in, and what they do with its documents."""
+
+import asyncio
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import httpx
+from argon2 import PasswordHasher
+
+from server.base.keys import token_hash
+from server.federation.cell.documents import IssuedDocumentJobs
+from server.federation.protocol.client import PeerClient
+from server.oversight.document_rechecks import recheck_next_document
+from server.store.core import CoreServices
+from server.store.documents import issuing as store
+from server.store.tables import main as t
+from tests.server.federation.installations import SESSION, Installation, ok, until
+from tests.server.federation.test_delivery import closed
+from tests.server.session.meeting import Meeting
+
+PASSWORD = "hoa ban trang 1954"
+ISSUED, RECEIVED = f"/api/sessions/{SESSION}/issued", f"/api/officer/sessions/{SESSION}/issued"
+
+
+@dataclass
+class Person:
+    site: Installation
+    id: str  # pseudonym, account, sign-in and cookie alike
+
+    async def __call__(self, method: str, path: str, **more: Any) -> httpx.Response:
+        url, csrf = self.site.url, self.site.services.keys.mac("csrf", self.id.encode())
+        headers = {"origin": url, "x-csrf": csrf, "cookie": f"chibo={self.id}"}
+        async with httpx.AsyncClient(verify=False, timeout=120) as http:  # plain HTTP
+            return await http.request(method, url + path, headers=headers, **more)
+
+    async def documents(self) -> dict[str, Any]:
+        return by_name(await self("GET", ISSUED))
+
+    async def issue(self, name: str, reason: str = "", **texts: str) -> httpx.Response:
+        one, path = (await self.documents())[name], f"{ISSUED}/{name}"
+        saved = by_name(await self("PUT", path, json={"revision": one["revision"], "texts": texts}))
+        body = {"revision": saved[name]["revision"], "version": len(one["versions"]) + 1}
+        return await self("POST", path, json=body | {"reason": reason})
+
+    async def sign(self, name: str, **change: str) -> httpx.Response:
+        last = (await Person(self.site, "p03").documents())[name]["versions"][0]
+        body = {"sha256": last["sha256"], "way": "server", "secret": PASSWORD}
+        return await self("POST", f"{last['url']}/signature", json=body | change)
+
+    async def notices(self) -> str:
+        return " ".join(one["text"] for one in ok(await self("GET", "/api/me/notices"))["notices"])
+
+
+def by_name(answer: httpx.Response) -> dict[str, Any]:
+    return {one["name"]: one for one in ok(answer)["documents"]}
+
+
+async def people_of(site: Installation, meeting: Meeting) -> list[Person]:
+    """Secretary of the cell, who presides; deputy; session secretary; a member."""
+    await site.hold(meeting)
+    now, lines = datetime.now(UTC), meeting.state.convened.roster[:4]
+    hashed, cell = PasswordHasher(1, 8, 1).hash(PASSWORD), {"cell_id": "cell1"}
+    times = dict.fromkeys(("created_at", "last_seen_at", "factor_at", "stepped_up_at"), now)
+
+    def write(conn) -> None:
+        for line, role in zip(lines, ("secretary", "deputy", "", ""), strict=True):
+            who = {"name": line.name, "phone": f"09000001{line.id[1:]}", "created_at": now}
+            of = {"id": line.id, "account_id": line.id}
+            summoned = {"session_id": SESSION, "member_id": line.member_id, "person": line.id}
+            token = {"token_hash": token_hash(line.id), "expires_at": now + timedelta(hours=1)}
+            conn.execute(t.account.insert(), who | {"id": line.id, "password_hash": hashed})
+            conn.execute(
+                t.member.insert(), who | of | cell | {"id": line.member_id, "kind": "official"}
+            )
+            conn.execute(t.summons.insert(), summoned | {"sent_at": now})
+            conn.execute(t.sign_in.insert(), of | times | token)
+            if role:
+                conn.execute(t.role.insert(), of | cell | {"role": role, "granted_at": now})
+
+    await site.services.database.write(write)
+    site.services.rate_limiter.enforced = False
+    return [Person(site, line.id) for line in lines]
+
+
+async def reported(site: Installation) -> list[Person]:
+    people = await people_of(site, closed(site, "Sửa mương trước ngày 20"))
+    async with site.worker():
+        await until(lambda: site.events("report-received"))
+    return people
+
+
+def later(site: Installation, **time: float) -> CoreServices:
+    return replace(site.services, clock=lambda: datetime.now(UTC) + timedelta(**time))
+
+
+async def tended(services: CoreServices) -> None:
+    """What a worker does with documents, until nothing is due."""
+    async with PeerClient(services.keys, lambda: datetime.now(UTC)) as client, asyncio.timeout(120):
+        tending = IssuedDocumentJobs(services, client, lambda: 0.0)
+        await tending.send_due()
+        while await services.database.read(store.next_due_for_check, services.clock()):
+            await recheck_next_document(services)

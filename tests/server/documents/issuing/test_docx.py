@@ -1,0 +1,22 @@
+"""What Word would stumble over."""
+
+from dataclasses import replace
+from io import BytesIO
+
+from docx import Document
+
+from server.base.texts import say
+from server.documents.render.docx import render_docx
+from server.session.minutes.document import paragraph
+from tests.server.documents.issuing.samples import documents, empty
+from tests.server.session.meeting import START
+
+
+def test_any_text_gives_a_file_and_short_lines_are_not_spread():
+    document, _ = next(documents(empty()))
+    odd = "".join(map(chr, range(32))) + "\uffff" + "Đ" * 300
+    document = replace(document, subject=odd, blocks=(paragraph("Một\0 việc\nHai việc"),))
+    file = Document(BytesIO(render_docx(document, START)))
+    assert file.paragraphs[-1].text == "Một việc\nHai việc"
+    assert file.settings.element.xpath("w:compat/w:doNotExpandShiftReturn")
+    assert say("reports.unprintable") in file.sections[0].footer.paragraphs[0].text

@@ -1,0 +1,77 @@
+"""Every kind on paper: the same text as PDF and DOCX, within the margins, with room to sign."""
+
+import io
+
+import pypdfium2
+import pytest
+from docx import Document as opened
+
+from server.documents.issuing.text_check import first_difference
+from server.documents.render.docx import render_docx
+from server.documents.render.html import render_html
+from server.documents.render.pdf import render_pdf
+from server.documents.signatures.placement import signature_box
+from server.documents.signatures.visible_text import extract_visible_text
+from tests.server.documents.issuing.samples import LONG, documents, empty, large
+from tests.server.session.hall import classified, hall, people
+from tests.server.session.meeting import START
+
+WITHIN = (84, 50, 558, 789)  # the margins, in points; page number and footer stand outside
+
+
+@pytest.fixture(scope="module")
+def many():
+    return list(documents(large()))
+
+
+def test_what_was_decided_stands_in_each_kind(many):
+    pages = {document.kind: render_html(document).decode() for document, _ in many}
+    for kind, *wanted in (
+        ("summons", "Số 05-TB/CB", "40. Tu sửa tuyến đường số 40.", "máy chép thành chữ"),
+        ("resolution", "Số 05-NQ/CB", "số 1 trước mùa mưa", "5/7 đồng chí", "Lập dự toán"),
+        ("decision", "Số 05-QĐ/CB", "Điều 1. </strong>Tu sửa tuyến đường số 2 ", "T/M CHI BỘ"),
+        ("conclusion", "Số 05-KL/CB", "Làm ngay.", "Tập trung thực hiện."),
+        ("notice", "số 2 trước mùa mưa"),
+        ("attendance", f"<td>60</td><td>{LONG} 60</td><td>Dự bị</td>", "NGƯỜI GHI BIÊN BẢN"),
+        ("tally", "số 40 trước mùa mưa", "Không thông qua"),
+    ):
+        assert [words for words in wanted if words not in pages[kind]] == []
+    assert "số 3 trước" not in pages["resolution"] + pages["notice"]  # it did not pass
+    assert [one.kind for one, _ in documents(empty())] == ["summons", "minutes", "report", "notice"]
+
+
+def test_pdf_and_docx_have_the_same_words_and_a_free_place_for_each_signature(many):
+    for document, signers in (*many, *documents(empty())):
+        made = render_pdf(document, START)
+        assert first_difference(document, extract_visible_text(made)) is None
+        pages = [page.get_textpage() for page in pypdfium2.PdfDocument(made)]
+        body = opened(io.BytesIO(render_docx(document, START))).element.body
+        printed = "".join("".join(page.get_text_bounded(*WITHIN) for page in pages).split())
+        typed = "".join("".join(body.xpath(".//w:t/text()")).split())
+        for head in {"".join(getattr(block, "head", ())) for block in document.blocks}:
+            again = "".join(head.split())  # on each page of a table
+            printed, typed = printed.replace(again, ""), typed.replace(again, "")
+        printed = printed.replace("\x02", "-")  # as pdfium gives a hyphen at the end of a line
+        assert sorted(printed) == sorted(typed), document.kind
+        for paragraph in body.xpath("./w:p"):
+            assert "".join(paragraph.text.split()) in printed
+        assert not body.xpath(".//w:sz | .//w:rFonts")  # all of it by styles
+        for signer in signers:
+            left, bottom, right, top = signature_box(made, signer)
+            assert not pages[-1].get_text_bounded(left, bottom, right, top).strip()
+            assert signer.name[:9] in pages[-1].get_text_bounded(
+                left - 40, bottom - 45, right, bottom
+            )
+
+
+def test_votes_on_paper_are_tallied_and_what_is_about_people_stays_out_of_the_notice():
+    elected = hall("elect_committee").propose("committee", *people(1, 4), seats=3).board()
+    elected.on_paper([9], [8], [6], [4])
+    election, classes = (
+        {document.kind: render_html(document).decode() for document, _ in documents(m.closed())}
+        for m in (elected, classified())
+    )
+    assert "<td>Đảng viên 03</td><td>6" in election["tally"]
+    assert "decision" not in election
+    assert "<td>Đảng viên 02</td><td>1" in classes["decision"]
+    assert "Đảng viên 02" not in classes["notice"]

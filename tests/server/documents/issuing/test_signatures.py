@@ -1,0 +1,221 @@
+"""Signatures on real minutes: three ways, every refusal, years later, and in poppler's eyes."""
+
+import subprocess
+from dataclasses import replace
+from io import BytesIO
+
+import pkcs11
+import pytest
+from asn1crypto import pem
+from certomancer.registry import CertLabel
+from pkcs11.util.x509 import decode_x509_certificate
+from pyhanko.pdf_utils import generic
+from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
+from pyhanko.pdf_utils.reader import PdfFileReader
+from pyhanko.sign.fields import MDPPerm
+
+from server.base.keys import Keyring
+from server.documents.issuing.kinds import fold_history, signers_of
+from server.documents.render.pdf import render_pdf
+from server.documents.signatures.authority import CertificateAuthority
+from server.documents.signatures.messages import Pkcs11Token, SignatureExpectations, SignatureFault
+from server.documents.signatures.signing import add_archive_timestamp, add_signature
+from server.documents.signatures.trust import TrustStore
+from server.documents.signatures.validation import validate_signatures
+from server.session.minutes.minutes import minutes_document
+from tests.server.documents.issuing.authorities import CHAIR, NOW, SCRIBE, in_years
+from tests.server.session.meeting import at_vote
+
+SOFTHSM = "/usr/lib/softhsm/libsofthsm2.so"
+
+
+def run(*command) -> str:
+    return subprocess.run(command, check=True, capture_output=True, text=True).stdout
+
+
+@pytest.fixture(scope="module")
+def own(authorities) -> CertificateAuthority:
+    return CertificateAuthority(Keyring.open(authorities.folder / "keys"))
+
+
+@pytest.fixture(scope="module")
+def desk(authorities, own):
+    """Unsigned minutes, what they are held against, and independent time stamps."""
+    course = fold_history(at_vote().voted(p01="approve").to_close().entries)
+    unsigned = render_pdf(minutes_document(course.ended, course.read), NOW)
+    trust = authorities.trusted(authorities.folder / "trust")
+    signers = signers_of(course, "minutes", ())
+    expected = SignatureExpectations(len(unsigned), signers, NOW, trust, (own.certificate,))
+    return unsigned, expected, own.timestamp_source(f"{authorities.url}/tsa", NOW)
+
+
+async def fault(work) -> str:
+    with pytest.raises(SignatureFault) as raised:
+        await work
+    assert raised.value.sentence.endswith(".")
+    return raised.value.code
+
+
+async def test_what_rests_on_the_server_itself_is_not_called_independent(desk, own):
+    unsigned, expected, _ = desk
+    name = "Nguyễn Thị Hoàng Phương Thảo Nguyên Diệu Huyền Tôn Nữ Ngọc"
+    expected = replace(expected, signers=(replace(expected.signers[0], name=name),))
+    done = await add_signature(
+        unsigned, expected, own.timestamp_source("", NOW), 0, own.issue_personal_key(name, NOW)
+    )
+    (one,) = (await validate_signatures(done.pdf, replace(expected, now=in_years(50)))).signatures
+    assert (one.name, one.independent, one.stamp_independent) == (name, False, False)
+    assert done.pdf.startswith(unsigned + b"\n")  # or it is no PDF/A any more
+    assert (
+        await fault(validate_signatures(done.pdf, replace(expected, authorities=()))) == "no_stamp"
+    )
+
+
+async def test_another_program_signs_then_a_token_and_poppler_agrees(
+    desk, authorities, tmp_path, monkeypatch
+):
+    unsigned, expected, stamping = desk
+    monkeypatch.chdir(tmp_path)
+    first = await add_archive_timestamp(
+        await authorities.signs(unsigned, "scribe"), expected, stamping, 0
+    )
+
+    (tmp_path / "tokens").mkdir()
+    (tmp_path / "conf").write_text(f"directories.tokendir = {tmp_path}/tokens\n")
+    monkeypatch.setenv("SOFTHSM2_CONF", str(tmp_path / "conf"))
+    named = ("--label", "t", "--pin", "2468")
+    run("softhsm2-util", "--init-token", "--free", "--so-pin", "1357", *named)
+    file = authorities.folder / "person.key"
+    run("softhsm2-util", "--import", file, "--token", "t", "--id", "01", *named)
+
+    def by_token(pin: str):
+        return add_signature(first.pdf, expected, stamping, 1, Pkcs11Token(SOFTHSM, pin))
+
+    assert await fault(by_token("2468")) == "no_token"
+    with pkcs11.lib(SOFTHSM).get_token(token_label="t").open(rw=True, user_pin="2468") as session:
+        held = decode_x509_certificate(authorities.key("chair").certificate)
+        session.create_object(held | {pkcs11.Attribute.ID: b"\1", pkcs11.Attribute.TOKEN: True})
+    assert await fault(by_token("0000")) == "pin"
+    done = await by_token("2468")
+    assert [(s.name, s.issuer, s.independent, s.stamp_independent) for s in done.signatures] == [
+        (name, "CA Thử", True, True) for name in (SCRIBE, CHAIR)
+    ]
+    (tmp_path / "2.pdf").write_bytes(done.pdf)
+    said = run("pdfsig", "-nocert", "2.pdf")
+    assert said.count("Signature is Valid") == 2, said
+    assert said.count("Total document signed") == 1  # by the last time stamp
+    (tmp_path / "2.pdf").write_bytes(done.pdf.replace(b"(ky", b"(kz"))
+    assert "Signature is Valid" not in run("pdfsig", "-nocert", "2.pdf")
+
+
+def another_page(writer) -> None:
+    page = writer.find_page_for_modification(0)[0].get_object()
+    page["/Contents"] = writer.add_object(generic.StreamObject(stream_data=b"0 0 99 99 re f"))
+    writer.update_container(page)
+
+
+def a_script(writer) -> None:
+    writer.root["/OpenAction"] = generic.DictionaryObject()
+    writer.update_root()
+
+
+@pytest.mark.parametrize(
+    ("label", "how", "code"),
+    [
+        ("other", {}, "person"),
+        ("chair", {}, "order"),
+        ("expired", {}, "expired"),
+        ("early", {}, "early"),
+        ("revoked", {}, "revoked"),
+        ("encrypts", {}, "usage"),
+        ("scribe", {"md_algorithm": "sha1"}, "weak"),
+        ("scribe", {"edit": another_page}, "changed"),
+        ("scribe", {"edit": a_script}, "changed"),
+        ("scribe", {"box": (80, 60, 560, 800)}, "covers"),
+        ("scribe", {"certify": True, "docmdp_permissions": MDPPerm.NO_CHANGES}, "locked"),
+        ("scribe", {"certify": True, "docmdp_permissions": MDPPerm.FILL_FORMS}, "locked"),
+    ],
+)
+async def test_each_wrong_signature_has_its_own_reason(desk, authorities, label, how, code):
+    unsigned, expected, stamping = desk
+    signed = await authorities.signs(unsigned, label, **how)
+    assert await fault(add_archive_timestamp(signed, expected, stamping, 0)) == code
+
+
+async def test_what_is_done_to_a_signed_file_shows(desk, authorities):
+    unsigned, expected, stamping = desk
+    signed = await authorities.signs(unsigned, "scribe")
+    writer = IncrementalPdfFileWriter(edited := BytesIO(signed))
+    another_page(writer)
+    writer.write_in_place()
+    flipped = signed.replace(b"(ky", b"(kz")
+    both = await authorities.signs(signed, "chair")
+    for file, code in (
+        (unsigned, "unsigned"),
+        (edited.getvalue(), "changed"),
+        (flipped, "changed"),
+        (both, "several"),
+        (await authorities.signs(both, "other"), "no_authority"),
+    ):
+        assert await fault(add_archive_timestamp(file, expected, stamping, 0)) == code
+
+
+async def test_what_the_server_lacks_is_named_and_never_fetched(desk, authorities, tmp_path):
+    unsigned, expected, stamping = desk
+    signed, bare = (
+        await authorities.signs(unsigned, "scribe"),
+        replace(expected, trust_dir=tmp_path),
+    )
+    authorities.asked.clear()
+    assert await fault(add_archive_timestamp(signed, bare, stamping, 0)) == "untrusted"
+    for lists_of in (None, in_years(-1)):
+        authorities.trusted(tmp_path, lists_of)
+        assert await fault(add_archive_timestamp(signed, bare, stamping, 0)) == "no_list"
+    assert authorities.asked == []  # though each certificate says where its list is
+    (tmp_path / "ca.crl").write_text("<html>404</html>")
+    assert await fault(add_archive_timestamp(signed, bare, stamping, 0)) == "trust_unreadable"
+    down = replace(stamping, url=f"{authorities.url}/down")
+    assert await fault(add_archive_timestamp(signed, expected, down, 0)) == "stamp_away"
+
+
+async def test_a_signature_outlives_its_certificate_as_long_as_stamps_are_renewed(
+    desk, authorities, tmp_path, monkeypatch
+):
+    """The certificate is revoked after one year and ends after two, the stamp's after ten."""
+    unsigned, expected, stamping = desk
+    done = await add_signature(unsigned, expected, stamping, 0, authorities.key("scribe"))
+
+    def after(years: int, lists: bool = False) -> SignatureExpectations:
+        then = in_years(years)
+        folder = authorities.trusted(tmp_path / str(years), then if lists else None)
+        return replace(expected, now=then, trust_dir=folder)
+
+    old_lists = replace(expected, now=in_years(8))
+    revoked = authorities.pki.get_cert(CertLabel("revoked"))
+    assert await fault(TrustStore(old_lists).path(revoked, in_years(1), listed=False)) == "revoked"
+    for later in (after(5, lists=True), after(8), old_lists):
+        assert (await validate_signatures(done.pdf, later)).signatures == done.signatures
+    assert await fault(validate_signatures(done.pdf, after(25))) == "stamp_lapsed"
+    monkeypatch.setattr(authorities, "now", in_years(9))
+    monkeypatch.setattr(authorities, "stamper", "next")
+    renewed = await add_archive_timestamp(done.pdf, after(9, lists=True), stamping, None)
+    assert renewed.good_until == in_years(30)
+    assert (await validate_signatures(renewed.pdf, after(25))).signatures == done.signatures
+
+    # OpenSSL follows the same chain back: each link at the time that the next one vouches for.
+    monkeypatch.chdir(tmp_path)
+    roots = (pem.armor("CERTIFICATE", authorities.key(one).certificate) for one in ("root", "ca"))
+    (tmp_path / "roots").write_bytes(b"".join(roots))
+
+    def holds(link, years: int) -> bool:
+        _, length, start, more = link.byte_range
+        (tmp_path / "data").write_bytes(renewed.pdf[:length] + renewed.pdf[start : start + more])
+        (tmp_path / "link").write_bytes(link.pkcs7_content)
+        stamp = link.sig_object_type == "/DocTimeStamp"
+        how = "ts -token_in -data" if stamp else "cms -binary -inform DER -content"
+        rest = f"data -verify -in link -CAfile roots -attime {in_years(years).timestamp():.0f}"
+        return not subprocess.run(f"openssl {how} {rest}".split(), capture_output=True).returncode
+
+    links = PdfFileReader(BytesIO(renewed.pdf)).embedded_signatures
+    assert [holds(*one) for one in zip(links, (0, 9, 25), strict=True)] == [True] * 3
+    assert [holds(one, 25) for one in links] == [False, False, True]

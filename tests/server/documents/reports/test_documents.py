@@ -1,0 +1,527 @@
+"""Minutes and report say what the log says, in every form."""
+
+import json
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import timedelta
+from html import unescape
+from typing import Any
+
+import pypdfium2
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from server.base.texts import former_wording
+from server.base.times import VIETNAM
+from server.documents.render.html import render_html
+from server.documents.render.pdf import page_count, render_pdf
+from server.documents.reports.report import report_document
+from server.session.law.leaderless import leaderless_timeout_events
+from server.session.log.attendance import tally_of
+from server.session.log.events import Convened, LoggedEvent
+from server.session.minutes.document import (
+    date_vi,
+    percent_vi,
+    place_date,
+    plain,
+    superior_of,
+    time_vi,
+)
+from server.session.minutes.facts import NotEnded, SessionFacts, fold_ended_log
+from server.session.minutes.minutes import minutes_document, minutes_to_read_out
+from server.verify.chain import read_log
+from server.verify.findings import Findings
+from server.verify.session import read_session
+from tests.server.session.meeting import START, Meeting, at_vote, convened, meeting
+from tests.server.verify.evidence import faults, lines
+
+CHOICES = ("approve", "disapprove", "abstain", None)
+
+
+def log_of(m: Meeting) -> Sequence[LoggedEvent]:
+    return [entry.logged() for entry in m.entries]
+
+
+def facts_of(m: Meeting) -> SessionFacts:
+    return fold_ended_log("s1", log_of(m)).ended
+
+
+def text_of(page: bytes) -> str:
+    """What a reader of the HTML page reads."""
+    body = page.decode().partition("<body>")[2]
+    return " ".join(unescape(re.sub(r"<[^>]+>", " ", body)).split())
+
+
+def pdf_text(data: bytes) -> str:
+    document = pypdfium2.PdfDocument(data)
+    text = "\n".join(page.get_textpage().get_text_bounded() for page in document)
+    document.close()
+    return " ".join(text.split())
+
+
+@settings(max_examples=12, deadline=None)
+@given(choices=st.lists(st.sampled_from(CHOICES), min_size=5, max_size=5))
+def test_the_numbers_of_the_minutes_are_those_of_the_tally(choices: list[str | None]):
+    m = at_vote(official=5)
+    m.voted(**{f"p{n:02}": choice for n, choice in enumerate(choices, 1) if choice}).to_close()
+    counted = tally_of(m.state.motions["m1"])
+    told = facts_of(m)
+    vote = told.votes[0]
+    assert (vote.approve, vote.disapprove, vote.abstain, vote.not_voted, vote.base) == (
+        choices.count("approve"),
+        choices.count("disapprove"),
+        choices.count("abstain"),
+        choices.count(None),
+        counted.base,
+    )
+    words = text_of(render_html(minutes_document(told)))
+    assert (
+        f"tán thành {counted.approve}, không tán thành {counted.disapprove}, "
+        f"không có ý kiến {counted.abstain}, không biểu quyết {counted.not_voted}; "
+        f"số tán thành {counted.approve}/{counted.base}"
+    ) in words
+    assert f"(cần ít nhất {counted.needed})." in words
+    assert ("Nội dung được thông qua." in words) == counted.passed
+    assert f"{counted.approve}/{counted.base}" in text_of(render_html(report_document(told)))
+
+
+def whole() -> Meeting:
+    """A session with something of everything."""
+    m = meeting(official=7, probationary=2, exempt=1)
+    m.gather("p01", "p02", "p03", "p04", "p05", "p06").open()
+    m.give("p01", "start-roll-call")
+    for person in ("p01", "p02", "p03", "p04", "p05", "p06"):
+        m.check_in(person)
+    m.give("p01", "mark-absent", person="p07", with_reason=True, reason="đi viện")
+    m.give("p01", "finish-roll-call").to_items().item("i1")
+    m.give("p04", "ask-floor").give("p01", "give-floor", person="p04").give("p01", "end-floor")
+    m.give("p03", "note", item="i1", person="p04", text="Đường vào bản <b>hỏng</b> & sạt #lở {x}")
+    m.give("p03", "note", item="i1", person="p05", kind="task", text="rà soát hộ nghèo")
+    m.give("p01", "finish-item", item="i1", conclusion="Đạt 4/5 nhiệm vụ").item("i2")
+    m.open_vote()
+    m.give("p01", "close-vote", motion="m1", despite_disconnected=True)
+    m.give("p01", "void-vote", motion="m1", reason="mất tiếng khi đọc dự thảo")
+    m.give("p01", "repeat-vote", motion="m1")
+    for person, choice in (("p01", "approve"), ("p02", "approve"), ("p03", "approve")):
+        m.cast(person, choice, "m2")
+    m.cast("p04", "approve", "m2").cast("p05", "disapprove", "m2")
+    m.give("p01", "close-vote", motion="m2", despite_disconnected=True)
+    m.give("p05", "object", motion="m2", text="đề nghị ghi rõ thời hạn")
+    m.give("p01", "announce", motion="m2")
+    m.give("p05", "reserve-opinion", text="lùi sang quý II năm 2027")
+    return m.to_close()
+
+
+def test_the_minutes_have_every_field_that_the_rules_ask_for():
+    words = text_of(render_html(minutes_document(facts_of(whole()))))
+    for wanted in (
+        "ĐẢNG CỘNG SẢN VIỆT NAM",
+        "ĐẢNG BỘ XÃ THỬ",
+        "CHI BỘ BẢN THỬ",
+        "BIÊN BẢN",
+        "Hôm nay, ngày 03 tháng 12 năm 2026, ",
+        "Bắt đầu lúc 19 giờ 20 phút.",
+        "Chủ trì: đồng chí Đảng viên 01, Bí thư. Thư ký: đồng chí Đảng viên 03.",
+        "Tổng số đảng viên: 10",
+        "Có mặt: 6. Vắng có lý do: 2. Vắng không lý do: 2.",
+        "đồng chí Đảng viên 07 (đi viện)",
+        "(1) Kết quả tháng 11; (2) Nghị quyết tháng 12; (3) Đề nghị kết nạp",
+        "Phát biểu: đồng chí Đảng viên 04.",
+        "Ý kiến của đồng chí Đảng viên 04: Đường vào bản <b>hỏng</b> & sạt #lở {x}.",
+        "Giao đồng chí Đảng viên 05: rà soát hộ nghèo.",
+        "đã hủy, lý do: mất tiếng khi đọc dự thảo",
+        "Biểu quyết công khai lần 2",
+        "Không tán thành: đồng chí Đảng viên 05.",
+        "đề nghị ghi rõ thời hạn",
+        "Ý kiến bảo lưu của đồng chí Đảng viên 05: lùi sang quý II năm 2027.",
+        "Chưa giải quyết tại hội nghị này, lý do: Thiếu hồ sơ.",
+        "Tập trung thực hiện nghị quyết.",
+        "Biên bản được đọc trước hội nghị và được thông qua lúc",
+        "NGƯỜI GHI BIÊN BẢN",
+        "CHỦ TRÌ HỘI NGHỊ",
+    ):
+        assert wanted in words, wanted
+
+
+def roster(first: Convened, **standings: dict[str, Any]) -> Meeting:
+    """A meeting of those people, some of whom stand otherwise (p05={"suspended": True})."""
+    lines = (replace(line, **standings.get(line.id, {})) for line in first.roster)
+    return Meeting(replace(first, roster=tuple(lines)))
+
+
+def broken_off(m: Meeting) -> tuple[str, str]:
+    m.give("p01", "adjourn", reason="Mất điện", until=m.now + timedelta(days=1))
+    return text_of(render_html(minutes_document(facts_of(m)))), text_of(
+        render_html(report_document(facts_of(m)))
+    )
+
+
+def test_nobody_is_called_absent_who_was_never_called():
+    for words in broken_off(meeting().gather().open()):
+        assert "trước khi điểm danh nên chưa xác định số có mặt" in words
+        assert "Có mặt" not in words
+        assert "không lý do" not in words
+
+
+def test_a_roll_that_was_broken_off_names_who_was_not_called():
+    m = meeting().gather().open().give("p01", "start-roll-call").check_in("p01").check_in("p02")
+    m.give("p03", "mark-absent", person="p04", with_reason=False)
+    told, reported = broken_off(m)
+    assert "Có mặt: 2. Vắng có lý do: 0. Vắng không lý do: 1." in told
+    assert "Chưa điểm danh: đồng chí Đảng viên 03; đồng chí Đảng viên 05;" in told
+    assert "3 đồng chí chưa điểm danh." in reported
+
+
+def test_who_was_removed_before_the_roll_is_told_as_removed_not_as_absent():
+    m = meeting().gather().give("p01", "remove", person="p05", reason="gây rối").open().roll_call()
+    m.to_items().to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
+    words = text_of(render_html(minutes_document(facts_of(m))))
+    assert "Vắng không lý do: 0." in words
+    assert "Chủ trì mời đồng chí Đảng viên 05 rời phòng họp" in words
+    assert "trước khi điểm danh, lý do: gây rối." in words
+    assert "Vắng không lý do: 0." in m.state.minutes_text
+    assert faults(m.entries) == []
+
+
+def test_standing_explains_an_absence_and_a_guest_is_told_as_a_guest():
+    m = roster(
+        convened(official=7, probationary=2),
+        p06={"temporary": "here"},
+        p07={"temporary": "elsewhere"},
+        p08={"suspended": True},
+    )
+    m.gather("p01", "p02", "p03", "p04", "p05").open().roll_call().to_items().to_vote()
+    m.voted(p01="approve", p02="approve", p03="approve", p04="approve").to_close()
+    told = facts_of(m)
+    assert {a.name[-2:]: a.reason for a in told.absent_with_reason} == {
+        "07": "đang sinh hoạt tạm thời ở nơi khác",
+        "08": "đang bị đình chỉ sinh hoạt",
+    }
+    assert [a.name[-2:] for a in told.absent_without] == ["06", "09"]
+
+
+def test_a_guest_adds_nothing_to_the_figures_of_the_cell():
+    """A member on temporary activities counts in the cell they belong to (208-QĐ/TW)."""
+    m = roster(convened(official=7), p06={"temporary": "here"}, p07={"temporary": "here"})
+    m.gather("p01", "p02", "p03", "p04", "p06").open().roll_call().to_items()
+    m.to_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
+    told, read = facts_of(m), m.state.minutes_text
+    page, sent = (
+        text_of(render_html(minutes_document(told))),
+        text_of(render_html(report_document(told))),
+    )
+    guests = "không tính ở trên và không biểu quyết: 2, có mặt 1."
+    for words in (read, page):
+        assert "Tổng số đảng viên: 6 (chính thức 5, dự bị 1;" in words
+        assert "Có mặt: 4. Vắng có lý do: 0. Vắng không lý do: 2. Từ nơi khác đến" in words
+        assert "đồng chí Đảng viên 07, từ nơi khác đến" in words
+        assert guests in words
+    assert "Có mặt 4/6 đảng viên (5 chính thức, 1 dự bị). Vắng có lý do 0" in sent
+    assert guests in sent
+    findings = Findings()
+    read_session(read_log(lines(m.entries).split(b"\n")[:-1], findings), findings)
+    assert "6 đảng viên của chi bộ, 2 đảng viên từ nơi khác đến" in str(findings.found)
+    with former_wording():
+        assert "Tổng số đảng viên: 8 (chính thức 7, dự bị 1;" in text_of(
+            render_html(minutes_document(told))
+        )
+        assert "từ nơi khác đến sinh hoạt tạm thời 2)" in text_of(
+            render_html(report_document(told))
+        )
+
+
+@pytest.mark.parametrize("voided", [True, False])
+def test_a_matter_put_off_in_the_middle_keeps_all_that_was_done_on_it(voided: bool):
+    m = at_vote().give("p03", "note", item="i2", person="p04", text="Nên lùi hạn")
+    m.open_vote().cast("p02", "approve").give("p04", "object", motion="m1", text="Chưa nghe rõ")
+    if voided:
+        m.give("p01", "void-vote", motion="m1", reason="Mất tiếng.")
+    else:
+        m.give("p01", "close-vote", motion="m1").give("p01", "announce", motion="m1")
+    m.give("p01", "postpone-item", item="i2", reason="Chờ cấp trên.")
+    draft_read = minutes_to_read_out(m.state)
+    told, _ = broken_off(m)
+    for words in (draft_read, told):
+        assert "Nên lùi hạn" in words
+        assert ("Mất tiếng." if voided else "1/5") in words
+        assert "Chưa nghe rõ" in words
+        assert "Chờ cấp trên." in words
+        assert ".." not in words
+
+
+def test_minutes_tell_the_roll_the_agreed_agenda_and_the_recess():
+    m = at_vote(official=7).drop("p07").give("p01", "recess").wait(600).give("p01", "resume")
+    began, ended = (t.astimezone(VIETNAM) for t in (m.now - timedelta(seconds=601), m.now))
+    assert "Điểm danh xong: có mặt 7/7 đảng viên" in minutes_to_read_out(m.state)
+    read = minutes_to_read_out(m.state)
+    told, _ = broken_off(m)
+    for words in (read, told):
+        assert f"nghỉ giải lao từ {began:%H giờ %M phút} đến {ended:%H giờ %M phút}." in words
+    assert "Điểm danh xong: có mặt 7/7 đảng viên có quyền biểu quyết." in told
+    assert "Chương trình được thông qua lúc 19 giờ 20 phút." in told
+    told, _ = broken_off(meeting().gather().open().roll_call())
+    assert "Chương trình chưa được thông qua." in told
+
+
+def test_what_was_agreed_is_sealed_word_for_word_and_the_close_adds_only_its_own():
+    m = at_vote(official=7).voted(p01="approve", p02="approve", p03="approve", p04="approve")
+    m.give("p03", "note", item="i2", person="p04", text="Nên lùi hạn\nsang tháng Giêng")
+    m.to_agreement().wait(300).give("p05", "leave").give("p01", "close")
+    told = fold_ended_log("s1", log_of(m))
+    sealed = [plain(one) for one in minutes_document(told.ended, told.read).blocks]
+    agreed = m.state.minutes_text.rstrip("\n").split("\n\n")[1:]
+    assert sealed[: len(agreed)] == agreed
+    left, closed, read = sealed[len(agreed) :]
+    assert "Đảng viên 05 rời hội nghị lúc" in left
+    assert "được thông qua lúc" in closed
+    assert "SHA-256" in read
+
+
+def test_who_spoke_on_no_item_is_named():
+    m = meeting().gather().open().roll_call().give("p01", "give-floor", person="p04")
+    m.give("p01", "end-floor").give("p01", "approve-agenda")
+    read = minutes_to_read_out(m.state)
+    told, _ = broken_off(m)
+    for words in (read, told):
+        assert "Phát biểu ngoài các mục: đồng chí Đảng viên 04." in words
+
+
+def test_the_report_says_why_a_vote_was_voided_and_which_one_counts():
+    words = text_of(render_html(report_document(facts_of(whole()))))
+    assert "Thông qua Nghị quyết tháng 12 (lần 2) 4/7" in words
+    assert "đã hủy, lý do: mất tiếng khi đọc dự thảo." in words
+
+
+def test_minutes_tell_who_came_late_and_who_went_and_came_back():
+    m = meeting().gather("p01", "p02", "p03", "p04").open().roll_call().to_items().to_vote()
+    m.wait(600).connect("p05").check_in("p05").give("p04", "leave").wait(600).check_in("p04")
+    came, left, back = (
+        i.astimezone(VIETNAM)
+        for i in (
+            m.state.members["p05"].intervals[0].start,
+            m.state.members["p04"].returns[0].start,
+            m.state.members["p04"].intervals[-1].start,
+        )
+    )
+    read = minutes_to_read_out(m.state)
+    told, _ = broken_off(m)
+    for words in (read, told):
+        assert f"Đảng viên 05 đến lúc {came:%H giờ %M phút}, sau khi điểm danh xong." in words
+        assert f"lúc {left:%H giờ %M phút}, trở lại lúc {back:%H giờ %M phút}." in words
+        assert "Đảng viên 02 đến lúc" not in words
+
+
+def test_minutes_that_say_somebody_left_are_read_again_when_they_are_back():
+    m = at_vote().give("p04", "leave").voted(p01="approve", p02="approve", p03="approve")
+    m.give("p01", "finish-item", item="i2").give("p01", "postpone-item", item="i3", reason="Chờ")
+    m.give("p01", "conclude", text="").give("p01", "read-minutes").check_in("p04")
+    body = {"minutes_hash": m.state.minutes_hash}
+    assert m.refused("p01", "agree-minutes", **body).code == "minutes_changed"
+
+
+def test_a_session_past_midnight_has_both_its_days():
+    m = meeting()
+    m.now = START + timedelta(hours=4)
+    m.gather().open().roll_call().to_items().to_vote().voted(p01="approve").wait(3600).to_close()
+    for words in (
+        text_of(render_html(minutes_document(facts_of(m)))),
+        text_of(render_html(report_document(facts_of(m)))),
+    ):
+        assert "23 giờ 30 phút" in words
+        assert "ngày 03 tháng 12 năm 2026" in words
+        assert "00 giờ 30 phút, ngày 04 tháng 12 năm 2026" in words
+
+
+def test_minutes_name_all_who_presided_and_wrote_and_nobody_who_never_did():
+    m = meeting().alive("p02", "p03", "p04", "p05").wait(11 * 60).give("p02", "take-chair")
+    m.give("p02", "open").give("p02", "name-secretary", person="p03")
+    m.give("p02", "start-roll-call")
+    for person in ("p02", "p03", "p04", "p05"):
+        m.check_in(person)
+    m.give("p02", "finish-roll-call").give("p02", "approve-agenda")
+    m.give("p02", "name-secretary", person="p04").give("p02", "hand-chair", person="p03")
+    read = minutes_to_read_out(m.state)
+    m.give("p03", "adjourn", reason="Mất điện", until=m.now + timedelta(days=1))
+    for words in (read, text_of(render_html(minutes_document(facts_of(m))))):
+        assert "Trước đó chủ trì: đồng chí Đảng viên 02." in words
+        assert "Trước đó ghi biên bản: đồng chí Đảng viên 03." in words
+
+
+def test_minutes_are_read_again_when_the_chair_passes_on_before_they_are_agreed():
+    m = at_vote().voted(p01="approve", p02="approve", p03="approve")
+    m.give("p01", "finish-item", item="i2").give("p01", "postpone-item", item="i3", reason="Chờ")
+    m.give("p01", "conclude", text="").give("p01", "read-minutes")
+    m.give("p01", "hand-chair", person="p02")
+    assert m.refused("p02", "agree-minutes", minutes_hash=m.state.minutes_hash).code == (
+        "minutes_changed"
+    )
+
+
+def test_a_gap_of_some_seconds_is_told_to_the_second():
+    m = at_vote().voted(p01="approve")
+    m.recorder_stops().recorder_returns().to_close()
+    (gap,) = facts_of(m).recording.gaps
+    assert gap.end is not None
+    begin, end = gap.start.astimezone(VIETNAM), gap.end.astimezone(VIETNAM)
+    span = f"{begin:%H giờ %M phút %S giây} đến {end:%H giờ %M phút %S giây}"
+    assert f"Việc ghi âm, ghi hình gián đoạn từ {span}" in text_of(
+        render_html(minutes_document(facts_of(m)))
+    )
+    assert f"Gián đoạn 1 lần: {span}" in text_of(render_html(report_document(facts_of(m))))
+
+
+def test_a_quoted_motion_leaves_the_stop_to_the_sentence():
+    told = facts_of(whole())
+    items = tuple(
+        replace(item, votes=tuple(replace(vote, text="Góp công.") for vote in item.votes))
+        for item in told.items
+    )
+    words = text_of(render_html(minutes_document(replace(told, items=items))))
+    assert "“Góp công”. Tính trên" in words
+    assert "“Góp công” đã hủy" in words
+
+
+def test_the_report_tells_the_committee_votes_tasks_and_what_seals_the_log():
+    m = whole()
+    words = text_of(render_html(report_document(facts_of(m))))
+    for wanted in (
+        "Kính gửi: Đảng ủy xã Thử",
+        "Có mặt 6/10 đảng viên",
+        "Đồng chí Đảng viên 05: rà soát hộ nghèo.",
+        "Ý kiến bảo lưu của đồng chí Đảng viên 05",
+        f"Nhật ký hội nghị tính đến khi kết thúc: {m.state.seq} dòng",
+        "T/M CHI BỘ",
+        "Nơi nhận:",
+    ):
+        assert wanted in words, wanted
+
+
+def test_what_people_typed_never_becomes_markup():
+    page = render_html(minutes_document(facts_of(whole()))).decode()
+    assert "<b>hỏng</b>" not in page
+    assert "&lt;b&gt;hỏng&lt;/b&gt; &amp; sạt #lở {x}" in page
+    assert "<script" not in page
+    assert "http" not in page
+
+
+def test_the_pdf_reads_the_same_as_the_page():
+    told = facts_of(whole())
+    for document in (minutes_document(told), report_document(told)):
+        made = render_pdf(document, told.ended_at)
+        words = pdf_text(made)
+        assert "<b>hỏng</b> & sạt #lở {x}" in words or document.kind == "report"
+        assert document.title in words
+        assert document.subject in words
+        assert 1 <= page_count(made) <= 4
+        fonts = set(re.findall(rb"/BaseFont */[A-Z]{6}\+([A-Za-z-]+)", made))
+        assert not fonts or all(font.startswith(b"Tinos") for font in fonts)
+
+
+def test_documents_depend_on_the_log_alone_up_to_its_end():
+    m = whole()
+    once = facts_of(m)
+    m.wait(3600)
+    m.append([], "system")
+    again = facts_of(m)
+    assert once == again
+    for document in (minutes_document(once), report_document(once)):
+        assert render_html(document) == render_html(document)
+        assert render_pdf(document, once.ended_at) == render_pdf(document, again.ended_at)
+
+
+def test_a_session_that_was_broken_off_is_reported_as_such():
+    m = at_vote().give("p01", "abandon", reason="mất điện toàn xã")
+    words = text_of(render_html(minutes_document(facts_of(m))))
+    assert "không ra nghị quyết, lý do: mất điện toàn xã. Biên bản chưa được thông qua." in words
+    adjourned = at_vote().give("p01", "adjourn", reason="trời bão", until="2026-12-05T12:30:00Z")
+    words = text_of(render_html(report_document(facts_of(adjourned))))
+    assert "chuyển sang 19 giờ 30 phút, ngày 05 tháng 12 năm 2026" in words
+
+
+def test_a_session_that_nobody_could_chair_any_more_says_who_ended_it_and_since_when():
+    m = at_vote().drop("p01", "p02").wait(15 * 60)
+    m.give("p03", "end-leaderless", reason="Mất điện cả xã")
+    itself = at_vote().drop("p01", "p02").wait(120 * 60)
+    itself.append(
+        leaderless_timeout_events(itself.state, START - timedelta(days=1), itself.now), "system"
+    )
+    for broken_off, who in (
+        (m, "đồng chí Đảng viên 03, thư ký hội nghị, kết thúc hội nghị"),
+        (itself, "hệ thống tự kết thúc hội nghị"),
+    ):
+        told = facts_of(broken_off)
+        for words in (
+            text_of(render_html(minutes_document(told))),
+            text_of(render_html(report_document(told))),
+        ):
+            assert "không ra nghị quyết" in words
+            assert f"Từ {time_vi(told.leaderless_since)}, ngày 03 tháng 12 năm 2026" in words
+            assert who in words
+    other = text_of(
+        render_html(minutes_document(facts_of(at_vote().give("p01", "abandon", reason="Lũ về"))))
+    )
+    assert "quyền chủ trì" not in other
+
+
+def test_who_was_in_the_room_and_then_on_the_line_is_told_with_the_hour():
+    m = at_vote()
+    m.code_good = True
+    m.give("p04", "check-in-by-code", code="123456").wait(600).check_in("p04")
+    at = time_vi(m.now)
+    m.give("p05", "check-in-by-code", code="123456")
+    m.give("p01", "abandon", reason="Lũ về")
+    told = facts_of(m)
+    assert (told.attended, told.in_room) == (6, 1)
+    words = text_of(render_html(minutes_document(told)))
+    assert f"Đồng chí Đảng viên 04 dự tại phòng họp, từ {at} dự trực tuyến." in words
+    assert "Đồng chí Đảng viên 05 dự trực tuyến, từ" in words
+    assert faults(m.entries) == []
+
+
+def test_a_resolution_that_was_announced_is_not_denied_when_the_session_breaks_off():
+    m = at_vote().voted(p01="approve", p02="approve", p03="approve")
+    m.give("p01", "abandon", reason="Lũ về")
+    for words in (
+        text_of(render_html(minutes_document(facts_of(m)))),
+        text_of(render_html(report_document(facts_of(m)))),
+    ):
+        assert "không ra nghị quyết" not in words
+        assert "khi chưa hết chương trình" in words
+
+
+def test_a_running_session_has_no_report():
+    with pytest.raises(NotEnded):
+        facts_of(at_vote())
+
+
+def test_vietnamese_forms():
+    assert date_vi(START) == "ngày 03 tháng 12 năm 2026"
+    assert date_vi(START.replace(month=2, day=5)) == "ngày 05 tháng 02 năm 2026"
+    assert percent_vi(14, 20) == "70%"
+    assert percent_vi(2, 3) == "66,66%"
+    assert percent_vi(0, 0) == "0%"
+    assert superior_of("Đảng ủy xã Mường Tha") == "ĐẢNG BỘ XÃ MƯỜNG THA"
+    assert json.dumps(percent_vi(1, 3), ensure_ascii=False) == '"33,33%"'
+
+
+TYPED = "😀 ✓ ❤️ \uf0b7 中文 ລາວ ꪼꪕ ọ̃́ a\u0007b 🇻🇳"
+
+
+def test_whatever_people_type_there_is_a_report():
+    m = at_vote().give("p02", "reserve-opinion", text=f"Nhất trí {TYPED}")
+    m.voted(p01="approve", p02="approve", p03="approve").to_close()
+    told = facts_of(m)
+    document = pypdfium2.PdfDocument(render_pdf(minutes_document(told), told.ended_at))
+    printed = " ".join(page.get_textpage().get_text_range() for page in document)
+    assert "Nhất trí □" in " ".join(printed.split())
+    assert "Dấu □ thay cho ký hiệu mà bản in không có" in " ".join(printed.split())
+    assert "😀 ✓ ❤️" in render_html(minutes_document(told)).decode()
+
+
+def test_a_document_is_dated_at_the_commune_of_the_body_above():
+    date = "ngày 03 tháng 12 năm 2026"
+    assert place_date("Đảng ủy xã Mường Tha", START) == f"Mường Tha, {date}"
+    assert place_date("Đảng ủy phường 5", START) == f"Phường 5, {date}"
+    assert place_date("Đảng ủy Công ty Vận tải biển", START) == date.capitalize()

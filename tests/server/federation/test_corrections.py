@@ -1,0 +1,195 @@
+"""A returned report is answered by an addendum: a new version, and nothing sealed is changed."""
+
+import io
+import zipfile
+from functools import partial
+from typing import Any
+
+import pytest
+
+from server.base.times import from_text, to_text
+from server.documents.reports.bundle import unpack_report
+from server.federation.protocol import statements
+from server.federation.protocol.models import ReportStatus
+from server.session.log import events as e
+from server.store.federation import peers as store
+from server.store.meeting import events as event_store
+from server.verify.command import verify
+from tests.server.federation.installations import SESSION, Installation, ok, review, until
+from tests.server.federation.test_delivery import closed, deliver, package_of
+from tests.server.session.meeting import Meeting, meeting
+from voting.signing import PublicKey, from_base64url
+
+Pair = tuple[Installation, Installation]
+DOSSIER = f"/api/officer/sessions/{SESSION}"
+NOTE = "Thiếu phần giao việc cho đồng chí phụ trách"
+TEXT = "Giao đồng chí Đảng viên 03 rà soát danh sách, xong trước ngày 20."
+
+
+def sealed(m: Meeting) -> Meeting:
+    m.append([e.ReportSealed("a" * 64, (), "", "")], e.SYSTEM)
+    return m
+
+
+def returned(m: Meeting, sha256: str = "a" * 64, at: str = "2026-12-04T01:00:00.000Z") -> Meeting:
+    m.append([e.ReportReviewed(sha256, "returned", NOTE, at, "", "")], e.UPPER)
+    return m
+
+
+# ---- the law
+
+
+def test_only_a_returned_report_is_corrected_once_by_chair_or_secretary(pair: Pair):
+    m = sealed(closed(pair[0]))
+    assert m.refused("p01", "correct-report", text=TEXT).code == "report_not_returned"
+    assert "correct-report" not in m.view("p01").may
+    returned(m)
+    assert m.view("p01").delivery.review.asks
+    assert "correct-report" in m.view("p03").may
+    assert m.refused("p04", "correct-report", text=TEXT).code == "not_chair_or_secretary"
+    assert m.refused("p01", "correct-report", text="  ").code == "text_missing"
+    minutes = m.state.minutes_text
+    m.give("p03", "correct-report", text=TEXT)
+    assert m.refused("p01", "correct-report", text=TEXT).code == "report_not_returned"
+    made = m.view("p01").delivery.corrections
+    assert [(c.version, c.by, c.text, c.reason) for c in made] == [
+        (2, m.state.name("p03"), TEXT, NOTE)
+    ]
+    assert m.state.minutes_text == minutes
+
+
+# ---- between two installations
+
+
+async def corrected(cell_side: Installation) -> None:
+    """The secretary writes the addendum, at the end of the log as it now is."""
+    entries = await cell_side.events("report-reviewed")
+    review = entries[-1].event
+    text = e.ReportCorrected(2, review.sha256, TEXT)
+
+    def decided(state: Any, _now: Any) -> list[Any]:
+        return [text]
+
+    log = cell_side.services.session.log
+    await log.append(SESSION, "p03", "command-of-it", cell_side.services.clock(), decided)
+
+
+async def test_a_returned_report_comes_back_as_a_second_version_beside_the_first(
+    pair: Pair, tmp_path
+):
+    cell_side, committee = pair
+    meeting = closed(cell_side)
+    await cell_side.hold(meeting)
+    async with cell_side.worker() as worker, await committee.officer() as officer:
+        await until(lambda: cell_side.events("report-received"))
+        first = ok(await officer.get(DOSSIER))
+        assert (first["version"], first["former"]) == (1, [])
+        ok(await review(officer, accept=False, note=NOTE))
+        await worker._reviews()
+        decided = (await cell_side.events("report-reviewed"))[0].event
+        key = (await cell_side.services.database.read(store.committee))["spki"]
+        said = statements.review(
+            SESSION, first["sha256"], "returned", NOTE, from_text(decided.reviewed_at)
+        )
+        assert PublicKey.from_spki(from_base64url(key)).verify(said, decided.signature)
+        await corrected(cell_side)
+
+        async def twice() -> bool:
+            return len(await cell_side.events("report-received")) == 2
+
+        await until(twice)
+        dossier = ok(await officer.get(DOSSIER))
+        assert (dossier["version"], dossier["state"]) == (2, "received")
+        [tile] = ok(await officer.get("/api/officer/board"))["tiles"]
+        assert (tile["to_review"], tile["corrected"]) == (True, True)
+        assert [c["text"] for c in dossier["corrections"]] == [TEXT]
+        (former,) = dossier["former"]
+        assert (former["sha256"], former["review_note"]) == (first["sha256"], NOTE)
+        assert "Thêm tệp addendum.pdf." in former["differences"]
+        same = next(line for line in former["differences"] if line.startswith("Giữ nguyên"))
+        assert all(name in same for name in ("minutes.pdf", "report.pdf", "minutes-read.txt"))
+        for address in (f"{DOSSIER}/versions/1/minutes.pdf", f"{DOSSIER}/documents/addendum.pdf"):
+            assert (await officer.get(address)).content.startswith(b"%PDF")
+        assert (await officer.get(f"{DOSSIER}/versions/1/addendum.pdf")).status_code == 404
+        assert (await officer.get(f"{DOSSIER}/versions/3/minutes.pdf")).status_code == 404
+        found = ok(await officer.get(f"{DOSSIER}/verdict"))
+        assert [c["sentence"] for c in found["checks"] if c["level"] == "broken"] == []
+        sealed_two = [x.event.sha256 for x in await cell_side.events("report-sealed")]
+        assert sealed_two == [first["sha256"], dossier["sha256"]]
+    path = tmp_path / "report.zip"
+    blob = (await cell_side.services.database.read(store.report_message, SESSION))["blob"]
+    path.write_bytes(await cell_side.services.blobs.get(blob))
+    findings = verify(path)
+    assert findings.intact, findings.first_break
+
+
+async def test_a_review_that_is_asked_for_again_is_written_once(pair: Pair):
+    """The committee signs each answer afresh; what the officer decided is the same."""
+    cell_side, _ = pair
+    await cell_side.hold(closed(cell_side))
+    database = cell_side.services.database
+    async with cell_side.worker() as worker, await pair[1].officer() as officer:
+        await until(lambda: cell_side.events("report-received"))
+
+        async def asked(state: str) -> tuple[str, Any] | None:
+            """What is kept of the answer, and the log's head, once it is this answer."""
+            await worker._reviews()
+            head = await database.read(event_store.head, SESSION)
+            kept = (await database.read(store.report_message, SESSION))["body"]
+            known = kept and ReportStatus.model_validate_json(kept).state == state
+            return (kept, head) if known else None
+
+        for state, decided in (
+            ("received", None),
+            ("returned", {"accept": False, "note": NOTE}),
+            ("accepted", {"accept": True}),
+        ):
+            if decided:
+                ok(await review(officer, **decided))
+            first = await until(partial(asked, state))
+            assert await asked(state) == first
+        told = [x.event.state for x in await cell_side.events("report-reviewed")]
+        assert told == ["returned", "accepted"]
+
+
+async def test_a_return_gives_no_leave_to_tell_another_history(pair: Pair):
+    cell_side, committee = pair
+    m = closed(cell_side)
+    first = package_of(cell_side, m)
+    ok(await deliver(cell_side, committee, first))
+    async with await committee.officer() as officer:
+        ok(await review(officer, accept=False, note=NOTE))
+    other = package_of(cell_side, closed(cell_side, "rà soát danh sách"))
+    refused = await deliver(cell_side, committee, other)
+    assert (refused.status_code, refused.json()["code"]) == (409, "report_differs")
+    digest = unpack_report(first).sha256
+    elsewhere = closed(cell_side, "rà soát danh sách")
+    elsewhere.append([e.ReportSealed(digest, (), "", "")], e.SYSTEM)
+    returned(elsewhere, digest).give("p03", "correct-report", text=TEXT)
+    refused = await deliver(cell_side, committee, package_of(cell_side, elsewhere))
+    assert (refused.status_code, refused.json()["code"]) == (409, "report_log_differs")
+
+
+@pytest.mark.parametrize("version", [1, 3])
+async def test_the_verifier_names_a_version_that_the_log_does_not_tell(
+    pair: Pair, tmp_path, version: int
+):
+    cell_side, _ = pair
+    m = returned(sealed(closed(cell_side)))
+    m.append([e.ReportCorrected(version, "a" * 64, TEXT)], "p03", f"command-{version}")
+    path = tmp_path / "report.zip"
+    path.write_bytes(package_of(cell_side, m))
+    assert zipfile.ZipFile(io.BytesIO(path.read_bytes())).testzip() is None
+    told = [f.sentence for f in verify(path).found if f.level == "broken"]
+    assert any("đánh số bản không liên tục" in sentence for sentence in told)
+
+
+def test_each_part_of_a_return_wants_its_own_answer():
+    m, digest = meeting().gather().open().give("p01", "abandon", reason="Mất điện"), "a" * 64
+    note = "Xem lại\n[Biên bản] Thiếu giờ\n[Biểu quyết] Sai số"
+    review = e.ReportReviewed(digest, "returned", note, to_text(m.now), "", "")
+    m.append([e.ReportSealed(digest, (), "", ""), review], e.SYSTEM)
+    for text in ("[Biên bản] Đã ghi", "[Biểu quyết] \n[Biên bản] Đã ghi, [Biểu quyết] cũng vậy"):
+        refusal = m.refused("p03", "correct-report", text=text, by_section=True)
+        assert (refusal.code, refusal.params) == ("section_unanswered", {"section": "Biểu quyết"})
+    m.give("p03", "correct-report", text="[Biểu quyết] Đúng\n[Biên bản] Đã ghi", by_section=True)

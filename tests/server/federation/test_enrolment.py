@@ -1,0 +1,193 @@
+"""Two installations come to trust each other's keys, by a code and by people who compare."""
+
+import json
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+
+from server.base.errors import BadInput, Refused
+from server.base.fingerprints import fingerprint
+from server.base.keys import Keyring
+from server.federation.peers import enrolment
+from server.oversight.portal.live_board import current_board
+from server.store.accounts import people
+from server.store.federation import peers as store
+from server.verify import findings
+from tests.server.federation.installations import (
+    SESSION,
+    Installation,
+    confirm,
+    enrol,
+    ok,
+    signed_post,
+    until,
+)
+from tests.server.federation.test_delivery import closed
+from tests.server.session.meeting import START
+from voting.signing import PrivateKey, PublicKey, to_base64url
+
+
+async def test_both_administrators_confirm_before_anything_is_taken(
+    cell_side: Installation, committee: Installation
+):
+    here = await cell_side.officer("administrator")
+    there = await committee.officer("administrator")
+    async with here, there:
+        code = ok(await there.post("/api/admin/peers/code"))["code"]
+        added = ok(await here.post("/api/admin/peers", json={"url": committee.url, "code": code}))
+        assert not added["confirmed"]
+        refused = await signed_post(cell_side, committee, "/api/peer/schedule", b"{}")
+        assert (refused.status_code, refused.json()["code"]) == (401, "peer_unknown")
+        again = await here.post("/api/admin/peers", json={"url": committee.url, "code": code})
+        assert again.json()["code"] == "peer_code"
+        theirs = ok(await there.get("/api/admin/peers"))["peers"]
+        ok(await confirm(there, theirs[0]))
+        known = await signed_post(cell_side, committee, "/api/peer/schedule", b"{}")
+        assert known.json()["code"] == "bad_fields"
+        [line] = [
+            line
+            for line in ok(await there.get("/api/admin/audit"))["lines"]
+            if line["action"] == "peer.confirm"
+        ]
+        assert theirs[0]["fingerprint"] in line["subject"]
+
+
+async def test_who_comes_with_the_next_code_is_not_confirmed_in_anothers_place(
+    cell_side: Installation, committee: Installation
+):
+    """The administrator's page still shows whom they have telephoned with."""
+    here = await cell_side.officer("administrator")
+    there = await committee.officer("administrator")
+    async with here, there:
+        code = ok(await there.post("/api/admin/peers/code"))["code"]
+        ok(await here.post("/api/admin/peers", json={"url": committee.url, "code": code}))
+        [shown] = ok(await there.get("/api/admin/peers"))["peers"]
+        code = ok(await there.post("/api/admin/peers/code"))["code"]
+        false = replace(cell_side.services.keys, seal=PrivateKey.generate())
+        hello = enrolment.build_hello(replace(cell_side.services, keys=false), code)
+        ok(await there.post("/api/peer/enrol", json=hello.model_dump()))
+        refused = await confirm(there, shown)
+        assert (refused.status_code, refused.json()["code"]) == (409, "peer_changed")
+        [now] = ok(await there.get("/api/admin/peers"))["peers"]
+        assert (now["id"], now["confirmed"]) == (shown["id"], False)
+
+
+async def test_a_pair_enrols_and_cannot_be_replaced_by_another_key(
+    cell_side: Installation, committee: Installation
+):
+    await enrol(cell_side, committee)
+    stranger = PrivateKey.generate()
+    row = await committee.services.database.read(store.peer_by_id, "installation1")
+    values = dict(row) | {"spki": to_base64url(stranger.public.spki), "key_id": stranger.key_id}
+    assert not await committee.services.database.write(store.put_peer, values)
+
+
+async def test_a_report_reaches_a_committee_that_moved_once_its_address_is_changed(
+    pair: tuple[Installation, Installation],
+):
+    cell_side, committee = pair
+    assert cell_side.services
+    database, upper = cell_side.services.database, Keyring.open(committee.config.keys_dir)
+    path = f"/api/admin/peers/{upper.installation_id}/address"
+    await database.write(store.set_peer_url, upper.installation_id, "http://127.0.0.1:9", START)
+    await cell_side.hold(closed(cell_side))
+    async with cell_side.worker(), await cell_side.officer("administrator") as administrator:
+
+        async def put_off() -> bool:
+            message = await database.read(store.report_message, SESSION)
+            return message is not None and message["attempts"] >= 3
+
+        await until(put_off)
+        for wrong in ("", "hop.example", committee.url + "/x", "ftp://hop.example"):
+            refused = await administrator.post(path, json={"url": wrong})
+            assert (refused.status_code, refused.json()["code"]) == (400, "peer_url")
+        unknown = await administrator.post("/api/admin/peers/x/address", json={"url": "https://x"})
+        assert unknown.status_code == 404
+        moved = ok(await administrator.post(path, json={"url": committee.url + "/"}))
+        assert (moved["url"], moved["key_id"]) == (committee.url, upper.seal.key_id)
+        await until(lambda: cell_side.events("report-received"))
+    (line, *_) = await database.read(people.audit_lines, 1)
+    assert (line["action"], line["subject"]) == (
+        "peer.move",
+        f"Đảng ủy xã Thử: http://127.0.0.1:9 → {committee.url}",
+    )
+
+
+async def test_an_administrator_writes_down_whom_officers_phone(
+    pair: tuple[Installation, Installation],
+):
+    cell_side, committee = pair
+    assert committee.services
+    cell = Keyring.open(cell_side.config.keys_dir).installation_id
+    path = f"/api/admin/peers/{cell}/contact"
+    async with await committee.officer("administrator") as administrator:
+        for name, phone, code in (("Lò Thị Hoa", "", "contact_half"), ("Hoa", "12", "bad_phone")):
+            refused = await administrator.post(path, json={"name": name, "phone": phone})
+            assert (refused.status_code, refused.json()["code"]) == (400, code)
+        body = {"name": " Lò  Thị Hoa", "phone": "912 000 111"}
+        named = ok(await administrator.post(path, json=body))
+        assert (named["contact"], named["phone"]) == ("Lò Thị Hoa", "0912000111")
+    (tile,) = (await current_board(committee.services, "")).tiles
+    assert (tile.contact, tile.phone) == ("Lò Thị Hoa", "0912000111")
+
+
+async def test_a_code_holds_ten_minutes_and_once(cell_side: Installation):
+    database, now = cell_side.services.database, datetime.now(UTC)
+    code = enrolment.new_code(b"0123456789")
+    hashed = enrolment.code_hash(code)
+    await database.write(store.put_code, hashed, now + enrolment.CODE_TTL)
+    late = now + timedelta(minutes=10)
+    assert not await database.write(store.use_code, hashed, late)
+    typed = enrolment.code_hash(code.lower().replace("-", " "))
+    assert await database.write(store.use_code, typed, now)
+    assert not await database.write(store.use_code, hashed, now)
+
+
+async def test_a_hello_with_a_changed_word_or_of_our_own_kind_is_refused(
+    cell_side: Installation, committee: Installation
+):
+    hello = enrolment.build_hello(cell_side.services, "CODE")
+    keys = committee.services.keys
+    assert enrolment.verify_card(hello, "CODE", keys, "committee").key_id == hello_key(cell_side)
+    for change in ({"url": "http://elsewhere"}, {"name": "Another"}, {"signature": ""}):
+        with pytest.raises(BadInput):
+            enrolment.verify_card(hello.model_copy(update=change), "CODE", keys, "committee")
+    with pytest.raises(Refused) as caught:
+        enrolment.verify_card(hello, "CODE", keys, "cell")
+    assert caught.value.code == "peer_kind"
+
+
+def hello_key(installation: Installation) -> str:
+    return installation.services.keys.seal.key_id
+
+
+@pytest.mark.parametrize(
+    "url", ["ftp://a", "https://a/path", "https://user@a", "javascript:alert(1)", "", "https://a?x"]
+)
+def test_an_address_is_scheme_host_and_port(url: str):
+    with pytest.raises(BadInput):
+        enrolment.validate_peer_url(url)
+    assert enrolment.validate_peer_url(" https://Cap-tren.vn:8443/ ") == "https://Cap-tren.vn:8443"
+
+
+def test_reports_go_encrypted_unless_they_stay_on_this_machine():
+    for here in ("http://localhost:8001", "http://127.0.0.1:8001", "http://cap-tren.localhost"):
+        assert enrolment.validate_peer_url(here) == here
+    for plain in ("http://cap-tren.vn", "http://10.0.0.5:8001", "http://localhost.cap-tren.vn"):
+        with pytest.raises(BadInput, match="peer_url_plain"):
+            enrolment.validate_peer_url(plain)
+
+
+def test_fingerprints_are_groups_of_four_to_read_aloud():
+    groups = fingerprint(b"key").split(" ")
+    assert len(groups) == 8
+    assert all(len(group) == 4 and group == group.upper() for group in groups)
+
+
+def test_browsers_and_the_verifier_write_a_fingerprint_alike():
+    """The file that the browser's tests read too (web/tests/canonical.test.ts)."""
+    vectors = json.loads((Path(__file__).parents[2] / "voting/vectors.json").read_text())
+    key = PublicKey.from_text(vectors["key"]["spki"])
+    assert fingerprint(key.spki) == vectors["key"]["fingerprint"] == findings.fingerprint(key)

@@ -1,0 +1,358 @@
+"""An enrolled installation lies about times and others' sessions, and says two things at once."""
+
+import asyncio
+import hashlib
+from collections.abc import AsyncIterator
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+import httpx
+import pytest
+
+from server.base.keys import Keyring
+from server.base.times import to_text
+from server.documents.reports.bundle import build_signed_report, pack_report
+from server.federation.committee import dossiers
+from server.http.peer_signatures import signed_headers
+from server.http.rate_limits import MAX_LARGE_BODIES, REPORT_RATE
+from server.session.log import events as e
+from server.store.blobs import LocalBlobs
+from server.store.database import Connection
+from server.store.federation import peers as store
+from server.store.federation.nonces import remember_nonce
+from server.store.tables.federation import inbox
+from tests.server.federation.installations import (
+    SESSION,
+    Installation,
+    introduce,
+    meeting_of,
+    ok,
+    review,
+    signed_post,
+    until,
+)
+from tests.server.federation.test_delivery import closed
+from tests.server.federation.test_witness import say, told
+from tests.server.session.meeting import Meeting
+from voting.signing import PrivateKey
+
+Pair = tuple[Installation, Installation]
+BOARD = "/api/officer/board"
+
+
+def report(cell_side: Installation, m: Meeting, **change: str) -> bytes:
+    """Sealed by that installation; `change` is what its manifest says otherwise than the log."""
+    key = Keyring.open(cell_side.config.keys_dir).seal
+    package = build_signed_report(SESSION, m.entries, key)
+    manifest = package.manifest | change
+    sealed = replace(package, manifest=manifest, signature=key.sign(manifest))
+    return pack_report(sealed, key.public.spki)
+
+
+def otherwise(cell_side: Installation) -> Meeting:
+    """Another history of the same session: the vote went the other way."""
+    m = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()
+    return m.voted(p01="disapprove", p02="disapprove", p03="disapprove").to_close()
+
+
+async def in_step(monkeypatch: pytest.MonkeyPatch, *posts: Any) -> list[Any]:
+    """The requests' answers; none goes on before all have put their file into the store."""
+    arrived, put = asyncio.Barrier(len(posts)), LocalBlobs.put
+
+    async def together(self: LocalBlobs, name: str, data: bytes) -> None:
+        await put(self, name, data)
+        await arrived.wait()
+
+    with monkeypatch.context() as patch:
+        patch.setattr(LocalBlobs, "put", together)
+        return list(await asyncio.gather(*posts))
+
+
+async def kept(committee: Installation) -> tuple[list[Any], int]:
+    """The reports of the session that stand in the inbox, and how many were taken back."""
+
+    def read(conn: Connection) -> list[Any]:
+        return list(conn.execute(inbox.select()).mappings())
+
+    assert committee.services
+    rows = await committee.services.database.read(read)
+    peer_id = rows[0]["peer_id"]
+    former = await committee.services.database.read(store.returned_reports, peer_id, SESSION)
+    return rows, len(former)
+
+
+async def test_of_two_reports_at_once_only_one_is_received(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+):
+    """A second one, which nobody asked for, must not take the place of one that has a receipt."""
+    cell_side, committee = pair
+    files = [report(cell_side, m) for m in (closed(cell_side), otherwise(cell_side))]
+    posts = [signed_post(cell_side, committee, "/api/peer/reports", data) for data in files]
+    answers = await in_step(monkeypatch, *posts)
+    assert sorted(answer.status_code for answer in answers) == [200, 409]
+    receipt = next(answer.json() for answer in answers if answer.status_code == 200)
+    (row,), former = await kept(committee)
+    assert (row["sha256"], row["state"], former) == (receipt["sha256"], "received", 0)
+
+
+async def test_the_same_report_twice_at_once_has_one_receipt(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+):
+    cell_side, committee = pair
+    data = report(cell_side, closed(cell_side))
+    posts = [signed_post(cell_side, committee, "/api/peer/reports", data) for _ in range(2)]
+    numbers = [ok(answer)["number"] for answer in await in_step(monkeypatch, *posts)]
+    (row,), former = await kept(committee)
+    assert (set(numbers), row["number"], former) == ({"BN 0001"}, 1, 0)
+
+
+async def test_an_impossible_time_does_not_take_the_board_from_all(pair: Pair):
+    cell_side, committee = pair
+    body = told(meeting_of(cell_side).gather().open(), 0)
+    far = datetime(9999, 12, 31, 23, 59, tzinfo=UTC)
+    told_so = await say(cell_side, committee, body.model_copy(update={"starts_at": far}))
+    data = report(cell_side, closed(cell_side), starts_at=to_text(far))
+    reported = await signed_post(cell_side, committee, "/api/peer/reports", data)
+    async with await committee.officer() as officer:
+        assert (await officer.get(BOARD)).status_code == 200
+    assert (told_so.status_code, told_so.json()["code"]) == (400, "peer_schedule")
+    assert (reported.status_code, reported.json()["code"]) == (400, "report_unusable")
+
+
+@pytest.fixture
+async def second(pair: Pair, tmp_path: Path):
+    """Another cell's installation, enrolled with the same committee."""
+    found = Installation.prepare(tmp_path / "second", "cell", "Chi bộ Khác", "installation2")
+    await found.start()
+    await introduce(found, pair[1])
+    yield found
+    await found.stop()
+
+
+async def test_another_installation_gets_no_signature_on_a_session_of_others(
+    pair: Pair, second: Installation
+):
+    """A countersignature names the session alone: who runs two installations could have two
+    histories of one session witnessed."""
+    cell_side, committee = pair
+    ok(await say(cell_side, committee, told(meeting_of(cell_side).gather().open(), 0)))
+    fork = told(otherwise(cell_side), 0)
+    answer = await say(second, committee, fork)
+    assert (answer.status_code, answer.json()["code"]) == (409, "session_of_another")
+
+
+async def test_another_installation_puts_no_report_before_the_true_one(
+    pair: Pair, second: Installation
+):
+    """An officer opens a dossier by its session: whoever came first would be what is shown."""
+    cell_side, committee = pair
+    ok(await say(cell_side, committee, told(meeting_of(cell_side).gather().open(), 0)))
+    data = report(second, otherwise(second), installation="installation2")
+    answer = await signed_post(second, committee, "/api/peer/reports", data)
+    true = report(cell_side, closed(cell_side))
+    receipt = ok(await signed_post(cell_side, committee, "/api/peer/reports", true))
+    async with await committee.officer() as officer:
+        shown = ok(await officer.get(f"/api/officer/sessions/{SESSION}"))
+    assert shown["sha256"] == receipt["sha256"]
+    assert (answer.status_code, answer.json()["code"]) == (409, "session_of_another")
+
+
+async def test_nobody_accepts_a_report_that_they_have_not_read(pair: Pair):
+    """A cell whose report is returned sends the next one while another officer still looks at the
+    first."""
+    cell_side, committee = pair
+    m = closed(cell_side)
+    first = report(cell_side, m)
+    seen = ok(await signed_post(cell_side, committee, "/api/peer/reports", first))["sha256"]
+    async with await committee.officer() as one, await committee.officer() as other:
+        ok(await review(one, accept=False, note="Thiếu phần giao việc"))
+        m.append([e.ReportSealed(seen, (), "", "")], e.SYSTEM)
+        reviewed = (seen, "returned", "Thiếu", "2026-12-04T01:00:00.000Z", "", "")
+        m.append([e.ReportReviewed(*reviewed)], e.UPPER)
+        m.give("p03", "correct-report", text="Đã giao việc")
+        second = report(cell_side, m)
+        ok(await signed_post(cell_side, committee, "/api/peer/reports", second))
+        pressed = {"sha256": seen, "accept": True}
+        answer = await other.post(f"/api/officer/sessions/{SESSION}/review", json=pressed)
+    (row,), _ = await kept(committee)
+    assert row["state"] == "received"
+    assert (answer.status_code, answer.json()["code"]) == (409, "dossier_changed")
+
+
+async def test_what_one_officer_accepts_no_other_returns_at_the_same_time(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+):
+    """The cell is told what was accepted, and never asks again."""
+    cell_side, committee = pair
+    data = report(cell_side, closed(cell_side))
+    ok(await signed_post(cell_side, committee, "/api/peer/reports", data))
+    looking, accepted = asyncio.Event(), asyncio.Event()
+    looked = dossiers.access_dossier
+
+    async def late(call: Any) -> Any:
+        row = await looked(call)
+        if call.route.method == "POST" and not call.body.accept:
+            looking.set()
+            await accepted.wait()
+        return row
+
+    monkeypatch.setattr(dossiers, "access_dossier", late)
+    async with await committee.officer() as one, await committee.officer() as other:
+        returns = asyncio.create_task(review(other, accept=False, note="Thiếu chữ ký"))
+        await looking.wait()
+        assert ok(await review(one, accept=True))["state"] == "accepted"
+        accepted.set()
+        answer = await returns
+    (row,), _ = await kept(committee)
+    assert (answer.status_code, row["state"]) == (409, "accepted")
+
+
+async def test_of_a_stranger_not_a_byte_of_a_body_is_read(pair: Pair):
+    """Else anybody could fill the memory with reports of an installation they have heard of."""
+    cell_side, committee = pair
+    keys = Keyring.open(cell_side.config.keys_dir)
+    to = Keyring.open(committee.config.keys_dir).installation_id
+    path = "/api/peer/reports"
+    claimed = signed_headers(keys, to, "POST", path, b"x" * 10, datetime.now(UTC))
+    claimed["X-Signature"] = PrivateKey.generate().sign({"purpose": "peer-request"})
+    claimed |= {"Host": "committee", "Content-Length": "30000000"}
+    head = "".join(f"{name}: {value}\r\n" for name, value in claimed.items())
+    reader, writer = await asyncio.open_connection("127.0.0.1", committee.port)
+    writer.write(f"POST {path} HTTP/1.1\r\n{head}\r\n".encode())
+    async with asyncio.timeout(10):
+        answer = await reader.readline()  # though nothing of the body has come
+    writer.close()
+    assert answer.split()[1] == b"401"
+
+
+async def test_a_body_other_than_the_signed_one_is_refused(pair: Pair):
+    cell_side, committee = pair
+    keys = Keyring.open(cell_side.config.keys_dir)
+    to = Keyring.open(committee.config.keys_dir).installation_id
+    path = "/api/peer/schedule"
+    headers = signed_headers(keys, to, "POST", path, b'{"a":1}', datetime.now(UTC))
+    async with httpx.AsyncClient() as http:
+        answer = await http.post(committee.url + path, content=b'{"a":2}', headers=headers)
+    assert (answer.status_code, answer.json()["code"]) == (401, "peer_signature")
+
+
+async def test_a_peers_package_does_not_hold_up_the_event_loop(pair: Pair):
+    """While a package of the greatest size is unpacked, others are answered as ever."""
+    cell_side, committee = pair
+    key = Keyring.open(cell_side.config.keys_dir).seal
+    package = build_signed_report(SESSION, closed(cell_side).entries, key)
+    big = replace(package, files={**package.files, "log.jsonl": bytes(47 << 20)})
+    data = pack_report(big, key.public.spki)
+    answered = 0
+
+    async def ask() -> None:
+        nonlocal answered
+        async with httpx.AsyncClient() as http:
+            while True:
+                await http.get(committee.url + "/healthz")
+                answered += 1
+
+    asking = asyncio.create_task(ask())
+    answer = await signed_post(cell_side, committee, "/api/peer/reports", data)
+    asking.cancel()
+    assert (answer.status_code, answer.json()["params"]["reason"]) == (400, "file:log.jsonl")
+    assert answered >= 10, "nobody else was answered meanwhile"
+
+
+async def test_one_installation_has_few_reports_on_the_way_at_once(pair: Pair):
+    cell_side, committee = pair
+    to = Keyring.open(committee.config.keys_dir).installation_id
+    keys = Keyring.open(cell_side.config.keys_dir)
+    path, sending, installation = "/api/peer/reports", asyncio.Event(), keys.installation_id
+
+    async def slowly() -> AsyncIterator[bytes]:
+        yield b"P"
+        await sending.wait()
+        yield b"K"
+
+    async def send() -> httpx.Response:
+        headers = signed_headers(keys, to, "POST", path, b"PK", datetime.now(UTC))
+        async with httpx.AsyncClient() as http:
+            return await http.post(committee.url + path, content=slowly(), headers=headers)
+
+    posts = [asyncio.create_task(send()) for _ in range(MAX_LARGE_BODIES)]
+
+    async def all_are_there() -> bool:
+        assert committee.services
+        return (
+            committee.services.rate_limiter.large_bodies_in_flight(installation) == MAX_LARGE_BODIES
+        )
+
+    await until(all_are_there)
+    one_more = await signed_post(cell_side, committee, path, b"PK")
+    sending.set()
+    assert (one_more.status_code, one_more.json()["code"]) == (429, "large_on_the_way")
+    answers = await asyncio.gather(*posts)
+    assert [answer.status_code for answer in answers] == [400] * MAX_LARGE_BODIES
+    assert (await signed_post(cell_side, committee, path, b"PK")).status_code == 400
+
+
+@pytest.mark.parametrize(
+    ("names", "files"),
+    [
+        ({"version": "x"}, {}),
+        ({"version": -1}, {}),
+        ({}, {"report.json": b"[1]"}),
+        ({}, {"report.json": b"{"}),
+        ({}, {"report.json": b"[" * 100_000}),
+        ({}, {"addendum.json": b'[{"version": 2}]'}),
+        ({}, {"addendum.json": b"7"}),
+        ({"pages": "x"}, {}),
+        ({"pages": 10**12}, {}),
+    ],
+)
+async def test_a_report_that_no_officer_could_open_is_not_received(
+    pair: Pair, names: dict[str, Any], files: dict[str, bytes]
+):
+    """Sealed by its sender, and still not what a dossier can be drawn from."""
+    cell_side, committee = pair
+    key = Keyring.open(cell_side.config.keys_dir).seal
+    package = build_signed_report(SESSION, closed(cell_side).entries, key)
+    kept = package.files | files
+    listed = [
+        {
+            "name": name,
+            "sha256": hashlib.sha256(data).hexdigest(),
+            "size": len(data),
+            "pages": names.get("pages", 1),
+        }
+        for name, data in sorted(kept.items())
+    ]
+    manifest = package.manifest | {k: v for k, v in names.items() if k != "pages"}
+    manifest |= {"files": listed}
+    sealed = replace(package, manifest=manifest, files=kept, signature=key.sign(manifest))
+    data = pack_report(sealed, key.public.spki)
+    answer = await signed_post(cell_side, committee, "/api/peer/reports", data)
+    assert (answer.status_code, answer.json()["code"]) == (400, "report_unusable")
+    async with await committee.officer() as officer:
+        assert (await officer.get(f"/api/officer/sessions/{SESSION}")).status_code == 404
+
+
+async def test_a_peer_that_asks_without_end_is_stopped_before_anything_is_written(pair: Pair):
+    """Each request that is let in leaves its nonce, through the only writer of SQLite."""
+    cell_side, committee = pair
+    assert committee.services
+    written = 0
+    write = committee.services.database.write
+
+    async def counted(*given: Any, **more: Any) -> Any:
+        nonlocal written
+        written += given[0] is remember_nonce
+        return await write(*given, **more)
+
+    committee.services.database.write = counted  # type: ignore[method-assign]
+    answers = [
+        await signed_post(cell_side, committee, "/api/peer/reports", b"")
+        for _ in range(REPORT_RATE.burst + 5)
+    ]
+    slowed = [answer for answer in answers if answer.status_code == 429]
+    assert slowed
+    assert int(slowed[0].headers["retry-after"]) >= 1
+    assert written == len(answers) - len(slowed)

@@ -1,0 +1,123 @@
+"""The worker as a process: one of several works, and it goes when told to."""
+
+import asyncio
+import os
+import signal
+import sys
+from pathlib import Path
+
+from sqlalchemy import select
+
+from server.store import leases
+from server.store.database import Database
+from server.store.tables.main import job_lease
+from tests.server.federation.installations import Installation, until
+
+
+def holders(database: Database) -> list[str]:
+    with database.engine.connect() as conn:
+        query = select(job_lease.c.holder).where(job_lease.c.name == "worker")
+        return list(conn.execute(query).scalars())
+
+
+START_SECONDS = 90  # a guard: a process that starts beside many others
+
+# As long as the demo's supervisor makes them.
+SEAT = "0123456789abcdef.committee/worker"
+
+
+async def started(
+    installation: Installation, role: str = "worker", **more: str
+) -> asyncio.subprocess.Process:
+    config = installation.config
+    env = os.environ | {
+        "CHIBO_DATA": str(config.data_dir),
+        "CHIBO_PORT": str(config.port),
+        "CHIBO_PUBLIC_URL": config.public_url,
+        "LIVEKIT_API_KEY": "key",
+        "LIVEKIT_API_SECRET": "s" * 40,
+        "CHIBO_SERVICE_KEY": "r" * 40,
+        **more,
+    }
+    return await asyncio.create_subprocess_exec(
+        sys.executable, "-m", "server.cli", role, env=env, stderr=asyncio.subprocess.DEVNULL
+    )
+
+
+async def ended(process: asyncio.subprocess.Process | None) -> None:
+    """Gone, and waited for while the event loop lives: else a later test is told of it."""
+    if process is not None and process.returncode is None:
+        process.kill()
+        await process.wait()
+
+
+async def test_the_worker_stops_when_told_and_leaves_its_lease(tmp_path: Path):
+    installation = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ")
+    database = Database(installation.config.database_url)
+    process = await started(installation)
+    try:
+
+        async def leads() -> bool:
+            return bool(holders(database))
+
+        await until(leads, START_SECONDS)
+        process.send_signal(signal.SIGTERM)
+
+        async def gone() -> bool:
+            return not holders(database)  # a lease that merely ran out is still there
+
+        await until(gone, 20)
+        assert await asyncio.wait_for(process.wait(), 20) == 0
+    finally:
+        await ended(process)
+        database.close()
+
+
+async def test_of_two_workers_one_works_until_it_goes(cell_side: Installation):
+    database = cell_side.services.database
+    assert await database.write(leases.acquire, "worker", "one", 15)
+    assert not await database.write(leases.acquire, "worker", "two", 15)
+    assert await database.write(leases.acquire, "worker", "one", 15)
+    await database.write(leases.release, "worker", "two")
+    assert not await database.write(leases.acquire, "worker", "two", 15)
+    await database.write(leases.release, "worker", "one")
+    assert await database.write(leases.acquire, "worker", "two", -1)
+    assert await database.write(leases.acquire, "worker", "three", 15)
+
+
+async def test_only_the_successor_on_the_same_seat_takes_over_at_once(cell_side: Installation):
+    database = cell_side.services.database
+    assert await database.write(leases.acquire, "worker", "a%.worker/one", 15, "a%.worker")
+    for other, seat in (("ab.worker/two", "ab.worker"), ("/two", ""), ("a%.work/two", "a%.work")):
+        assert not await database.write(leases.acquire, "worker", other, 15, seat)
+    assert await database.write(leases.acquire, "worker", "a%.worker/two", 15, "a%.worker")
+    assert holders(database) == ["a%.worker/two"]
+
+
+async def test_a_killed_worker_is_followed_within_its_lease(tmp_path: Path):
+    """Under the same seat, as a supervisor restarts it."""
+    installation = Installation.prepare(tmp_path / "cell", "cell", "Chi bộ")
+    database = Database(installation.config.database_url)
+    first = await started(installation, CHIBO_SEAT=SEAT)
+    second = None
+    try:
+
+        async def leads() -> bool:
+            return bool(holders(database))
+
+        await until(leads, START_SECONDS)
+        (former,) = holders(database)
+        first.kill()
+        await first.wait()
+        with database.engine.begin() as conn:  # as if it had renewed just now, for long
+            assert leases.acquire(conn, "worker", former, 1000)
+        second = await started(installation, CHIBO_SEAT=SEAT)
+
+        async def follows() -> bool:
+            return holders(database) != [former]
+
+        await until(follows, START_SECONDS)
+    finally:
+        for process in (first, second):
+            await ended(process)
+        database.close()

@@ -1,0 +1,102 @@
+"""Nobody gets more tries, or more of the server, by having many addresses or many connections."""
+
+import time
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import pytest
+
+from server.accounts.identity import throttling as slow
+from server.http import client_addresses
+from server.http.rate_limits import ANONYMOUS_RATE, RateLimit
+from signaling.shared.connection_limits import network
+from tests.server.accounts.identity.conftest import MEMBER, SECRETARY, Village
+from tests.server.accounts.identity.conftest import village as village
+from tests.server.site import Site
+
+
+@pytest.fixture
+async def site(tmp_path: Path) -> AsyncIterator[Site]:
+    made = Site(tmp_path)
+    async with made.running():
+        yield made
+
+
+@pytest.mark.parametrize(
+    ("host", "held_to"),
+    [
+        ("203.0.113.7", "203.0.113.7"),
+        ("::ffff:203.0.113.7", "203.0.113.7"),  # the same machine, on a socket for both
+        ("2001:db8:1:2:3:4:5:6", "2001:db8:1:2::/64"),
+        ("2001:db8:1:2::9", "2001:db8:1:2::/64"),
+        ("fe80::1%eth0", "fe80::/64"),
+        ("testclient", "testclient"),
+        ("", ""),
+    ],
+)
+def test_an_address_is_held_to_the_line_behind_it(host: str, held_to: str) -> None:
+    assert network(host) == held_to
+
+
+async def test_another_address_of_the_same_line_gives_no_more_guesses(village: Village) -> None:
+    guess = {"phone": MEMBER, "password": "doan thu xem sao"}
+    answers = []
+    for n in range(slow.SOURCE_ACCOUNT.free + 2):
+        browser = village.browser(f"2001:db8:1:2::{n:x}")
+        answers.append(await browser("POST", "/api/sign-in/password", guess))
+    assert [answer.status_code for answer in answers[-2:]] == [401, 429]
+    elsewhere = village.browser("2001:db8:1:3::1")
+    assert (await elsewhere("POST", "/api/sign-in/password", guess)).status_code == 401
+
+
+async def test_a_flood_from_an_address_slows_strangers_there_and_nobody_else(
+    village: Village, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(client_addresses, "HELD", 0.1)
+    monkeypatch.setattr(client_addresses, "ADDRESS_RATE", RateLimit("source", 50, 0.01))
+    office, home = "203.0.113.7", "203.0.113.8"
+    secretary = await village.signed_in(SECRETARY, office)
+    garbage = {"Cookie": "chibo=khong-phai-cua-ai"}
+    flooder = village.browser(office)
+    while (await flooder("GET", "/healthz", headers=garbage)).status_code != 429:
+        pass
+    began = time.monotonic()
+    answer = await flooder("GET", "/api/installation")
+    assert (answer.status_code, answer.json()["code"]) == (429, "too_fast")
+    assert time.monotonic() - began >= 0.1  # so that a connection asks seldom, however fast it is
+    for path in ("/api/me", "/api/installation", "/healthz"):
+        assert (await secretary("GET", path)).status_code == 200
+        assert (await village.browser(home)("GET", path)).status_code != 429
+
+
+@pytest.mark.parametrize(
+    ("path", "headers", "status"),
+    [
+        ("/api/sessions/x/reports/" + "a." * 30_000 + "/", {}, 404),
+        ("/api/me", {"Cookie": 'chibo="' + "\\" * 60_000 + '"'}, 401),
+        ("/api/me", {"Cookie": "a=b; chibo=" + "c=" * 30_000}, 401),
+    ],
+    ids=["path", "quoted cookie", "long cookie"],
+)
+async def test_no_single_request_of_a_stranger_holds_up_everybody(
+    site: Site, path: str, headers: dict[str, str], status: int
+) -> None:
+    """As long as one may be; the first two took six seconds each."""
+    browser, began = site.browser(), time.process_time()
+    assert (await browser("GET", path, headers=headers)).status_code == status
+    assert time.process_time() - began < 1
+
+
+async def test_what_is_done_for_strangers_is_done_slowly(
+    village: Village, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Each code tried is written down, and there is one writer for everybody's ballots."""
+    monkeypatch.setattr(village.services.rate_limiter, "_clock", lambda: 1e9)
+    flooder = village.browser("203.0.113.7")
+    hello = {"code": "AAAA", "id": "a", "name": "a", "kind": "cell", "url": "", "spki": ""}
+    codes = [
+        (await flooder("POST", "/api/peer/enrol", hello | {"signature": ""})).status_code
+        for _ in range(ANONYMOUS_RATE.burst + 1)
+    ]
+    assert (codes[0], codes[-2], codes[-1]) == (403, 403, 429)
+    assert (await village.signed_in(SECRETARY, "203.0.113.8")).csrf

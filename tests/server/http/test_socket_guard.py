@@ -1,0 +1,162 @@
+"""An open socket ends with what it was opened by, whoever ended that and wherever."""
+
+import asyncio
+import time
+from collections.abc import AsyncIterator
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+
+import pytest
+from sqlalchemy import insert, update
+
+from server.app import create_app
+from server.config import Config
+from server.http.services import Services
+from server.http.sockets import CLOSING
+from server.meeting.live import socket as live_socket
+from server.store.database import Connection
+from server.store.tables.main import account, member, role, sign_in
+from tests.server.federation.installations import until
+from tests.server.meeting.live.town import SESSION, Person, heard, inhabited, settings, settle
+
+SOON = 5  # seconds; the guard looks every second, and used to every thirty
+
+
+@pytest.fixture
+async def town(tmp_path: Path) -> AsyncIterator[tuple[dict[str, Person], Services]]:
+    async with inhabited(Config.load(settings(tmp_path))) as town:
+        yield town
+
+
+def ended(table: Any, key: str, **values: Any) -> Any:
+    """As another instance, or the command line, would write it."""
+
+    def write(conn: Connection) -> None:
+        conn.execute(update(table).where(table.c.id == key).values(**values))
+
+    return write
+
+
+NOW = datetime.now(UTC)
+
+
+async def looked(services: Services) -> None:
+    """Until the guard has had its first look at every open socket."""
+
+    async def seen() -> bool:
+        return all(
+            one.seen != ("never",) for each in services.revocations.open_sockets() for one in each
+        )
+
+    await until(seen, SOON)
+
+
+@pytest.mark.parametrize(
+    ("what", "code"),
+    [
+        (ended(sign_in, "signin2", revoked_at=NOW), 4401),
+        (ended(sign_in, "signin2", expires_at=NOW), 4401),
+        (ended(account, "account2", disabled=True), 4401),
+        (ended(member, "member2", left_at=NOW.date()), 4404),
+    ],
+    ids=["revoked", "expired", "disabled", "left"],
+)
+async def test_a_socket_closes_within_seconds_of_its_revocation(town: Any, what: Any, code: int):
+    people, services = town
+    async with people["p02"].live() as socket, people["p03"].live() as other:
+        await heard(socket, "snapshot")
+        await heard(other, "snapshot")
+        await looked(services)  # so that what is seen is the change
+        await services.database.write(what)
+        began = time.monotonic()
+        async with asyncio.timeout(SOON):
+            await socket.wait_closed()
+        assert socket.close_code == code
+        assert time.monotonic() - began < SOON
+        assert other.close_code is None
+
+
+async def test_a_leader_who_is_not_summoned_watches_no_longer_than_the_role_lasts(town: Any):
+    people, services = town
+
+    def enter(conn: Connection) -> None:
+        """A deputy who came to the cell after the convening, in the place of p06."""
+        conn.execute(update(member).where(member.c.id == "member6").values(account_id=None))
+        values = {"id": "late", "cell_id": "cell1", "account_id": "account6", "name": "p06"}
+        values |= {"phone": "0911111111", "kind": "official", "created_at": NOW}
+        conn.execute(insert(member).values(**values))
+        values = {"id": "role6", "account_id": "account6", "role": "deputy", "cell_id": "cell1"}
+        conn.execute(insert(role).values(**values, granted_at=NOW))
+
+    await services.database.write(enter)
+    async with people["p06"].live() as socket:
+        await heard(socket, "snapshot")
+        await services.database.write(ended(role, "role6", ended_at=NOW))
+        async with asyncio.timeout(SOON):
+            await socket.wait_closed()
+        assert socket.close_code == 4404
+
+
+async def test_a_revocation_on_the_way_in_is_not_missed(town: Any):
+    """It comes after the permission was checked and before anybody watches it."""
+    people, services = town
+    held = live_socket.LiveConnection.__init__
+
+    def late(self: live_socket.LiveConnection, *given: Any) -> None:
+        held(self, *given)
+        services.database.write_blocking(ended(sign_in, "signin2", revoked_at=NOW))
+
+    live_socket.LiveConnection.__init__ = late  # type: ignore[method-assign]
+    try:
+        async with people["p02"].live() as socket, asyncio.timeout(SOON):
+            await socket.wait_closed()
+    finally:
+        live_socket.LiveConnection.__init__ = held  # type: ignore[method-assign]
+    assert socket.close_code == 4401
+
+
+async def test_a_line_that_takes_nothing_more_ends_all_the_same(tmp_path: Path):
+    """Else whoever stops reading would stay present, and would not be put out."""
+    config = Config.load(settings(tmp_path))
+    tokens = await settle(config)
+    app = create_app(config)
+    services: Services = app.state.services
+    host = urlsplit(config.public_url).netloc
+    headers = {"cookie": f"chibo={tokens['p02']}", "origin": config.public_url, "host": host}
+    scope = {
+        "type": "websocket",
+        "path": f"/api/sessions/{SESSION}/live",
+        "query_string": b"",
+        "headers": [(name.encode(), value.encode()) for name, value in headers.items()],
+        "subprotocols": [],
+        "state": {},
+    }
+    stuck, said = asyncio.Event(), [{"type": "websocket.connect"}]
+
+    async def receive() -> Any:
+        return said.pop() if said else await asyncio.Event().wait()
+
+    async def send(message: Any) -> None:
+        if message["type"] != "websocket.accept":
+            stuck.set()
+            await asyncio.Event().wait()
+
+    async with app.router.lifespan_context(app):
+        line = asyncio.create_task(app(scope, receive, send))
+        async with asyncio.timeout(SOON):
+            await stuck.wait()
+        await services.database.write(ended(sign_in, "signin2", revoked_at=NOW))
+        async with asyncio.timeout(SOON + CLOSING):
+            await line
+
+
+async def test_who_was_put_out_reads_it_in_the_list_of_sessions(town: Any):
+    people, _ = town
+    async with people["p01"].live() as socket:
+        await heard(socket, "snapshot")
+        await people["p01"].give("remove", person="p02", reason="Gây rối trật tự")
+        listed = {name: (await people[name].sessions())[0] for name in ("p02", "p03")}
+    assert listed["p02"]["stage"] == "waiting"
+    assert (listed["p02"]["removed"], listed["p03"]["removed"]) == (True, False)

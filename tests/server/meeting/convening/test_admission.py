@@ -1,0 +1,117 @@
+"""A machine that is full at an hour says so while another hour can still be chosen."""
+
+import asyncio
+from collections.abc import Awaitable, Iterable
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from server.base.errors import Conflict
+from server.meeting.convening.admission import CapacitySlot, alternative_start_times, has_capacity
+from tests.server.conftest import NOW
+from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell, draft_body
+
+EVENING = NOW.replace(hour=12, minute=30)  # 19:30 in Vietnam
+HOUR = timedelta(hours=1)
+
+
+def test_sessions_count_only_while_they_need_the_machine() -> None:
+    held = [CapacitySlot.for_session(EVENING, 60), CapacitySlot.for_session(EVENING + 2 * HOUR, 60)]
+    assert not has_capacity(held, EVENING, 60, 1)
+    assert not has_capacity(held, EVENING + HOUR, 60, 1), "would last into the next one"
+    assert has_capacity(held, EVENING + HOUR, 60, 2), "the two never run together"
+    assert has_capacity(held, EVENING - 2 * HOUR, 60, 1)
+    assert has_capacity(held, EVENING + 4 * HOUR, 60, 1)
+
+
+def test_the_nearest_hours_of_the_day_are_proposed() -> None:
+    held = [CapacitySlot.for_session(EVENING, 60)] * 3
+    hours = alternative_start_times(held, EVENING, 60, 3, NOW)
+    assert hours == [EVENING - late * HOUR for late in (2.5, 2, 1.5)], "none at nine in the evening"
+    assert (
+        alternative_start_times(held, EVENING, 60, 3, EVENING - 2 * HOUR)[0] == EVENING - 1.5 * HOUR
+    )
+    assert (
+        alternative_start_times(
+            [CapacitySlot(NOW - 99 * HOUR, NOW + 99 * HOUR)], EVENING, 60, 1, NOW
+        )
+        == []
+    )
+
+
+@pytest.fixture
+def one_at_once(cell: Cell) -> None:
+    object.__setattr__(cell.desk.services.config, "sessions_at_once", 1)
+
+
+async def test_a_full_hour_is_refused_and_others_are_named(cell: Cell, one_at_once: None) -> None:
+    await cell.authorise()
+    first = await cell.draft()
+    assert first.obstacles == [], "a session does not stand in its own way"
+    await cell.desk("POST", f"{SESSION}/convene", session_id=first.id)
+
+    second = await cell.draft(title="Sinh hoạt chuyên đề")
+    (told,) = second.obstacles
+    assert "1 buổi họp" in told
+    with pytest.raises(Conflict, match="cannot_convene") as refused:
+        await cell.desk("POST", f"{SESSION}/convene", session_id=second.id)
+    assert told in refused.value.message
+
+    free = STARTS + timedelta(hours=1)  # 08:30 is taken; the list begins with the hour nearest
+    assert "09:30 ngày 05/11/2026" in told
+    body = draft_body(starts_at=free.isoformat())
+    assert (await cell.desk("PUT", SESSION, body, session_id=second.id)).obstacles == []
+    await cell.desk("POST", f"{SESSION}/convene", session_id=second.id)
+
+    body = {"starts_at": STARTS.isoformat(), "place": "Trực tuyến", "reason": "Bão số 12"}
+    with pytest.raises(Conflict, match="cannot_reschedule"):
+        await cell.desk("POST", f"{SESSION}/reschedule", body, session_id=second.id)
+
+
+async def test_a_session_keeps_its_hour_when_only_the_place_changes(cell: Cell) -> None:
+    await cell.authorise()
+    for _ in range(2):
+        draft = await cell.draft()
+        await cell.desk("POST", f"{SESSION}/convene", session_id=draft.id)
+    object.__setattr__(cell.desk.services.config, "sessions_at_once", 1)  # lowered since
+    body = {"starts_at": STARTS.isoformat(), "place": "Trường tiểu học", "reason": "Mất điện"}
+    moved = await cell.desk("POST", f"{SESSION}/reschedule", body, session_id=draft.id)
+    assert moved.place == "Trường tiểu học"
+
+
+async def granted(wishes: Iterable[Awaitable[Any]]) -> list[Any]:
+    """The answers to those of them, made in one moment, that were not refused for a full hour."""
+    answers = await asyncio.gather(*wishes, return_exceptions=True)
+    refused = [one for one in answers if isinstance(one, BaseException)]
+    assert all(isinstance(one, Conflict) and "1 buổi họp" in one.message for one in refused)
+    return [one for one in answers if one not in refused]
+
+
+class TestOnEitherDatabase:
+    @pytest.fixture
+    def desk_url(self, database_url: str) -> str:
+        return database_url
+
+    async def test_the_last_room_goes_to_one_of_those_who_convene_at_once(
+        self, cell: Cell, one_at_once: None
+    ) -> None:
+        await cell.authorise()
+        ids = [(await cell.draft()).id for _ in range(4)]
+        (first,) = await granted(cell.desk("POST", f"{SESSION}/convene", session_id=s) for s in ids)
+        for other in set(ids) - {first.id}:
+            shown = await cell.desk("GET", SESSION, session_id=other)
+            assert (shown.stage, shown.summons) == ("draft", [])
+
+    async def test_the_last_room_goes_to_one_of_those_who_move_at_once(
+        self, cell: Cell, one_at_once: None
+    ) -> None:
+        await cell.authorise()
+        ids = [
+            (await cell.draft(starts_at=(STARTS + n * HOUR).isoformat())).id for n in (2, 4, 6, 8)
+        ]
+        for one in ids:
+            await cell.desk("POST", f"{SESSION}/convene", session_id=one)
+        body = {"starts_at": STARTS.isoformat(), "place": "Trực tuyến", "reason": "Bão số 12"}
+        moves = (cell.desk("POST", f"{SESSION}/reschedule", body, session_id=s) for s in ids)
+        assert len(await granted(moves)) == 1

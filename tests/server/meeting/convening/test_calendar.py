@@ -1,0 +1,121 @@
+"""The calendar of a cell, and the work that one session leaves to the next."""
+
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+
+from server.meeting.followup.calendar import CalendarSession, calendar_duties
+from server.meeting.followup.session_summary import Absent, Roll
+from server.oversight.desk.indexing import Indexer
+from server.session.log.state import State
+from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
+from tests.server.meeting.convening.test_kinds import TALK, convened
+from voting.rules import rules_at
+
+
+def at(month: int, day: int = 3) -> datetime:
+    return datetime(2026, month, day, 12, tzinfo=UTC)
+
+
+def held(
+    month: int, day: int = 3, kind: str = "monthly", came: str = "", **away: bool
+) -> CalendarSession:
+    absent = {name: Absent(name=name, excused=excused) for name, excused in away.items()}
+    roll = Roll(kind=kind, ended_at=at(month, day), came=came.split(), absent=absent)
+    return CalendarSession("Họp", kind, at(month, day), "closed", True, roll)
+
+
+def told(topic: str, now: datetime, *sittings: CalendarSession) -> list[tuple[str, str]]:
+    found = calendar_duties(sittings, rules_at(now.date()), now)
+    return [(one.urgency, one.sentence) for one in found if one.topic == topic]
+
+
+def test_day_03_and_its_exceptions() -> None:
+    found = told("month", at(9, 20), held(6), held(7, 8), held(8, kind="thematic"), held(9, 7))
+    assert [(urgency, sentence[6:13]) for urgency, sentence in found] == [
+        ("due", "10/2026"),
+        ("met", "09/2026"),
+        ("missed", "08/2026"),
+        ("missed", "07/2026"),
+    ]
+    assert "cuối tuần" in found[0][1]
+
+
+@pytest.mark.parametrize(("day", "urgency"), [(7, "due"), (8, "missed")])
+def test_a_month_is_missed_after_its_first_week(day: int, urgency: str) -> None:
+    assert [one for one, _ in told("month", at(12, day))] == ["due", urgency]
+
+
+def test_only_a_whole_quarter_without_a_theme_is_missed() -> None:
+    found = told("theme", at(10), held(2), held(5, kind="monthly_thematic"))
+    assert [(urgency, text[:5]) for urgency, text in found] == [
+        ("due", "Quý 4"),
+        ("missed", "Quý 3"),
+    ]
+
+
+def test_absent_three_times_running_or_three_months_without_a_reason() -> None:
+    sittings = (
+        held(1, An=False, Chi=True),
+        held(2, An=False, Bình=True, Chi=True),
+        held(3, kind="group", came="An", Bình=True),
+        held(3, 4, kind="group", came="Chi"),
+        held(4, An=False, Bình=False, Chi=True),
+        held(4, 9, kind="committee", Chi=False),
+    )
+    (_, an), (_, binh) = told("absence", at(5), *sittings)
+    assert "An vắng không lý do các tháng 1, 2, 4" in an
+    assert "Bình vắng 3 lần liên tiếp" in binh
+    assert len(told("absence", at(1).replace(year=2027), *sittings)) == 1
+
+
+async def hold(cell: Cell, month: int, *acts: tuple[str, dict[str, Any]], **more: Any) -> State:
+    """To its close; p07 stays away."""
+    hour = STARTS.replace(year=2027, month=month, day=3)
+    state: State = await convened(cell, starts_at=hour.isoformat(), **more)
+    cell.desk.now = hour
+
+    async def give(command: str, **body: Any) -> State:
+        body["command_id"] = cell.desk.services.new_id()
+        await cell.desk("POST", f"{SESSION}/commands/{command}", body, session_id=state.session)
+        return await cell.desk.services.session.state(state.session)
+
+    await give("open")
+    await give("name-secretary", person="p02")
+    await give("start-roll-call")
+    for person in list(state.members)[:6]:
+        await give("mark-in-room", person=person)
+    for command, body in (("finish-roll-call", {}), ("approve-agenda", {}), *acts):
+        await give(command, **body)
+    await give("postpone-item", item=next(iter(state.items)), reason="Hết giờ")
+    await give("conclude", text="")
+    await give("agree-minutes", minutes_hash=(await give("read-minutes")).minutes_hash)
+    return await give("close")
+
+
+async def test_tasks_come_back_until_they_are_settled(cell: Cell) -> None:
+    tasks = [("give-task", {"person": "p01", "text": x, "due": "2027-01-31"}) for x in "ABCD"]
+    first = await hold(cell, 1, *tasks, ("withdraw-task", {"task": "t4"}))
+    assert [task.text for task in (await cell.draft()).tasks] == ["A", "B", "C"]
+    assert (await cell.draft(kind="committee", items=[TALK])).tasks == []
+    reviews = [
+        {"task": f"{first.session}:t1", "outcome": "done"},
+        {"task": f"{first.session}:t2", "outcome": "done"},
+        {"task": f"{first.session}:t2", "outcome": "ongoing", "due": "2027-02-28"},
+    ]
+    await hold(cell, 2, *(("review-task", review) for review in reviews))
+    third = await hold(cell, 3, ("petition", {"text": "Sửa cầu"}))
+    left = [("C", "2027-01-31"), ("B", "2027-02-28")]
+    assert [(task.text, task.due) for task in third.convened.tasks] == left
+    assert len((await cell.desk("GET", "/api/me/tasks")).tasks) == 2
+
+    await Indexer(cell.desk.services).index()
+    cell.desk.now += timedelta(days=1)
+    shown = await cell.desk("GET", "/api/cells/{cell_id}/calendar", cell_id=cell.id)
+    assert sum(third.name("p07") in duty.sentence for duty in shown.duties) == 2
+    reports = [duty.urgency for duty in shown.duties if duty.topic == "report"]
+    assert reports == ["missed", "missed", "due"]
+    assert [(one.text, one.answer) for one in shown.petitions] == [("Sửa cầu", "")]
+    cell.become(3)
+    assert (await cell.desk("GET", "/api/me/tasks")).tasks == []

@@ -1,0 +1,125 @@
+"""A session that was called off is prepared again in one act."""
+
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+
+import pytest
+
+from server.base.errors import BadInput, Conflict, NotFound
+from server.store.accounts import people
+from server.store.attachment_blobs import file_blob, page_blob
+from tests.server.conftest import NOW
+from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
+
+LATER = STARTS + timedelta(days=7)
+Make = Callable[..., bytes]
+
+
+async def copy(cell: Cell, session_id: str, **more: Any) -> Any:
+    body = {"starts_at": LATER.isoformat()} | more
+    return await cell.desk("POST", SESSION + "/copy", body, session_id=session_id)
+
+
+async def cancelled(cell: Cell, *papers: bytes) -> Any:
+    """A session convened with these papers, the first to its second item, and then called off."""
+    await cell.authorise()
+    draft = await cell.draft()
+    for n, data in enumerate(papers):
+        fields = {"item_id": draft.items[1].id} if n == 0 else {}
+        await cell.upload(draft.id, data, filename=f"Dự thảo {n}.pdf", **fields)
+    await cell.desk("POST", SESSION + "/convene", session_id=draft.id)
+    reason = {"reason": "Bão số 12"}
+    return await cell.desk("POST", SESSION + "/cancel", reason, session_id=draft.id)
+
+
+async def test_agenda_and_papers_come_along_and_the_copy_can_be_convened(
+    cell: Cell, pdf: Make
+) -> None:
+    old = await cancelled(cell, pdf(pages=2), pdf(pages=1))
+    new = await copy(cell, old.id)
+    assert (new.stage, new.starts_at, new.cancelled) == ("draft", LATER, False)
+    assert (new.title, new.place, new.mode) == (old.title, old.place, old.mode)
+    kept = ("number", "kind", "title", "minutes", "motion", "decision")
+    assert [[getattr(i, k) for k in kept] for i in new.items] == [
+        [getattr(i, k) for k in kept] for i in old.items
+    ]
+    assert not {i.id for i in new.items} & {i.id for i in old.items}
+    assert {(d.name, d.pages, d.sha256) for d in new.documents} == {
+        (d.name, d.pages, d.sha256) for d in old.documents
+    }
+    by_name = {d.name: d for d in new.documents}
+    assert by_name["Dự thảo 0"].item_id == new.items[1].id
+    assert by_name["Dự thảo 1"].item_id is None
+    get = cell.desk.services.blobs.get
+    for before in old.documents:
+        after = by_name[before.name]
+        assert await get(file_blob(after.id)) == await get(file_blob(before.id))
+        for page in range(1, after.pages + 1):
+            assert await get(page_blob(after.id, page)) == await get(page_blob(before.id, page))
+    assert new.obstacles == []
+    convened = await cell.desk("POST", SESSION + "/convene", session_id=new.id)
+    assert convened.stage == "convened"
+    assert len(convened.summons) == 7
+    [line] = [
+        one
+        for one in await cell.desk.services.database.read(people.audit_lines, 20)
+        if one["action"] == "session.copy"
+    ]
+    assert line["subject"] == old.title
+
+
+async def test_the_copy_stands_on_its_own(cell: Cell, pdf: Make) -> None:
+    old = await cancelled(cell, pdf(pages=1))
+    new = await copy(cell, old.id)
+    [paper] = new.documents
+    path = SESSION + "/documents/{document_id}"
+    await cell.desk("DELETE", path, session_id=new.id, document_id=paper.id)
+    again = await cell.desk("GET", SESSION, session_id=old.id)
+    assert [d.id for d in again.documents] == [d.id for d in old.documents]
+    assert (again.stage, again.cancelled) == ("abandoned", True)
+    assert await cell.desk.services.blobs.get(file_blob(old.documents[0].id))
+
+
+async def test_papers_that_would_come_late_need_their_reason(cell: Cell, pdf: Make) -> None:
+    old = await cancelled(cell, pdf(pages=1))
+    soon = (NOW + timedelta(hours=12)).isoformat()
+    with pytest.raises(Conflict) as refused:
+        await copy(cell, old.id, starts_at=soon)
+    assert refused.value.code == "late_reason_needed"
+    with pytest.raises(BadInput):
+        await copy(cell, old.id, starts_at=soon, late_reason="x")
+    new = await copy(cell, old.id, starts_at=soon, late_reason="Hoãn do bão")
+    assert [d.late_reason for d in new.documents] == ["Hoãn do bão"]
+    timely = await copy(cell, old.id, late_reason="Không cần")
+    assert [d.late_reason for d in timely.documents] == [None]
+
+
+async def test_only_what_was_called_off_is_copied(cell: Cell) -> None:
+    await cell.authorise()
+    draft = await cell.draft()
+    for session_id, error in ((draft.id, Conflict), ("nowhere", NotFound)):
+        with pytest.raises(error):
+            await copy(cell, session_id)
+    await cell.desk("POST", SESSION + "/convene", session_id=draft.id)
+    with pytest.raises(Conflict) as refused:
+        await copy(cell, draft.id)
+    assert refused.value.code == "not_called_off"
+
+
+async def test_a_copy_is_made_whole_or_not_at_all(
+    cell: Cell, pdf: Make, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    old = await cancelled(cell, pdf(pages=1))
+    before = await cell.desk("GET", "/api/sessions")
+    blobs = sorted(cell.desk.services.blobs.names())  # type: ignore[attr-defined]
+
+    def fails(*_: Any) -> None:
+        raise RuntimeError("the power went")
+
+    with monkeypatch.context() as patch:
+        patch.setattr(people, "write_audit", fails)
+        with pytest.raises(RuntimeError):
+            await copy(cell, old.id)
+    assert await cell.desk("GET", "/api/sessions") == before
+    assert sorted(cell.desk.services.blobs.names()) == blobs  # type: ignore[attr-defined]

@@ -1,0 +1,281 @@
+"""What goes out to people about a session, to a real mail server and a real gateway."""
+
+import json
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+from icalendar import Calendar
+from sqlalchemy import select
+
+from server.accounts.messages.sender import CLAIM_TIMEOUT, claim, send_due
+from server.base.settings.messages import Gateway, MailServer
+from server.demo import people as demo_people
+from server.demo.people import FictionalPerson
+from server.store.accounts import messages as store
+from server.store.tables.main import message
+from tests.server.accounts.messages.post_office import PostOffice
+from tests.server.accounts.messages.sms_gateway import SmsGateway
+from tests.server.conftest import NOW
+from tests.server.meeting.convening.conftest import SESSION, STARTS, Cell
+
+MORNING = datetime(2026, 11, 3, 6, tzinfo=UTC) - timedelta(hours=7)
+TITLE = "Sinh hoạt chi bộ thường kỳ tháng 11"
+
+
+class Sent:
+    """A cell whose members 0 to 2 have e-mail, and the servers that carry what it sends."""
+
+    def __init__(self, cell: Cell, office: PostOffice, gateway: SmsGateway) -> None:
+        self.cell, self.office, self.gateway = cell, office, gateway
+        self.config = replace(
+            cell.desk.services.config,
+            mail=MailServer.parse(f"smtp://localhost:{office.port}", "hop@example.vn"),
+            sms=Gateway.parse(
+                f"http://127.0.0.1:{gateway.port}/send?key=bi-mat",
+                "",
+                '{"to": "{number84}", "text": "{text}"}',
+                '"code":100',
+            ),
+        )
+
+    async def at(self, now: datetime) -> list[Any]:
+        """What new e-mail the worker has sent when it has looked at that time."""
+        services = replace(self.cell.desk.services, config=self.config, clock=lambda: now)
+        before = len(self.office.taken)
+        await send_due(services, "email")
+        await send_due(services, "sms")
+        return self.office.taken[before:]
+
+    async def convened(self, **more: Any) -> str:
+        await self.cell.authorise()
+        draft = await self.cell.draft(**more)
+        await self.cell.desk("POST", SESSION + "/convene", session_id=draft.id)
+        return str(draft.id)
+
+    async def move(self, session_id: str, to: datetime) -> None:
+        body = {"starts_at": to.isoformat(), "place": "Trực tuyến", "reason": "Bão số 12"}
+        await self.cell.desk("POST", SESSION + "/reschedule", body, session_id=session_id)
+
+    async def summons(self, session_id: str) -> list[Any]:
+        shown = await self.cell.desk("GET", SESSION, session_id=session_id)
+        return list(shown.summons)
+
+
+@pytest.fixture
+async def sent(cell: Cell) -> Any:
+    for n in range(3):
+        await cell.change(n, email=f"nguoi{n}@example.vn")
+    with PostOffice().open() as office, SmsGateway().open() as gateway:
+        yield Sent(cell, office, gateway)
+
+
+def appointment(mail: Any) -> Any:
+    parts = {part.get_content_type(): part for part in mail.walk()}
+    text, attached = parts["text/calendar"], parts["application/ics"]
+    assert text.get_payload(decode=True) == attached.get_payload(decode=True)
+    calendar = Calendar.from_ical(text.get_payload(decode=True))
+    assert text.get_param("method") == calendar["method"]
+    return calendar, calendar.walk("VEVENT")[0]
+
+
+async def test_one_calendar_entry_follows_the_session(sent: Sent) -> None:
+    session_id = await sent.convened()
+    first = await sent.at(NOW)
+    assert sorted(mail["To"] for mail in first) == [f"nguoi{n}@example.vn" for n in range(3)]
+    words = first[0].get_body().get_content()
+    assert first[0]["Subject"] == "Buổi họp 08:30 thứ Năm 05/11/2026"
+    assert f"http://localhost:8000/phien/{session_id}" in words
+    assert not any(secret in first[0].as_string() + words for secret in (TITLE, "Nhà văn hóa"))
+    asked, event = appointment(first[0])
+    assert (asked["method"], event["dtstart"].dt) == ("REQUEST", STARTS)
+    assert event["dtend"].dt - STARTS == timedelta(minutes=25)
+    assert await sent.at(NOW) == []
+
+    later = STARTS + timedelta(days=7)
+    sent.cell.desk.now = NOW + timedelta(minutes=1)
+    await sent.move(session_id, later)
+    moved, moved_event = appointment((await sent.at(NOW + timedelta(minutes=1)))[0])
+    assert (moved["method"], moved_event["dtstart"].dt) == ("REQUEST", later)
+
+    sent.cell.desk.now = NOW + timedelta(minutes=2)
+    reason = {"reason": "Bão số 12"}
+    await sent.cell.desk("POST", SESSION + "/cancel", reason, session_id=session_id)
+    over, gone = appointment((await sent.at(NOW + timedelta(minutes=2)))[0])
+    assert (over["method"], gone["status"]) == ("CANCEL", "CANCELLED")
+    assert event["uid"] == moved_event["uid"] == gone["uid"]
+    assert event["sequence"] < moved_event["sequence"] < gone["sequence"]
+    assert await sent.at(later - timedelta(minutes=10)) == []  # no reminder of it
+
+
+async def test_reminders_follow_the_hour_and_spare_who_does_not_come(sent: Sent) -> None:
+    session_id = await sent.convened()
+    await sent.at(NOW)
+    sent.cell.become(2)
+    answer = {"coming": False, "reason": "Đi biển"}
+    await sent.cell.desk("POST", SESSION + "/reply", answer, session_id=session_id)
+    day = await sent.at(STARTS - timedelta(days=1))
+    assert [mail["Subject"] for mail in day] == ["Nhắc: buổi họp 08:30 thứ Năm 05/11/2026"] * 2
+    sent.cell.become(0)
+    sent.cell.desk.now = STARTS - timedelta(hours=2)
+    await sent.move(session_id, STARTS + timedelta(hours=4))
+    assert len(await sent.at(STARTS - timedelta(hours=2))) == 3
+    assert await sent.at(STARTS - timedelta(minutes=10)) == []
+    soon = await sent.at(STARTS + timedelta(hours=4) - timedelta(minutes=10))
+    assert soon[0]["Subject"].startswith("Sắp đến giờ họp: 12:30")
+    assert f"/phien/{session_id}/vao" in soon[0].get_content()
+
+
+async def test_the_old_hour_is_not_told_after_the_new_one(sent: Sent) -> None:
+    session_id = await sent.convened()
+    database = sent.cell.desk.services.database
+    taken, *_ = await database.read(store.due, "sms", NOW, 1)
+    await database.write(claim, taken, NOW)  # by a worker that never tells how it went
+    sent.cell.desk.now = now = NOW + timedelta(seconds=10)
+    await sent.move(session_id, STARTS + timedelta(days=2))
+    await sent.at(now)
+    await sent.at(NOW + CLAIM_TIMEOUT)
+    assert sent.gateway.taken
+    assert all("07/11/2026" in one["text"] for one in sent.gateway.taken)
+
+
+async def test_nobody_is_woken_unless_it_cannot_wait(sent: Sent) -> None:
+    night = datetime(2026, 11, 2, 16, tzinfo=UTC)  # 23:00 in Vietnam
+    sent.cell.desk.now = night
+    session_id = await sent.convened()
+    assert await sent.at(night) == []
+    shown = await sent.summons(session_id)
+    assert "6 giờ sáng" in shown[0].not_reached
+    assert len(await sent.at(MORNING)) == 3
+    sent.cell.desk.now = night = STARTS - timedelta(hours=6)  # 02:30
+    await sent.move(session_id, STARTS - timedelta(hours=1))
+    assert len(await sent.at(night)) == 3
+
+
+async def test_who_would_set_out_at_dawn_hears_at_night_that_it_is_put_off(sent: Sent) -> None:
+    dawn = STARTS - timedelta(hours=2)  # 06:30
+    session_id = await sent.convened(starts_at=dawn.isoformat())
+    await sent.at(NOW)
+    texts = len(sent.gateway.taken)
+    sent.cell.desk.now = night = dawn - timedelta(hours=8)
+    await sent.move(session_id, STARTS + timedelta(days=7))
+    assert len(await sent.at(night)) == 3
+    assert len(sent.gateway.taken) == 2 * texts
+    sent.cell.desk.now = night = night + timedelta(minutes=5)
+    await sent.move(session_id, STARTS + timedelta(days=8))
+    assert await sent.at(night) == []  # now nobody sets out
+
+
+async def test_a_mail_server_may_be_away_for_a_day(sent: Sent) -> None:
+    session_id = await sent.convened()
+    there = replace(sent.config, sms=None)
+    away = MailServer.parse("smtp://localhost:1", "hop@example.vn")
+    sent.config = replace(there, mail=away)
+    assert await sent.at(NOW) == []
+    assert "localhost:1" in (await sent.summons(session_id))[1].not_reached
+    sent.config = there
+    assert len(await sent.at(NOW + timedelta(days=1))) == 3
+    sent.config = replace(there, mail=away)
+    await sent.at(STARTS - timedelta(days=1))
+    sent.config = there
+    last = await sent.at(STARTS - timedelta(minutes=9))
+    assert all(mail["Subject"].startswith("Sắp đến giờ") for mail in last)
+    assert len(last) == 3
+
+
+@pytest.mark.parametrize(
+    ("when", "answer"),
+    [
+        ("message", "550 5.4.5 Daily user sending quota exceeded"),
+        ("message", "554 5.7.0 The limit on outgoing messages was reached"),
+        ("address", "550 Too many messages from this domain in one hour"),
+    ],
+)
+async def test_a_summons_goes_out_when_the_provider_allows_it_again(
+    sent: Sent, when: str, answer: str
+) -> None:
+    if when == "message":
+        sent.office.answer = answer
+    else:
+        sent.office.refused = {f"nguoi{n}@example.vn": answer for n in range(3)}
+    await sent.convened()
+    assert await sent.at(NOW) == []
+    sent.office.answer, sent.office.refused = "", {}
+    assert len(await sent.at(NOW + timedelta(days=1))) == 3
+
+
+async def test_who_was_not_reached_is_shown_and_reached_at_the_right_address(sent: Sent) -> None:
+    sent.config = replace(sent.config, sms=None)
+    sent.office.refused = {"nguoi1@example.vn": "550 5.1.1 no such user"}
+    session_id = await sent.convened()
+    await sent.at(NOW)
+    shown = await sent.summons(session_id)
+    assert shown[0].reached_at == NOW
+    assert "no such user" in shown[1].not_reached
+    assert "Chưa có địa chỉ e-mail." in shown[3].not_reached
+    assert "chưa được cài đặt để gửi tin nhắn" in shown[3].not_reached
+    assert shown[1].phone == "0912000001"
+    await sent.cell.change(1, email="dung@example.vn")
+    assert [mail["To"] for mail in await sent.at(NOW)] == ["dung@example.vn"]
+    assert (await sent.summons(session_id))[1].reached_at == NOW
+
+
+async def test_two_who_share_an_address_get_one_message(sent: Sent) -> None:
+    await sent.cell.change(1, email="nguoi0@example.vn")
+    session_id = await sent.convened()
+    mails = await sent.at(NOW)
+    assert sorted(mail["To"] for mail in mails) == ["nguoi0@example.vn", "nguoi2@example.vn"]
+    assert (await sent.summons(session_id))[1].reached_at == NOW
+
+
+async def test_the_demo_sends_nothing_and_shows_everybody_their_messages(
+    sent: Sent, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    sent.config = replace(sent.config, demo=True)
+    session_id = await sent.convened()
+    assert await sent.at(NOW) == []
+    assert sent.gateway.taken == []
+    person = FictionalPerson("sen", "Lò Văn A", "0912000000", "Bí thư")
+    monkeypatch.setattr(demo_people, "PEOPLE", (person,))
+    services = replace(sent.cell.desk.services, config=sent.config)
+    (shown,) = (await demo_people.demo_people_now(services, NOW, True)).people
+    assert len(shown.messages) == 2
+    link = f"http://sen.localhost:8000/phien/{session_id}"
+    assert all("05/11/2026" in words and link in words for words in shown.messages)
+
+
+async def test_a_killed_worker_tells_twice_rather_than_never(sent: Sent) -> None:
+    await sent.convened()
+    database = sent.cell.desk.services.database
+    taken, *_ = await database.read(store.due, "email", NOW, 1)
+    assert await database.write(claim, taken, NOW) is not None
+    assert await database.write(claim, taken, NOW) is None  # another worker leaves it
+    assert len(await sent.at(NOW)) == 2
+    again = await sent.at(NOW + CLAIM_TIMEOUT)
+    assert [mail["Message-ID"] for mail in again] == [f"<{taken}@example.vn>"]
+
+
+async def test_text_messages_go_by_the_gateway_and_its_refusal_is_told(
+    sent: Sent, capsys: pytest.CaptureFixture[str]
+) -> None:
+    sent.gateway.refused = {"84912000001": '{"code": 104, "error": "Brandname khong ton tai"}'}
+    session_id = await sent.convened()
+    await sent.at(NOW)
+    assert len(sent.gateway.taken) == 6
+    first = sent.gateway.taken[0]
+    assert first["to"] == "84912000000"
+    assert first["text"] == (
+        f"Buoi hop 08:30 thu Nam 05/11/2026 (gio VN). Xem: http://localhost:8000/phien/{session_id}"
+    )
+
+    def errors(conn: Any) -> list[str]:
+        failed = select(message.c.error).where(message.c.way == "sms", message.c.error != "")
+        return list(conn.execute(failed).scalars())
+
+    refusal, *more = await sent.cell.desk.services.database.read(errors)
+    assert "Brandname khong ton tai" in refusal
+    assert not more
+    said = capsys.readouterr()
+    assert "sms_refused" in said.out + said.err
+    assert "bi-mat" not in said.out + said.err + json.dumps(refusal)

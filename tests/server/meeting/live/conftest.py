@@ -1,0 +1,15 @@
+"""An installation with a convened session, on either database."""
+
+from pathlib import Path
+
+import pytest
+
+from server.config import Config
+from tests.server.meeting.live.town import settings, settle
+
+
+@pytest.fixture
+async def config(tmp_path: Path, database_url: str) -> Config:
+    config = Config.load(settings(tmp_path, database_url))
+    await settle(config)
+    return config

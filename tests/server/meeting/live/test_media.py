@@ -1,0 +1,272 @@
+"""The media rooms are held to the session: observed by participants at a running engine."""
+
+import asyncio
+import contextlib
+import socket
+import time
+from collections.abc import AsyncIterator, Iterator
+from datetime import UTC, datetime
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from aiohttp import web
+from aiohttp.test_utils import TestServer
+from livekit import api, rtc
+
+from server.config import Config
+from server.meeting.live.context import person_of
+from server.meeting.live.media import AuthorisedDevices, MediaReconciler
+from server.session.log.stages import Stage
+from tests.interop.engine_rig import KEY, SECRET, EngineProcess, running_engine
+from tests.server.meeting.live.town import SESSION, Person, heard, inhabited, recorder, settings
+
+PATIENCE = 40  # seconds; the keeper looks every 3
+
+
+@pytest.fixture(scope="module")
+def engine() -> Iterator[EngineProcess]:
+    with running_engine() as process:
+        yield process
+
+
+@pytest.fixture
+async def town(tmp_path: Path, engine: EngineProcess) -> AsyncIterator[dict[str, Person]]:
+    async with settled(tmp_path, engine) as people:
+        yield people
+
+
+@contextlib.asynccontextmanager
+async def settled(folder: Path, engine: EngineProcess) -> AsyncIterator[dict[str, Person]]:
+    more = {
+        "LIVEKIT_API_KEY": KEY,
+        "LIVEKIT_API_SECRET": SECRET,
+        "LIVEKIT_INTERNAL_URL": engine.http,
+        "LIVEKIT_URL": engine.url,
+    }
+    async with inhabited(Config.load(settings(folder, **more))) as (people, services):
+        with recorder(services):
+            yield people
+
+
+async def entered(person: Person) -> tuple[rtc.Room, asyncio.Event, str]:
+    """A member's LiveKit client in the room, what tells that it was put out, and its token."""
+    answer = (await person.post("media-token", {})).json()
+    room, out = rtc.Room(), asyncio.Event()
+    room.on("disconnected", lambda *_: out.set())
+    await room.connect(answer["url"], answer["token"])
+    return room, out, answer["token"]
+
+
+async def connected(viewer: Person, n: int) -> None:
+    """Until the view shows that person's line."""
+    async with asyncio.timeout(PATIENCE):
+        while not (await viewer.view())["people"][n]["connected"]:  # noqa: ASYNC110
+            await asyncio.sleep(0.05)
+
+
+async def microphone(room: rtc.Room) -> rtc.LocalTrackPublication:
+    track = rtc.LocalAudioTrack.create_audio_track("mic", rtc.AudioSource(48000, 1))
+    options = rtc.TrackPublishOptions(source=rtc.TrackSource.SOURCE_MICROPHONE)
+    return await room.local_participant.publish_track(track, options)
+
+
+async def test_a_muted_member_falls_silent_and_a_removed_one_is_put_out_and_kept_out(
+    town: dict[str, Person], engine: EngineProcess
+) -> None:
+    chair, other = town["p01"], town["p02"]
+    async with chair.live() as one, other.live() as two:
+        await heard(one, "snapshot")
+        await heard(two, "snapshot")
+        room, out, token = await entered(other)
+        muted = asyncio.Event()
+        room.on("track_muted", lambda *_: muted.set())
+        await microphone(room)
+        await connected(chair, 1)
+        async with asyncio.timeout(PATIENCE):
+            await chair.give("mute", person="p02", source="microphone")
+            await muted.wait()
+            await chair.give("remove", person="p02", reason="Gây rối trật tự")
+            [listed] = await town["p02"].sessions()
+            assert listed["removed"], "her page offers no way into it"
+            await out.wait()
+        with pytest.raises(rtc.ConnectError):
+            await rtc.Room().connect(engine.url, token)  # still within its minute
+        await room.disconnect()
+
+
+async def test_a_sign_in_that_ends_takes_its_place_in_the_room_with_it(
+    town: dict[str, Person], engine: EngineProcess
+) -> None:
+    """A lost phone whose sign-in was revoked must not go on hearing, or speak as its owner."""
+    lost, other = town["p04"], town["p05"]  # nobody's tokens were revoked by another test here
+    room, out, token = await entered(lost)
+    stays, put_out, _ = await entered(other)
+    url = f"http://{lost.address}/api/sign-out"
+    assert (await lost.http.post(url, headers=lost.headers)).status_code == 200
+    async with asyncio.timeout(PATIENCE):
+        await out.wait()
+    with pytest.raises(rtc.ConnectError):
+        await rtc.Room().connect(engine.url, token)  # still within its minute
+    assert await inside(engine) == {"p05"}
+    assert not put_out.is_set()
+    for each in (room, stays):
+        await each.disconnect()
+
+
+async def inside(engine: EngineProcess) -> set[str]:
+    """Who is in the session's room, by the engine's own word."""
+    async with api.LiveKitAPI(engine.http, KEY, SECRET, failover=False) as service:
+        listed = await service.room.list_participants(api.ListParticipantsRequest(room=SESSION))
+    return {person_of(one.identity) for one in listed.participants}
+
+
+@pytest.mark.parametrize("workers", [1, 2])
+async def test_a_removed_member_stays_out_of_an_engine_that_was_killed_and_knows_nobody(
+    tmp_path: Path, workers: int
+) -> None:
+    with running_engine(CHIBO_MEDIA_WORKERS=str(workers)) as engine:
+        async with settled(tmp_path, engine) as town:
+            chair, removed, other = town["p01"], town["p02"], town["p03"]
+            async with chair.live() as one, removed.live() as two, other.live() as three:
+                for socket in (one, two, three):
+                    await heard(socket, "snapshot")
+                room, out, token = await entered(removed)
+                await connected(chair, 1)
+                async with asyncio.timeout(PATIENCE):
+                    await chair.give("remove", person="p02", reason="Gây rối trật tự")
+                    await out.wait()
+                engine.kill()
+                await asyncio.to_thread(engine.start)
+                again, put_out = rtc.Room(), asyncio.Event()
+                again.on("disconnected", lambda *_: put_out.set())
+                began = time.monotonic()
+                async with asyncio.timeout(PATIENCE):
+                    try:
+                        await again.connect(engine.url, token)  # nobody there remembers it
+                    except rtc.ConnectError:
+                        put_out.set()  # before its media had come through
+                    await put_out.wait()
+                print(f"put out {time.monotonic() - began:.1f} s after coming back")
+                stays, lost, _ = await entered(other)
+                assert await inside(engine) == {"p03"}
+                with pytest.raises(rtc.ConnectError):
+                    await rtc.Room().connect(engine.url, token)
+                assert (await removed.post("media-token", {})).status_code == 403
+                assert not lost.is_set()
+                for each in (room, stays):
+                    await each.disconnect()
+
+
+async def test_an_ended_session_has_no_media_room(town: dict[str, Person]) -> None:
+    chair = town["p01"]
+    async with chair.live() as socket:
+        await heard(socket, "snapshot")
+        room, out, _ = await entered(town["p03"])
+        await chair.give("abandon", reason="Lũ về")
+        async with asyncio.timeout(PATIENCE):
+            await out.wait()
+        refused = await town["p03"].post("media-token", {})
+        assert refused.status_code == 409
+        await room.disconnect()
+
+
+async def test_the_session_goes_on_when_the_engine_is_down_and_says_so(
+    town: dict[str, Person], engine: EngineProcess
+) -> None:
+    chair = town["p01"]
+    async with chair.live() as socket:
+        assert (await heard(socket, "snapshot"))["view"]["media_down"] is False
+        engine.stop()
+        down: dict[str, Any] = {}
+        async with asyncio.timeout(PATIENCE):
+            while not down.get("media_down"):
+                down = (await heard(socket, "update"))["patch"]
+        await chair.give("allow-chat", allowed=True)
+        engine.start()
+        async with asyncio.timeout(PATIENCE):
+            while down.get("media_down") is not False:
+                down = (await heard(socket, "update"))["patch"]
+
+
+class Rooms:
+    """An engine's RoomService over HTTP, with a room that it lists and cannot delete."""
+
+    def __init__(self) -> None:
+        self.put_out: list[str] = []
+
+    async def answer(self, request: web.Request) -> web.Response:
+        match request.path.rpartition("/")[2]:
+            case "ListRooms":
+                rooms = [api.Room(name="a-ended"), api.Room(name="b-running")]
+                return _proto(api.ListRoomsResponse(rooms=rooms))
+            case "ListParticipants":
+                listed = [api.ParticipantInfo(identity=name) for name in ("p08.left", "p09.dead")]
+                return _proto(api.ListParticipantsResponse(participants=listed))
+            case "RemoveParticipant":
+                asked = api.RoomParticipantIdentity.FromString(await request.read())
+                if asked.identity == "p08.left":
+                    return web.json_response({"code": "not_found", "msg": ""}, status=404)
+                self.put_out.append(asked.identity)
+                return _proto(api.RemoveParticipantResponse())
+        return web.json_response({"code": "unavailable", "msg": ""}, status=503)
+
+
+def _proto(message: Any) -> web.Response:
+    return web.Response(body=message.SerializeToString(), content_type="application/protobuf")
+
+
+def keeper_of(url: str) -> MediaReconciler:
+    config = SimpleNamespace(
+        livekit_internal_url=url,
+        livekit_api_key=KEY,
+        livekit_api_secret=SimpleNamespace(value=SECRET),
+    )
+    return MediaReconciler(config, Nobody(), Logs(), lambda: datetime.now(UTC), lambda _: None)
+
+
+async def test_an_engine_that_never_answers_is_down(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("server.meeting.live.media.ENGINE_TIMEOUT", 0.2)
+    with socket.create_server(("127.0.0.1", 0)) as hung:
+        keeper = keeper_of(f"http://127.0.0.1:{hung.getsockname()[1]}")
+        keeper.start()
+        try:
+            async with asyncio.timeout(5):
+                while not keeper.down:  # noqa: ASYNC110
+                    await asyncio.sleep(0.01)
+        finally:
+            await keeper.stop()
+
+
+async def test_a_room_that_the_engine_cannot_close_leaves_the_others_kept() -> None:
+    rooms, http = Rooms(), web.Application()
+    http.router.add_post("/{path:.*}", rooms.answer)
+    async with TestServer(http) as engine:
+        keeper = keeper_of(str(engine.make_url("")).rstrip("/"))
+        keeper.start()
+        try:
+            async with asyncio.timeout(10):
+                while not rooms.put_out:  # noqa: ASYNC110
+                    await asyncio.sleep(0.01)
+            assert not keeper.down
+            assert rooms.put_out == ["p09.dead"]
+        finally:
+            await keeper.stop()
+
+
+class Nobody:
+    async def read(self, *_: Any) -> AuthorisedDevices:
+        return AuthorisedDevices(frozenset(), frozenset())
+
+
+class Logs:
+    async def state(self, session_id: str) -> Any:
+        ended = session_id == "a-ended"
+        return SimpleNamespace(
+            stage=Stage.CLOSED if ended else Stage.WAITING,
+            convened=SimpleNamespace(one_room=False),
+            recording_finished=True,
+            ended_at=None,
+            member=lambda _: None,
+        )

@@ -1,0 +1,94 @@
+"""Leases of devices on either database, and who notices when an instance is gone."""
+
+import asyncio
+import time
+from datetime import timedelta
+
+import pytest
+
+from server.app import build_services
+from server.config import Config
+from server.meeting.live.hub import DeviceHeartbeat
+from server.store.database import Database
+from server.store.meeting import presence
+from server.store.meeting.presence import Lease
+from tests.server.meeting.live.town import SESSION
+
+
+def lease(person: str, device: str, age: float) -> Lease:
+    return Lease(SESSION, person, device, "good", True, False, timedelta(seconds=age))
+
+
+async def test_a_lease_lasts_fifteen_seconds_of_the_databases_time(config: Config) -> None:
+    database = Database(config.database_url)
+    # Five seconds are left for what stands between here and the reading.
+    fresh, stale = lease("p01", "one", 10), lease("p02", "two", 15.1)
+    await database.write(presence.renew, "instance", [fresh, stale])
+    alive = await database.read(presence.devices, [SESSION])
+    assert [(d.person, d.microphone) for d in alive] == [("p01", True)]
+    both = [fresh, lease("p02", "two", 0)]  # a turn and a device's own word may come together
+    await asyncio.gather(*(database.write(presence.renew, "other", both[::n]) for n in (1, -1) * 8))
+    assert len(await database.read(presence.devices, [SESSION])) == 2
+    await database.write(presence.drop_person, SESSION, "p01")
+    assert [d.person for d in await database.read(presence.devices, [SESSION])] == ["p02"]
+    database.close()
+
+
+async def test_another_instance_writes_the_leave_of_a_dead_ones_people_once(
+    config: Config,
+) -> None:
+    dead, other = build_services(config), build_services(config)
+    await dead.session.hub.record_heartbeat(
+        SESSION, "p02", "device1", DeviceHeartbeat(time.monotonic())
+    )
+    await dead.session.hub.record_heartbeat(
+        SESSION, "p02", "device2", DeviceHeartbeat(time.monotonic())
+    )
+    state = await other.session.state(SESSION)
+    assert state.members["p02"].connected
+    joined = state.seq
+    await dead.database.write(presence.renew, "dead", [lease("p02", "device1", 20)])
+    await other.session.hub.reconcile_presence(SESSION)
+    assert (await other.session.state(SESSION)).members["p02"].connected  # the second device
+    await dead.database.write(presence.renew, "dead", [lease("p02", "device2", 20)])
+    await other.session.hub.reconcile_presence(SESSION)
+    await dead.session.hub.reconcile_presence(SESSION)
+    state = await dead.session.state(SESSION)
+    assert not state.members["p02"].connected
+    assert state.seq == joined + 1
+    for services in (dead, other):
+        services.database.close()
+
+
+async def test_an_instance_tells_its_readers_what_another_one_wrote(config: Config) -> None:
+    one, other = build_services(config), build_services(config)
+    await one.session.state(SESSION)
+    with one.session.subscribe(SESSION) as watch:
+        watch.dirty.clear()
+        await other.session.hub.record_heartbeat(
+            SESSION, "p03", "device1", DeviceHeartbeat(time.monotonic())
+        )
+        await one.session.log.refresh_stale([SESSION])
+        assert watch.dirty.is_set()
+    seen = one.session.log.cached(SESSION)
+    assert seen is not None
+    assert seen.members["p03"].connected
+    for services in (one, other):
+        services.database.close()
+
+
+async def test_who_is_heard_keeps_the_lease_however_long_a_turn_takes(
+    config: Config, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    services = build_services(config)
+    hub, heard = services.session.hub, DeviceHeartbeat(time.monotonic() - 20)
+    monkeypatch.setattr(hub, "_turn", lambda turn: asyncio.sleep(600))
+    await hub.record_heartbeat(SESSION, "p02", "device1", heard)
+    assert not await services.database.read(presence.devices, [SESSION])
+    heard.at = time.monotonic()
+    hub.start()
+    async with asyncio.timeout(10):
+        while not await services.database.read(presence.devices, [SESSION]):  # noqa: ASYNC110
+            await asyncio.sleep(0.1)
+    await hub.stop()
+    services.database.close()

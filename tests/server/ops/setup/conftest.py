@@ -1,0 +1,42 @@
+"""A machine for `chibo setup` and `chibo check`."""
+
+import os
+import shutil
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+from unittest.mock import patch
+
+import pytest
+
+from server.base import machine
+from tests.server.ops.setup.administrator import Administrator
+
+
+@pytest.fixture
+def quiet_machine(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+    """One whose clock is kept, and that nobody has set anything on."""
+    monkeypatch.setattr(machine, "is_clock_synchronised", lambda: True)
+    monkeypatch.setattr(machine, "media_buffer", lambda: 4 << 20)
+    kept = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_"))}
+    with patch.dict(os.environ, kept | {"CHIBO_SETTINGS": ""}, clear=True):
+        yield
+
+
+@pytest.fixture
+def admin(tmp_path: Path, capsys: pytest.CaptureFixture[str], quiet_machine: None) -> Administrator:
+    return Administrator(tmp_path, capsys)
+
+
+@pytest.fixture
+def served(admin: Administrator) -> Iterator[Path]:
+    """Root types, and `nobody` runs the server. A folder of root's that this user can enter."""
+    if os.geteuid() != 0:
+        pytest.skip("only root can ask for another user")
+    with tempfile.TemporaryDirectory(dir="/tmp") as name:
+        folder = Path(name)
+        folder.chmod(0o755)
+        (folder / "data").mkdir()
+        shutil.chown(folder / "data", "nobody")
+        admin.writes(f"CHIBO_DATA={folder}/data")
+        yield folder

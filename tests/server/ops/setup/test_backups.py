@@ -1,0 +1,73 @@
+"""What the nightly backup needs is looked at by day."""
+
+import shutil
+import threading
+from pathlib import Path
+
+import pytest
+
+from server.base import machine
+from server.ops.setup import backups
+from tests.server.ops.setup.administrator import Administrator
+
+
+def faults(admin: Administrator, setting: str) -> str:
+    """As setup says them, and check too."""
+    status, said = admin.sets_up(setting)
+    found = "".join(line for line in said.splitlines() if line.startswith("✗"))
+    assert status == bool(found)
+    assert found in admin.types("check")[1]
+    return found
+
+
+def test_a_folder_that_the_servers_user_cannot_write_or_make(
+    admin: Administrator, served: Path
+) -> None:
+    folder = served / "sao luu"
+    setting = f"CHIBO_BACKUP_DIR={folder}"
+    assert f"install -d -m 700 -o nobody '{folder}'" in faults(admin, setting)
+    folder.mkdir(mode=0o700)
+    assert f"chown nobody: '{folder}'" in faults(admin, setting)
+    assert f"không vào được thư mục {folder}" in faults(admin, f"{setting}/below")
+    shutil.chown(folder, "nobody")
+    assert not faults(admin, f"{setting}/below")
+    assert not list(folder.iterdir())
+    (folder / "file").touch()
+    assert "là một tệp" in faults(admin, f"{setting}/file/below")
+
+
+def test_a_folder_that_systemd_keeps_from_the_service(
+    admin: Administrator, served: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(machine, "has_service", lambda: True)
+    monkeypatch.setattr(machine, "SERVICE", "nobody")
+    assert "! Dịch vụ chibo không được" in admin.sets_up(f"CHIBO_BACKUP_DIR={served}/data/b")[1]
+
+
+def test_a_passphrase_that_will_not_do(admin: Administrator, tmp_path: Path) -> None:
+    file = tmp_path / "passphrase"
+    setting = f"CHIBO_BACKUP_PASSPHRASE_FILE={file}"
+    assert "không có tệp" in faults(admin, setting)
+    file.write_text("mười một ký \n", "utf-16")
+    assert "ngắn hơn 12" in faults(admin, setting)
+    file.write_bytes(b"\xe0" * 20)
+    assert "UTF-8" in faults(admin, setting)
+    file.write_text("mười hai chữ\n", "utf-8")
+    assert not faults(admin, setting)
+
+
+def test_a_passphrase_for_root_alone(admin: Administrator, served: Path) -> None:
+    (served / "passphrase").touch(mode=0o600)
+    setting = f"CHIBO_BACKUP_PASSPHRASE_FILE={served}/passphrase"
+    assert "nobody không đọc được" in faults(admin, setting)
+
+
+def test_a_disk_that_never_answers_is_not_waited_for(
+    admin: Administrator, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    back = threading.Event()
+    monkeypatch.setattr(backups, "ANSWERS", 0.05)
+    monkeypatch.setattr(backups.os, "statvfs", lambda _: back.wait(30))
+    monkeypatch.setattr(machine, "free_bytes", lambda _: 1 << 40)
+    assert "không trả lời" in faults(admin, f"CHIBO_BACKUP_DIR={tmp_path}")
+    back.set()

@@ -1,0 +1,124 @@
+"""Mail, SMS and alarms are tried before the first summons."""
+
+import json
+import socket
+import threading
+import time
+from collections.abc import Iterator
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from typing import Any
+
+import pytest
+
+from server.ops.setup import messages, send_check
+from tests.ports import free_port
+from tests.server.accounts.messages.post_office import PostOffice
+from tests.server.ops.setup.administrator import Administrator
+
+
+@pytest.fixture
+def office(admin: Administrator) -> Iterator[PostOffice]:
+    with PostOffice().open(auth_require_tls=False) as opened:
+        admin.writes(f"CHIBO_SMTP_URL={at(opened.port)}")
+        yield opened
+
+
+class Other(HTTPServer):
+    """A gateway for SMS, or a webhook."""
+
+    def __init__(self) -> None:
+        super().__init__(("127.0.0.1", 0), _Takes)
+        self.url = f"http://127.0.0.1:{self.server_port}/bi-mat"
+        self.taken: list[Any] = []
+        self.status, self.answer = 200, b'{"code": 100}'
+
+
+class _Takes(BaseHTTPRequestHandler):
+    server: Other
+
+    def do_POST(self) -> None:
+        self.server.taken.append(json.loads(self.rfile.read(int(self.headers["content-length"]))))
+        self.send_response_only(self.server.status)
+        self.end_headers()
+        self.wfile.write(self.server.answer)
+
+
+@pytest.fixture
+def other() -> Iterator[Other]:
+    with Other() as server:
+        threading.Thread(target=server.serve_forever, args=(0.01,)).start()
+        yield server
+        server.shutdown()
+
+
+def at(port: int, password: str = "dung") -> str:
+    return f"smtp://hop%40example.vn:{password}@127.0.0.1:{port}"
+
+
+def test_the_mail_server_is_logged_in_to_and_given_nothing(
+    admin: Administrator, office: PostOffice
+) -> None:
+    assert f"✓ Máy thư 127.0.0.1:{office.port} nhận tên" in admin.types("check")[1]
+    assert not office.taken
+    status, said = admin.sets_up(f"CHIBO_SMTP_URL={at(office.port, 'sai-roi')}")
+    assert (status, "Sửa tên và mật khẩu trong CHIBO_SMTP_URL" in said) == (1, True)
+    assert "sai-roi" not in said
+    status, said = admin.sets_up(f"CHIBO_SMTP_URL={at(free_port())}")
+    assert (status, "✗ Không kết nối được với máy thư" in said) == (1, True)
+
+
+def test_a_mail_server_that_says_nothing_is_not_waited_for(
+    admin: Administrator, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(messages, "LOGS_IN", 0.1)
+    monkeypatch.setattr(send_check, "SENDS", 0.1)
+    with socket.create_server(("127.0.0.1", 0)) as mute:
+        admin.writes(f"CHIBO_SMTP_URL={at(mute.getsockname()[1])}")
+        begun = time.monotonic()
+        assert "trả lời quá chậm" in admin.types("check")[1]
+        admin.writes("CHIBO_ALARM_EMAIL=truc@example.vn")
+        status, said = admin.types("check", "--send", "a@example.vn", "--send", "alarm")
+        assert (status, said.count("vẫn chưa xong")) == (1, 2)
+        assert time.monotonic() - begun < 15
+
+
+def test_each_address_gets_one_letter_whatever_becomes_of_the_others(
+    admin: Administrator, office: PostOffice
+) -> None:
+    assert admin.types("check", "--send", "a@example.vn", "--send", "a@EXAMPLE.vn")[0] == 0
+    office.refused["b@example.vn"] = "550 5.1.1 nobody here"
+    named = ("b@example.vn", "0912345678", "alarm", "Lan", "c@example.vn")
+    status, said = admin.types("check", *(f"--send={one}" for one in named))
+    assert status == 1
+    parts = ("nobody here", "CHIBO_SMS_URL", "CHIBO_ALARM_EMAIL", "“Lan”", "✓")
+    for part, line in zip(parts, said.splitlines(), strict=True):
+        assert part in line
+    assert [one["To"] for one in office.taken] == ["a@example.vn", "c@example.vn"]
+
+
+def test_a_number_gets_one_message_by_the_settings_of_the_docs(
+    admin: Administrator, other: Other
+) -> None:
+    body = 'CHIBO_SMS_BODY={"to": "{number84}", "message": "{text}"}'
+    admin.sets_up(f"CHIBO_SMS_URL={other.url}", body, 'CHIBO_SMS_ACCEPTED="code":100')
+    assert admin.types("check", "--send", "+84 912 345 678")[0] == 0
+    (sent,) = other.taken
+    assert (sent["to"], sent["message"].isascii()) == ("84912345678", True)
+    other.answer = b'{"code": 99}'
+    status, said = admin.types("check", "--send", "0912345678")
+    assert (status, '{"code": 99}' in said, "CHIBO_SMS_ACCEPTED" in said) == (1, True, True)
+
+
+def test_every_receiver_gets_an_alarm_that_says_it_is_a_test(
+    admin: Administrator, office: PostOffice, other: Other
+) -> None:
+    admin.writes(f"CHIBO_ALARM_WEBHOOK={other.url}", "CHIBO_ALARM_EMAIL=truc@example.vn")
+    assert admin.types("check", "--send", "alarm")[0] == 0
+    assert "CHỈ LÀ THỬ" in office.taken[0]["Subject"]
+    assert "chỉ là báo động thử" in office.taken[0].get_content()
+    assert [(one["code"], one["urgent"]) for one in other.taken[0]["alarms"]] == [("test", False)]
+    other.status = 404
+    status, said = admin.types("check", "--send", "alarm")
+    assert (status, "404" in said, "bi-mat" in said, len(office.taken)) == (1, True, False, 2)
+    admin.writes(f"CHIBO_ALARM_WEBHOOK=http://127.0.0.1:{free_port()}/")
+    assert "Nơi đó không trả lời" in admin.types("check", "--send", "alarm")[1]

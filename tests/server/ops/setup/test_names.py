@@ -1,0 +1,55 @@
+"""Every setting that the source reads stands in docs/settings.md, and no other."""
+
+import ast
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+from server.ops.setting_names import INTERNAL, NAMES, SECRETS, closest_setting, is_known_setting
+
+ROOT = Path(__file__).parents[4]
+NAME = re.compile(r"(?:CHIBO|LIVEKIT)_[A-Z0-9_]*[A-Z0-9]")
+
+
+def read_by_the_source() -> Iterator[str]:
+    """Names that stand alone in a string: not those within sentences, which only mention them."""
+    for package in ("server", "signaling", "recording"):
+        for path in (ROOT / package).rglob("*.py"):
+            if path.name == "names.py" and path.parent.name == "setup":
+                continue
+            for node in ast.walk(ast.parse(path.read_text("utf-8"))):
+                if isinstance(node, ast.Constant) and NAME.fullmatch(str(node.value)):
+                    yield str(node.value)
+
+
+def documented() -> tuple[set[str], set[str]]:
+    """All names in the first column, and those marked as secrets."""
+    names, marked = set(), set()
+    for line in (ROOT / "docs/settings.md").read_text("utf-8").splitlines():
+        if line.startswith("| `"):
+            first = line.split("|")[1]
+            found = set(NAME.findall(first))
+            names |= found
+            marked |= found if first.rstrip().endswith("*") else set()
+    return names, marked
+
+
+def test_the_table_lists_the_settings_that_exist() -> None:
+    names, marked = documented()
+    assert names == NAMES, "docs/settings.md and server/ops/setting_names.py differ"
+    assert marked == SECRETS
+
+
+def test_the_source_reads_no_other_setting() -> None:
+    read = set(read_by_the_source())
+    assert len(read) > 40
+    new = [name for name in read if not is_known_setting(name) and name not in INTERNAL]
+    assert not new, "they belong into server/ops/setting_names.py and docs/settings.md"
+
+
+def test_a_mistyped_name_finds_the_one_that_was_meant() -> None:
+    assert closest_setting("CHIBO_PUBLIC_ULR") == "CHIBO_PUBLIC_URL"
+    assert closest_setting("CHIBO_TLS_CERTIFICATE") == "CHIBO_TLS_CERT"
+    assert closest_setting("CHIBO_COFFEE_MACHINE") == ""
+    assert is_known_setting("LIVEKIT_API_SECRET_FILE")
+    assert not is_known_setting("CHIBO_PORT_FILE")

@@ -1,0 +1,80 @@
+"""The next step fits the state that the installation is in."""
+
+import asyncio
+import os
+import signal
+from contextlib import closing
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+
+from server.config import Config
+from server.ops.backup.restored_copy import mark_copy
+from server.ops.backup.schedule import record_outcome
+from server.ops.launch import plan_from_environment, programs
+from server.ops.settings_file import read
+from server.ops.setup.checks import check_components
+from server.ops.supervisor import Supervisor
+from server.store.database import Database
+from tests.recording.recorder_rig import until
+from tests.server.ops.setup.administrator import Administrator
+
+
+def config_of(admin: Administrator) -> Config:
+    return Config.load(read(admin.file), at_work=False)
+
+
+def warned(admin: Administrator, code: str) -> str:
+    (found,) = check_components(config_of(admin), {"checks": {}, "warnings": [code]})
+    return found.text
+
+
+def test_a_folder_for_backups_is_asked_for_only_where_none_is_set(
+    admin: Administrator, tmp_path: Path
+) -> None:
+    assert "Đặt CHIBO_BACKUP_DIR" in warned(admin, "backup_none")
+    admin.writes(f"CHIBO_BACKUP_DIR={tmp_path}")
+    assert "tự làm bản đầu tiên" in warned(admin, "backup_none")
+
+
+def test_a_bad_backup_is_told_with_its_reason(admin: Administrator) -> None:
+    assert "không dùng được" in warned(admin, "backup_bad")
+    assert not admin.data.exists()
+    admin.types("migrate")
+    with closing(Database(config_of(admin).database_url)) as database:
+        database.write_blocking(record_outcome, "Ổ sao lưu không đủ chỗ.", datetime.now(UTC))
+    assert "Ổ sao lưu không đủ chỗ. Sửa" in warned(admin, "backup_bad")
+
+
+async def test_ports_of_a_server_that_is_starting_are_not_another_programs(
+    admin: Administrator, tmp_path: Path
+) -> None:
+    """Its supervisor holds the engine's port, and the application does not listen yet."""
+    app, media, *_ = programs(plan_from_environment(read(admin.file)))
+    supervisor = Supervisor([replace(app, port=media.port)])
+    await supervisor.start()
+    try:
+        child = supervisor.children[0]
+        await asyncio.to_thread(until, lambda: child.process is not None)
+        process = child.process
+        assert process is not None
+        os.kill(process.pid, signal.SIGSTOP)
+        status, said = admin.types("check")
+        assert (status, "đang khởi động" in said, "chương trình khác" in said) == (1, True, False)
+        assert admin.sets_up()[0] == 0
+        admin.writes(f"CHIBO_DATA={tmp_path}/another")
+        assert "chương trình khác" in admin.types("check")[1]
+        process.kill()
+    finally:
+        await supervisor.stop()
+
+
+def test_a_restored_copy_is_to_be_taken_over_first(admin: Administrator) -> None:
+    admin.types("migrate")
+    assert f"Khởi động bằng: chibo serve --settings {admin.file}" in admin.types("check")[1]
+    with closing(Database(config_of(admin).database_url)) as database:
+        database.write_blocking(mark_copy, datetime.now(UTC))
+    status, said = admin.types("check")
+    assert (status, f"chibo take-over --settings {admin.file} rồi" in said) == (1, True)
+    assert "Khởi động bằng" not in said
+    assert "chibo take-over" in admin.sets_up()[1]

@@ -1,0 +1,467 @@
+"""That whoever runs the server hears of trouble before people do, and once."""
+
+import asyncio
+import datetime as dt
+import json
+import os
+import shutil
+import ssl
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, contextmanager
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+from threading import Thread
+from typing import Any
+
+import httpx
+import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.x509.oid import NameOID
+
+from server.base.errors import Unavailable
+from server.base.probe_state import ProbeState
+from server.base.texts import catalogue
+from server.ops.alarm_texts import describe_alarm
+from server.ops.condition import Alarm, BackupStatus, HealthStatus, evaluate_alarms
+from server.ops.monitoring.alert_receivers import WebhookReceiver, format_alert
+from server.ops.monitoring.alerting import (
+    AlertNotification,
+    AlertState,
+    due_notifications,
+    state_after_failed_send,
+)
+from server.ops.monitoring.health_checks import check_health
+from server.ops.monitoring.monitor import Monitor
+from server.ops.setup.checks import check_machine
+from server.store.database import Connection
+from server.store.tables import federation
+from server.store.tables import main as main_store
+from signaling.shared import overload
+from tests.authority import Authority
+from tests.server.accounts.messages import post_office
+from tests.server.accounts.messages.post_office import PostOffice
+from tests.server.ops.answering import answering
+from tests.server.ops.setup.names import know
+from tests.server.site import Site
+
+NOW = dt.datetime(2027, 3, 1, 8, tzinfo=dt.UTC)
+GB = 1024**3
+CERTIFICATE = [
+    f"certificate_{why}"
+    for why in ("expired", "other_name", "not_yet", "unknown_issuer", "unusable")
+]
+KEY = {"Authorization": f"Bearer {'r' * 40}"}
+
+
+def after(**more: float) -> dt.datetime:
+    return NOW + dt.timedelta(**more)
+
+
+# ---- the pure part
+
+
+def test_each_trouble_has_its_alarm_and_its_words() -> None:
+    hour, day = dt.timedelta(hours=1), dt.timedelta(days=1)
+    worst = [
+        HealthStatus(app="away", database="away", media="away", recorder="refused", worker="away"),
+        HealthStatus(database="old schema", recorder="away", recorder_silent=hour, storage="full"),
+        HealthStatus(disks={"data": GB // 8}, certificate_faults=dict.fromkeys(CERTIFICATE, "")),
+        HealthStatus(disks={"data": 2 * GB}, certificate_ends=NOW + day, waiting_since=NOW - day),
+        HealthStatus(
+            clock_jumped=(NOW - hour, -61.2), committee_away=NOW - hour, backups=BackupStatus()
+        ),
+        HealthStatus(backups=BackupStatus(NOW - hour, "Không đọc được.")),
+        HealthStatus(disks={"recordings": 20 * GB}, disk_needed=30 * GB),
+        HealthStatus(scribe_silent=hour, overloaded_at=NOW - hour),
+        HealthStatus(scribe_problem="status 500"),
+        HealthStatus(upload_waits=NOW - hour, damaged=1, history_differs=True),
+        HealthStatus(backups=BackupStatus(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),
+    ]
+    found = [alarm for seen in worst for alarm in evaluate_alarms(seen, NOW)]
+    codes = {alarm.code for alarm in found}
+    assert codes | {"test"} == {
+        name.split(".")[1] for name in catalogue() if name.startswith("alarm.")
+    }
+    handbook = (Path(__file__).parents[3] / "docs/handbook.md").read_text("utf-8")
+    assert [code for code in codes if f"| `{code}` |" not in handbook] == []
+    for alarm in found:
+        assert "{" not in describe_alarm(alarm).title + describe_alarm(alarm).todo
+
+
+def test_nothing_is_wrong_with_a_sound_installation_or_a_process_that_starts_again() -> None:
+    restarting = dt.timedelta(seconds=12)
+    sound = HealthStatus(
+        recorder="away",
+        recorder_silent=restarting,
+        disks={"data": 40 * GB},
+        certificate_ends=after(days=60),
+        backups=BackupStatus(after(hours=-20)),
+        waiting_since=after(minutes=-5),
+    )
+    assert evaluate_alarms(sound, NOW) == []
+
+
+def test_one_is_told_when_it_begins_once_a_day_and_when_it_is_over() -> None:
+    alarm, told, heard = Alarm("worker_away"), dict[str, AlertState](), []
+    stands = range(5, 60 * 50)  # minutes: a little more than two days
+    for minute in range(60 * 52):
+        found, told = due_notifications(
+            told, [alarm] if minute in stands else [], after(minutes=minute)
+        )
+        heard += [(one.what, minute) for one in found]
+    day = 24 * 60
+    assert heard == [("began", 6), ("stands", 6 + day), ("stands", 6 + 2 * day), ("over", 3001)]
+    assert told == {}
+
+
+def test_a_clock_that_was_ahead_silences_no_alarm() -> None:
+    ahead = after(days=365)
+    told = {"disk_low": AlertState(ahead), "backup_bad": AlertState(ahead, ahead)}
+    told["media_away"] = AlertState(ahead, ahead, ahead)
+    found, _ = due_notifications(told, [Alarm("disk_low"), Alarm("backup_bad")], NOW)
+    assert [one.what for one in found] == ["began", "stands", "over"]
+
+
+def test_what_passes_at_once_is_no_news() -> None:
+    told: dict[str, AlertState] = {}
+    for second in range(0, 3600, 10):
+        on = [Alarm("media_away")] if second % 60 < 30 else []
+        found, told = due_notifications(told, on, after(seconds=second))
+        assert not found
+
+
+def test_what_was_not_heard_is_told_again() -> None:
+    _, told = due_notifications({}, [Alarm("disk_low")], NOW)
+    found, then = due_notifications(told, [Alarm("disk_low")], after(minutes=2))
+    assert [one.what for one in found] == ["began"]
+    found, _ = due_notifications(
+        state_after_failed_send(told, then), [Alarm("disk_low")], after(minutes=3)
+    )
+    assert [(one.what, one.since) for one in found] == [("began", NOW)]
+
+
+@pytest.mark.parametrize(
+    ("before", "worse"),
+    [
+        (HealthStatus(disks={"data": 2 * GB}), HealthStatus(disks={"data": 0})),
+        (HealthStatus(worker="away"), HealthStatus(worker="away", database="full")),
+        (HealthStatus(backups=BackupStatus()), HealthStatus(backups=BackupStatus(problem="hỏng"))),
+        (HealthStatus(backups=BackupStatus()), HealthStatus(database="away")),
+        (
+            HealthStatus(certificate_ends=after(days=1)),
+            HealthStatus(certificate_faults={"certificate_expired": ""}),
+        ),
+    ],
+)
+def test_what_has_become_worse_is_not_over_until_all_is(before, worse) -> None:
+    told, said = {}, []
+    for minute, seen in enumerate([before] * 2 + [worse] * 5 + [HealthStatus()] * 2):
+        found, told = due_notifications(told, evaluate_alarms(seen, NOW), after(minutes=minute))
+        said += [(minute, one.what) for one in found]
+    assert said == [(1, "began"), (3, "began"), (8, "over"), (8, "over")]
+
+
+def test_no_message_calls_normal_what_is_not(tmp_path: Path) -> None:
+    config, over = Site(tmp_path).config, [AlertNotification("committee_away", "over", NOW)]
+    assert "bình thường" in format_alert(config, over, [])[0]
+    subject, text = format_alert(config, over, [Alarm("disk_full", urgent=True)])
+    assert "vẫn chưa xong" in subject
+    assert "Vẫn còn: Ổ đĩa đầy" in text
+
+
+def test_an_alarm_that_knows_its_hour_is_given_no_second_one(tmp_path: Path) -> None:
+    alarm = Alarm("committee_away", params={"since": NOW})
+    _, text = format_alert(
+        Site(tmp_path).config, [AlertNotification(alarm.code, "began", NOW, alarm)], [alarm]
+    )
+    assert text.count("ngày") == 1
+
+
+def test_a_backup_dated_next_year_is_no_recent_one() -> None:
+    seen = HealthStatus(backups=BackupStatus(after(days=365)))
+    assert [alarm.code for alarm in evaluate_alarms(seen, NOW)] == ["backup_late"]
+
+
+# ---- the real thing
+
+
+@asynccontextmanager
+async def installation(folder: Path, **env: str) -> AsyncIterator[Site]:
+    async with answering() as address:
+        site = Site(folder, LIVEKIT_INTERNAL_URL=address, **env)
+        async with site.running():
+            await site.browser().ok("GET", "/api/recorder/jobs", headers=KEY)
+            yield site
+
+
+async def readiness(site: Site) -> tuple[int, dict[str, Any]]:
+    answer = await site.browser()("GET", "/readyz")
+    return answer.status_code, answer.json()
+
+
+async def gauge(site: Site, name: str) -> float:
+    page = (await site.browser()("GET", "/metrics")).text
+    return float(next(li.split()[1] for li in page.splitlines() if li.startswith(f"chibo_{name} ")))
+
+
+@pytest.fixture
+def hook() -> Iterator[tuple[str, list[Any]]]:
+    with listening() as found:
+        yield found
+
+
+@contextmanager
+def listening(tls: ssl.SSLContext | None = None) -> Iterator[tuple[str, list[Any]]]:
+    """An address that takes alarms, and what it was told."""
+    heard: list[Any] = []
+
+    class Hook(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            heard.append(json.loads(self.rfile.read(int(self.headers["content-length"]))))
+            self.send_response(204)
+            self.end_headers()
+
+        def log_message(self, *_: Any) -> None:
+            pass
+
+    server = HTTPServer(("127.0.0.1", 0), Hook)
+    if tls:
+        server.socket = tls.wrap_socket(server.socket, server_side=True)
+    Thread(target=server.serve_forever, daemon=True).start()
+    yield f"{'https' if tls else 'http'}://127.0.0.1:{server.server_port}/alarms", heard
+    server.shutdown()
+    server.server_close()
+
+
+async def test_a_webhook_may_have_the_certificate_of_the_bodys_own_authority(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with listening(post_office.certificate(tmp_path)) as (url, heard):
+        webhook = WebhookReceiver(Site(tmp_path / "data", CHIBO_ALARM_WEBHOOK=url).config)
+        with pytest.raises(httpx.ConnectError, match="CERTIFICATE_VERIFY_FAILED"):
+            await webhook.send([AlertNotification("disk_low", "over", NOW)])
+        monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "authority.pem"))
+        await webhook.send([AlertNotification("disk_low", "over", NOW)])
+    assert len(heard) == 1
+
+
+async def test_a_full_disk(small_disk: Path, hook: tuple[str, list[Any]]) -> None:
+    async with installation(small_disk / "data", CHIBO_ALARM_WEBHOOK=hook[0]) as site:
+        assert (await readiness(site))[0] == 200
+        watchman = Monitor(site.services, site.services.probes, speaks=True)
+        with (small_disk / "filler").open("wb") as file:
+            os.posix_fallocate(file.fileno(), 0, 100 * 1024**2)
+        status, said = await readiness(site)
+        assert (status, said["why"]) == (503, ["disk_full"])
+        assert await gauge(site, "ready") == 0
+        assert await gauge(site, "data_disk_free_bytes") < 256 * 1024**2
+        with (small_disk / "more").open("wb") as file:
+            os.posix_fallocate(file.fileno(), 0, shutil.disk_usage(small_disk).free)
+        for _ in range(2):  # to the last byte; then the database and the store have met it too
+            site.clock.forward(seconds=20)
+            await site.browser().ok("GET", "/api/recorder/jobs", headers=KEY)
+            await watchman.run_once(site.clock())
+            said = (await readiness(site))[1]
+            assert (said["why"], said["checks"]["storage"]) == (["disk_full"], "full")
+            assert not {"storage_away", "worker_away"} & set(said["warnings"])
+        for minutes in (0, 2, 2):
+            await watchman.run_once(site.clock() + dt.timedelta(minutes=minutes))
+        (told,) = hook[1]
+        first = told["alarms"][0]
+        assert (first["code"], first["state"], first["urgent"]) == ("disk_full", "began", True)
+        assert "Ổ đĩa đầy" in told["text"]
+
+
+def certificate(file: Path, ends: dt.datetime) -> None:
+    key = ec.generate_private_key(ec.SECP256R1())
+    name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "hop.example.vn")])
+    made = x509.CertificateBuilder(name, name, key.public_key(), 1)
+    made = made.not_valid_before(ends - dt.timedelta(days=90)).not_valid_after(ends)
+    pem = made.sign(key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM)
+    file.write_bytes(pem)
+
+
+async def test_a_certificate_that_ends(tmp_path: Path) -> None:
+    file = tmp_path / "cert.pem"
+    async with installation(tmp_path / "data", CHIBO_PROXY_CERT=str(file)) as site:
+        certificate(file, site.clock() + dt.timedelta(days=10))
+        status, said = await readiness(site)
+        assert status == 200
+        assert "certificate_soon" in said["warnings"]
+        certificate(file, site.clock() - dt.timedelta(days=1))
+        assert (await readiness(site))[1]["why"] == ["certificate_expired"]
+        assert await gauge(site, "certificate_seconds_left") == -86400
+
+
+async def test_a_certificate_that_browsers_or_the_next_start_refuse(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """What /readyz names is what `chibo check` says."""
+    host, authority = "hop.example.vn", Authority(tmp_path)
+    monkeypatch.setenv("SSL_CERT_FILE", str(authority.root))
+    know(monkeypatch, hop="127.0.0.1")
+    files = {"CHIBO_TLS_CERT": tmp_path / "cert.pem", "CHIBO_TLS_KEY": tmp_path / "cert.key"}
+    authority.issue(host)
+    env = {name: str(file) for name, file in files.items()}
+    env |= {"CHIBO_PUBLIC_URL": f"https://{host}", "LIVEKIT_URL": f"wss://{host}"}
+    async with installation(tmp_path / "data", **env) as site:
+
+        async def found() -> tuple[list[str], bool]:
+            status, said = await readiness(site)
+            assert (status == 503) == bool(said["why"])
+            wrong = [one for one in said["why"] + said["warnings"] if "certificate" in one]
+            return wrong, any("✗ " in str(each) for each in check_machine(site.config))
+
+        assert await found() == ([], False)
+        authority.issue("khac.example.vn")
+        assert await found() == (["certificate_other_name"], True)
+        authority.issue(host, begins=2)
+        assert await found() == (["certificate_not_yet"], True)
+        authority.issue(host, chain=False)
+        assert await found() == (["certificate_unknown_issuer"], True)
+        authority.issue(host)
+        files["CHIBO_TLS_KEY"].write_bytes(authority.issue(host, file="other")[1].read_bytes())
+        assert await found() == (["certificate_unusable"], True)
+        files["CHIBO_TLS_KEY"].unlink()
+        assert await found() == (["certificate_unusable"], True)
+
+
+async def test_a_recorder_that_is_dead_or_cannot_write(tmp_path: Path) -> None:
+    async with installation(tmp_path) as site:
+        assert await gauge(site, "recorder_up") == 1
+        site.clock.forward(seconds=12)
+        status, said = await readiness(site)
+        assert (status, said["checks"]["recorder"]) == (200, "away"), "it may be starting again"
+        site.clock.forward(seconds=30)
+        assert (await readiness(site))[0] == 503
+        assert await gauge(site, "recorder_up") == 0
+        ask = "/api/recorder/jobs?recorder=/22222222&problem=Read-only+file+system"
+        await site.browser().ok("GET", ask, headers=KEY)
+        await site.browser().ok("GET", "/api/recorder/jobs?recorder=/11111111", headers=KEY)
+        status, said = await readiness(site)
+        assert (status, said["why"]) == (503, ["recorder_refused"])
+
+
+async def test_a_committee_that_does_not_answer(tmp_path: Path) -> None:
+    async with installation(tmp_path) as site:
+
+        def wait(conn: Connection) -> None:
+            now = site.clock()
+            there = {"id": "upper", "kind": "committee", "spki": "", "key_id": "", "url": ""}
+            conn.execute(federation.peer.insert().values(**there, enrolled_at=now))
+            cell = {"id": "a", "name": "Chi bộ", "committee": "", "created_at": now}
+            conn.execute(main_store.cell.insert().values(**cell))
+            held = {"id": "s", "cell_id": "a", "title": "", "mode": "online", "stage": "closed"}
+            conn.execute(main_store.session.insert().values(**held, starts_at=now, created_at=now))
+            report = {"id": "m", "peer_id": "upper", "kind": "report", "session_id": "s"}
+            times = {"created_at": now, "next_try_at": now}
+            conn.execute(
+                federation.outbox.insert().values(**report, **times, sha256="", state="waiting")
+            )
+
+        await site.services.database.write(wait)
+        assert "report_waiting" not in (await readiness(site))[1]["warnings"]
+        site.clock.forward(minutes=90)
+        await site.browser().ok("GET", "/api/recorder/jobs", headers=KEY)
+        status, said = await readiness(site)
+        assert status == 200
+        assert "report_waiting" in said["warnings"]
+        assert await gauge(site, "delivery_waiting_seconds") == 90 * 60
+
+
+async def test_the_administrator_reads_what_to_do(tmp_path: Path) -> None:
+    async with installation(tmp_path) as site:
+        await site.person("0900000101", "Đinh Thị Vân", "administrator")
+        browser = await site.signed_in("0900000101")
+        listed = (await browser.ok("GET", "/api/admin/alarms"))["alarms"]
+        assert "CHIBO_BACKUP_DIR" in next(a["todo"] for a in listed if a["code"] == "backup_none")
+
+
+async def test_only_one_process_speaks_and_the_other_takes_over(
+    tmp_path: Path, hook: tuple[str, list[Any]]
+) -> None:
+    async with installation(tmp_path, CHIBO_ALARM_WEBHOOK=hook[0]) as site:
+        app = Monitor(site.services, site.services.probes, speaks=True)
+        worker = Monitor(site.services, site.services.probes, speaks=False)
+        worker._holder = "another"
+        for minutes in (0, 2):
+            for one in (app, worker):
+                await one.run_once(site.clock() + dt.timedelta(minutes=minutes))
+        assert len(hook[1]) == 1
+        assert not worker._speaks
+
+
+async def test_by_mail_only_who_missed_it_is_told_again(tmp_path: Path) -> None:
+    office = PostOffice()
+    office.refused = {"an@example.vn": "450 later"}
+    env = {
+        "CHIBO_SMTP_URL": f"smtp://127.0.0.1:{office.port}",
+        "CHIBO_MAIL_FROM": "chibo@example.vn",
+        "CHIBO_ALARM_EMAIL": "an@example.vn, binh@example.vn",
+    }
+    with office.open():
+        async with installation(tmp_path, **env) as site:
+            watchman = Monitor(site.services, site.services.probes, speaks=True)
+            alarms = [Alarm("worker_away")]
+            for minutes in (0, 2):
+                await watchman.send_alerts(alarms, after(minutes=minutes))
+            assert "alarm_unsent" in (await readiness(site))[1]["warnings"]
+            await site.person("0900000101", "Đinh Thị Vân", "administrator")
+            browser = await site.signed_in("0900000101")
+            shown_there = (await browser.ok("GET", "/api/admin/alarms"))["alarms"]
+            (told,) = (one for one in shown_there if one["code"] == "alarm_unsent")
+            assert "an@example.vn" in told["title"]
+            office.refused = {}
+            await watchman.send_alerts(alarms, after(minutes=3))
+            assert "alarm_unsent" not in (await readiness(site))[1]["warnings"]
+    assert [letter["To"] for letter in office.taken] == ["binh@example.vn", "an@example.vn"]
+    assert "Việc nền không chạy" in office.taken[1].get_content()
+
+
+async def test_a_clock_that_is_set_while_running_is_noticed(tmp_path: Path) -> None:
+    async with installation(tmp_path) as site:
+        await readiness(site)
+        site.clock.forward(minutes=20)
+        await asyncio.sleep(0)
+        assert "clock_jumped" in (await readiness(site))[1]["warnings"]
+
+
+async def test_a_recorder_that_was_too_slow_is_known_to_every_process_for_a_night(
+    tmp_path: Path,
+) -> None:
+    async with installation(tmp_path) as site:
+        for nonsense in ("-1", "x", "²", "9" * 5000):
+            await site.browser().ok("GET", f"/api/recorder/jobs?overloaded={nonsense}", headers=KEY)
+        assert "overloaded" not in (await readiness(site))[1]["warnings"]
+        await site.browser().ok("GET", "/api/recorder/jobs?overloaded=600", headers=KEY)
+        status, said = await readiness(site)
+        assert (status, "overloaded" in said["warnings"]) == (200, True)
+        now = site.clock()
+        await Monitor(site.services, site.services.probes, speaks=True).run_once(now)
+        seen = await check_health(site.services, ProbeState(), now)
+        assert abs(now - seen.overloaded_at - dt.timedelta(minutes=10)).total_seconds() < 5
+        for hours, stands in ((12, True), (20, False)):
+            codes = [alarm.code for alarm in evaluate_alarms(seen, now + dt.timedelta(hours=hours))]
+            assert ("overloaded" in codes) == stands
+
+
+async def test_a_recorder_that_cannot_write_is_heard_though_the_database_cannot_either(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def full(*_: Any) -> None:
+        raise Unavailable("disk_full")
+
+    async with installation(tmp_path) as site:
+        monkeypatch.setattr("server.recordings.assignment.assign_sessions", full)
+        asked = "/api/recorder/jobs?recorder=one/0123abcd&problem=full"
+        assert (await site.browser()("GET", asked, headers=KEY)).status_code == 503
+        assert (await readiness(site))[1]["checks"]["recorder"] == "refused"
+
+
+async def test_an_engine_tells_of_its_overload_too(tmp_path: Path) -> None:
+    async with answering(200, overload.headers(30)) as address:
+        site = Site(tmp_path, LIVEKIT_INTERNAL_URL=address)
+        async with site.running():
+            assert "overloaded" in (await readiness(site))[1]["warnings"]

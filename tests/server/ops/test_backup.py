@@ -1,0 +1,267 @@
+import asyncio
+import tarfile
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from alembic import command
+from alembic.config import Config as Alembic
+
+from server.config import Config
+from server.ops.backup import backup
+from server.ops.backup.backup import make_backup, restore_backup
+from server.ops.backup.reader import BackupFailed
+from server.ops.backup.restored_copy import take_over
+from server.store import schema
+from server.store.database import Database
+from server.store.federation import receipts
+from server.store.tables.main import account
+from tests.bench.postgres import program as postgres_program
+from tests.conftest import Cluster
+from tests.server.site import Site
+
+Pair = tuple[str, str]
+PASSPHRASE = "một câu thật dài để giữ khóa"
+
+
+def names(url: str) -> list[str]:
+    database = Database(url)
+    with database.engine.connect() as conn:
+        found = conn.execute(account.select().order_by(account.c.phone)).all()
+    database.close()
+    return [row.name for row in found]
+
+
+@pytest.fixture
+def passphrase(tmp_path: Path) -> Path:
+    file = tmp_path / "passphrase"
+    file.write_text(PASSPHRASE)
+    return file
+
+
+async def fill(site: Site) -> None:
+    await site.person("0900000101", "Lò Văn Chung")
+    await site.services.blobs.put("documents/one", b"%PDF-1.7 ...")
+    segment = site.config.recording_dir / "s1" / "0001.mka"
+    segment.parent.mkdir(parents=True)
+    segment.write_bytes(b"sound" * 1000)
+
+
+@pytest.fixture(params=["sqlite", pytest.param("postgres", marks=pytest.mark.postgres)])
+def addresses(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[Pair]:
+    """A database to back up and an empty one to restore into; empty text for SQLite's own."""
+    if request.param == "sqlite":
+        yield "", ""
+        return
+    cluster: Cluster = request.getfixturevalue("postgres_cluster")
+    monkeypatch.setenv("PATH", str(Path(postgres_program("pg_dump")).parent), prepend=":")
+    yield cluster.create("backed_up"), cluster.create("restored")
+    cluster.drop("backed_up")
+    cluster.drop("restored")
+
+
+async def test_what_was_backed_up_while_running_comes_back(
+    tmp_path: Path, passphrase: Path, addresses: Pair
+) -> None:
+    site, archive = Site(tmp_path / "old", addresses[0]), tmp_path / "backup.tar"
+    async with site.running():
+        await fill(site)
+        site.config.signing.trust_dir.mkdir()
+        (tmp_path / "root").write_bytes(b"root")
+        (site.config.signing.trust_dir / "Gốc.CER").symlink_to(tmp_path / "root")
+        writing = asyncio.create_task(keep_writing(site))
+        said = await asyncio.to_thread(make_backup, site.config, archive, passphrase)
+        writing.cancel()
+    assert "đã mã hóa" in said
+    new = fresh_config(tmp_path / "new")
+    restore_backup(
+        replace(new, database_url=addresses[1]) if addresses[1] else new, archive, passphrase
+    )
+    restored = Site(tmp_path / "new", addresses[1])
+    take_over(restored.config, restored.clock())
+    assert (restored.config.signing.trust_dir / "Gốc.CER").read_bytes() == b"root"
+    async with restored.running():
+        assert (
+            await restored.services.database.read(receipts.format_receipt_number, 1)
+        ).startswith("BN 0001/")
+        assert "Lò Văn Chung" in names(restored.config.database_url)
+        assert await restored.services.blobs.get("documents/one") == b"%PDF-1.7 ..."
+        # The keys came back too: second factors open, and the seal is the same.
+        restored.secrets = site.secrets
+        await restored.signed_in("0900000101")
+        assert restored.services.keys.seal.key_id == site.services.keys.seal.key_id
+    segment = restored.config.recording_dir / "s1" / "0001.mka"
+    assert segment.read_bytes() == b"sound" * 1000
+
+
+def test_a_backup_of_an_earlier_version_is_brought_up_to_date(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    old, new, version = fresh_config(tmp_path / "old"), fresh_config(tmp_path / "new"), "0008"
+    old.data_dir.mkdir()
+    database = Database(old.database_url)
+    settings = Alembic()
+    settings.set_main_option("script_location", str(schema.MIGRATIONS))
+    with database.engine.begin() as conn:
+        settings.attributes["connection"] = conn
+        command.upgrade(settings, version)
+    database.close()
+    with monkeypatch.context() as earlier:
+        earlier.setattr(backup, "head", lambda: version)
+        make_backup(old, tmp_path / "backup.tar", None)
+    restore_backup(new, tmp_path / "backup.tar", None)
+    restored = Database(new.database_url)
+    with restored.engine.connect() as conn:
+        schema.require_current(conn)
+    restored.close()
+
+
+async def keep_writing(site: Site) -> None:
+    for n in range(10_000):
+        await site.person(f"09000{n:05d}", f"Người {n}")
+
+
+def fresh_config(folder: Path) -> Config:
+    return Config.load(
+        {
+            "CHIBO_DATA": str(folder),
+            "LIVEKIT_API_KEY": "key",
+            "LIVEKIT_API_SECRET": "s" * 40,
+            "CHIBO_SERVICE_KEY": "r" * 40,
+        }
+    )
+
+
+async def test_no_key_is_in_the_archive_in_the_clear(tmp_path: Path, passphrase: Path) -> None:
+    site = Site(tmp_path / "old")
+    async with site.running():
+        await fill(site)
+        await asyncio.to_thread(make_backup, site.config, tmp_path / "without.tar", None)
+        await asyncio.to_thread(make_backup, site.config, tmp_path / "with.tar", passphrase)
+    secrets = [path.read_bytes() for path in site.config.keys_dir.iterdir()]
+    for name in ("without.tar", "with.tar"):
+        data = (tmp_path / name).read_bytes()
+        assert not any(secret in data for secret in secrets if len(secret) > 30)
+
+
+@pytest.mark.parametrize("harm", ["database/chibo.db", "blobs/documents/one"])
+async def test_a_changed_archive_is_refused_and_leaves_nothing(tmp_path: Path, harm: str) -> None:
+    site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
+    async with site.running():
+        await fill(site)
+        await asyncio.to_thread(make_backup, site.config, archive, None)
+    with tarfile.open(archive) as opened:
+        offset = opened.getmember(harm).offset_data
+    data = bytearray(archive.read_bytes())
+    data[offset] ^= 1
+    archive.write_bytes(data)
+    new = fresh_config(tmp_path / "new")
+    with pytest.raises(BackupFailed, match=harm):
+        restore_backup(new, archive, None)
+    assert not new.data_dir.exists()
+
+
+async def test_what_lies_behind_links_is_backed_up(tmp_path: Path, passphrase: Path) -> None:
+    site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
+    async with site.running():
+        await fill(site)
+    old, disk = site.config, tmp_path / "disk"
+    disk.mkdir()
+    for path in (old.recording_dir / "s1", old.keys_dir / "master.key"):
+        path.symlink_to(path.rename(disk / path.name))
+    (disk / "s1/round").symlink_to(old.recording_dir)
+    (disk / "s1/keys").symlink_to(old.keys_dir)
+    make_backup(old, archive, passphrase)
+    new = fresh_config(tmp_path / "new")
+    restore_backup(new, archive, passphrase)
+    assert [path.name for path in (new.recording_dir / "s1").iterdir()] == ["0001.mka"]
+    assert (new.keys_dir / "master.key").read_bytes() == (disk / "master.key").read_bytes()
+    disk.rename(tmp_path / "unplugged")
+    with pytest.raises(FileNotFoundError, match="s1"):
+        make_backup(old, tmp_path / "without.tar", None)
+
+
+async def test_a_backup_does_not_claim_keys_that_it_lacks(tmp_path: Path, passphrase: Path) -> None:
+    site = Site(tmp_path / "old")
+    async with site.running():
+        elsewhere = replace(site.config, keys_dir=tmp_path / "no keys")
+    with pytest.raises(BackupFailed, match=r"master\.key"):
+        make_backup(elsewhere, tmp_path / "backup.tar", passphrase)
+
+
+async def test_a_restore_goes_onto_new_disks(tmp_path: Path) -> None:
+    site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
+    async with site.running():
+        await fill(site)
+        await asyncio.to_thread(make_backup, site.config, archive, None)
+    new = fresh_config(tmp_path / "new")
+    for disk in (new.data_dir, new.recording_dir):
+        (disk / "lost+found").mkdir(parents=True)
+    (tmp_path / "cut.tar").write_bytes(archive.read_bytes()[:5000])
+    with pytest.raises(BackupFailed, match="Chưa khôi phục được"):
+        restore_backup(new, tmp_path / "cut.tar", None)
+    restore_backup(new, archive, None)
+    assert names(new.database_url) == ["Lò Văn Chung"]
+    assert (new.recording_dir / "lost+found").is_dir()
+
+
+@pytest.mark.parametrize("fault", ["passphrase", "a file is there"])
+async def test_a_restore_that_failed_can_be_run_again(
+    tmp_path: Path, passphrase: Path, addresses: Pair, fault: str
+) -> None:
+    site, archive = Site(tmp_path / "old", addresses[0]), tmp_path / "backup.tar"
+    async with site.running():
+        await fill(site)
+        await site.services.blobs.put("documents/two", b"%PDF-1.7 ...")
+        await asyncio.to_thread(make_backup, site.config, archive, passphrase)
+    new, disk = fresh_config(tmp_path / "new"), tmp_path / "disk"
+    new = replace(new, database_url=addresses[1] or new.database_url, keys_dir=disk / "keys")
+    new = replace(new, blob_url=(disk / "blobs").as_uri(), recording_dir=disk / "recordings")
+    theirs = disk / ("wrong" if fault == "passphrase" else "recordings/s1/0001.mka")
+    theirs.parent.mkdir(parents=True)
+    theirs.write_text("not the passphrase")
+    with pytest.raises(BackupFailed):
+        restore_backup(new, archive, theirs if fault == "passphrase" else passphrase)
+    assert [path for path in disk.rglob("*") if path.is_file()] == [theirs]
+    theirs.unlink()
+    restore_backup(new, archive, passphrase)
+    assert names(new.database_url) == ["Lò Văn Chung"]
+
+
+async def test_a_restore_never_overwrites(tmp_path: Path) -> None:
+    site, archive = Site(tmp_path / "old"), tmp_path / "backup.tar"
+    async with site.running():
+        await asyncio.to_thread(make_backup, site.config, archive, None)
+        with pytest.raises(BackupFailed, match="đã có"):
+            make_backup(site.config, archive, None)
+    with pytest.raises(BackupFailed, match="không trống"):
+        restore_backup(site.config, archive, None)
+    assert (site.config.data_dir / "chibo.db").exists()
+
+
+async def test_without_pg_dump_it_says_which_program_is_missing(
+    tmp_path: Path, postgres_url: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    site, archive = Site(tmp_path / "old", postgres_url), tmp_path / "backup.tar"
+    monkeypatch.setenv("PATH", str(tmp_path))
+    with pytest.raises(BackupFailed, match="pg_dump"):
+        make_backup(site.config, archive, None)
+    assert not archive.exists()
+
+
+async def test_of_a_bucket_it_says_that_it_is_not_in_the_archive(tmp_path: Path) -> None:
+    site, archive = Site(tmp_path / "old", CHIBO_BLOB_URL="s3://chibo/cell"), tmp_path / "b.tar"
+    assert "s3://chibo/cell" in make_backup(site.config, archive, None)
+    with tarfile.open(archive) as made:
+        assert not [name for name in made.getnames() if name.startswith("blobs/")]
+
+
+@pytest.mark.parametrize("folder", ["chi-bo #1", "50%25", "what?"])
+async def test_a_folder_of_any_name_is_backed_up_whole(tmp_path: Path, folder: str) -> None:
+    site, archive = Site(tmp_path / folder), tmp_path / "backup.tar"
+    async with site.running():
+        await site.person("0900000101", "Lò Văn Chung")
+        await asyncio.to_thread(make_backup, site.config, archive, None)
+    restore_backup(fresh_config(tmp_path / "new"), archive, None)
+    assert names(f"sqlite:///{tmp_path}/new/chibo.db") == ["Lò Văn Chung"]

@@ -1,0 +1,136 @@
+import asyncio
+import socket
+from collections.abc import AsyncIterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from server import routes
+from server.accounts.identity.throttling import is_any_address_throttled
+from server.http.openapi import document
+from server.ops.monitoring import health_checks
+from server.store import leases
+from server.store.database import Connection
+from server.store.ops import counts, heartbeats
+from tests.server.ops.answering import answering
+from tests.server.site import Site
+
+
+@pytest.fixture
+async def site(tmp_path: Path) -> AsyncIterator[Site]:
+    async with answering() as address:
+        made = Site(tmp_path, LIVEKIT_INTERNAL_URL=address)
+        async with made.running():
+            yield made
+
+
+async def test_alive_and_ready(site: Site) -> None:
+    browser = site.browser()
+    assert await browser.ok("GET", "/healthz") == {"status": "ok"}
+    ready = await browser.ok("GET", "/readyz")
+    assert ready["checks"] == {
+        "database": "ok",
+        "media": "ok",
+        "storage": "ok",
+        "recorder": "away",
+        "worker": "away",
+    }
+
+
+async def test_recorder_and_worker_are_seen_while_they_work(site: Site) -> None:
+    browser, write = site.browser(), site.services.database.write
+    await write(heartbeats.beat, "worker", "w1", site.clock())
+    key = {"Authorization": f"Bearer {site.config.recorder_service_key.value}"}
+    await browser.ok("GET", "/api/recorder/jobs", headers=key)
+    checks = (await browser.ok("GET", "/readyz"))["checks"]
+    assert (checks["recorder"], checks["worker"]) == ("ok", "idle")
+    assert await write(leases.acquire, "worker", "w1", 60)
+    assert (await browser.ok("GET", "/readyz"))["checks"]["worker"] == "ok"
+    await write(leases.acquire, "worker", "w1", -1)  # it has run out
+    site.clock.forward(seconds=11)
+    checks = (await browser.ok("GET", "/readyz"))["checks"]
+    assert (checks["recorder"], checks["worker"]) == ("away", "away")
+
+
+async def test_without_media_or_with_an_old_schema_it_is_alive_but_not_ready(
+    tmp_path: Path,
+) -> None:
+    with socket.socket() as free:
+        free.bind(("127.0.0.1", 0))
+        port = free.getsockname()[1]
+    site = Site(tmp_path, LIVEKIT_INTERNAL_URL=f"http://127.0.0.1:{port}")
+    async with site.running():
+        browser = site.browser()
+        answer = await browser("GET", "/readyz")
+        assert (answer.status_code, answer.json()["checks"]["media"]) == (503, "away")
+
+        def older(conn: Connection) -> None:
+            conn.exec_driver_sql("UPDATE alembic_version SET version_num = '0000'")
+
+        await site.services.database.write(older)
+        answer = await browser("GET", "/readyz")
+        assert answer.json()["checks"]["database"] == "old schema"
+        assert (await browser("GET", "/healthz")).status_code == 200
+
+
+async def test_a_port_that_is_only_held_open_or_an_engine_without_workers_is_not_ready(
+    tmp_path: Path,
+) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as held:
+        async with answering(503) as idle:
+            for n, address in enumerate((f"http://127.0.0.1:{held.getsockname()[1]}", idle)):
+                site = Site(tmp_path / str(n), LIVEKIT_INTERNAL_URL=address)
+                async with site.running():
+                    answer = await site.browser()("GET", "/readyz")
+                    assert (answer.status_code, answer.json()["why"]) == (503, ["media_away"])
+
+
+async def test_a_frozen_database_is_waited_for_once(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Monitors give up after five seconds, and then learn no cause."""
+    asked = []
+
+    async def frozen(work: Any, *_: Any) -> None:
+        asked.append(work)
+        await asyncio.sleep(5)
+
+    monkeypatch.setattr("server.ops.monitoring.health_checks.TIMEOUT", 0.2)
+    monkeypatch.setattr(site.services.database, "read", frozen)
+    assert "database_away" in (await site.browser()("GET", "/readyz")).json()["why"]
+    assert "chibo_database_writable 0" in (await site.browser()("GET", "/metrics")).text
+    assert not {is_any_address_throttled, counts.all_counts, health_checks._kept} & set(asked)
+
+
+async def test_metrics_are_for_this_machine_or_the_token(site: Site, tmp_path: Path) -> None:
+    page = await site.browser("127.0.0.1")("GET", "/metrics")
+    assert page.status_code == 200
+    assert "chibo_http_requests_total" in page.text
+    assert (await site.browser("10.0.0.5")("GET", "/metrics")).status_code == 401
+    for header in ("X-Forwarded-For", "X-Real-IP", "Forwarded", "Via"):
+        proxied = {header: "203.0.113.9"}
+        assert (await site.browser()("GET", "/metrics", headers=proxied)).status_code == 401
+    guarded = Site(tmp_path / "guarded", CHIBO_METRICS_TOKEN="m" * 40)
+    async with guarded.running():
+        token = {"Authorization": "Bearer " + "m" * 40}
+        assert (await guarded.browser("10.0.0.5")("GET", "/metrics", headers=token)).is_success
+        assert (await guarded.browser("127.0.0.1")("GET", "/metrics")).status_code == 401
+
+
+async def test_strangers_do_not_have_the_api_described_anew_each_time(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """It takes a tenth of a second: ten strangers a second would have held up every ballot."""
+    made = 0
+
+    def counted(*given: Any) -> dict[str, Any]:
+        nonlocal made
+        made += 1
+        return document(*given)
+
+    monkeypatch.setattr(routes, "document", counted)
+    routes._document.cache_clear()
+    answers = [await site.browser()("GET", "/api/openapi.json") for _ in range(5)]
+    assert [answer.json()["openapi"] for answer in answers] == ["3.1.0"] * 5
+    assert made == 1

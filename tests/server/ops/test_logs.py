@@ -1,0 +1,125 @@
+import io
+import json
+import logging
+import time
+from collections.abc import AsyncIterator, Iterator
+from pathlib import Path
+
+import pytest
+import structlog
+from websockets.asyncio.client import connect
+from websockets.exceptions import InvalidStatus
+
+from server.base import logs
+from server.federation.protocol.client import PeerRefused
+from tests.server.meeting.live.town import application
+from tests.server.site import PASSWORD, Site
+
+
+@pytest.fixture
+def lines() -> Iterator[io.StringIO]:
+    stream, root = io.StringIO(), logging.getLogger()
+    kept, level = root.handlers[:], root.level
+    logs.configure("app", stream)
+    yield stream
+    root.handlers[:] = kept
+    root.setLevel(level)
+    structlog.reset_defaults()
+
+
+@pytest.fixture
+async def site(tmp_path: Path) -> AsyncIterator[Site]:
+    made = Site(tmp_path)
+    async with made.running():
+        yield made
+
+
+def test_a_line_is_json_with_process_and_time(lines: io.StringIO) -> None:
+    structlog.get_logger().info("started", port=8000)
+    line = json.loads(lines.getvalue())
+    assert (line["event"], line["process"], line["port"]) == ("started", "app", 8000)
+    assert line["timestamp"].endswith("Z")
+
+
+@pytest.mark.parametrize(
+    "private",
+    [
+        "0900000101",
+        "+84 900 000 101",
+        "0900 000 101",
+        "482913",
+        "an.nguyen+chibo@example.vn",
+        "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJwMDEifQ.c2lnbmF0dXJlLXNpZ25hdHVyZQ1",
+        "46Obc9HYs5cI92ksYqfRdjBl05ukHUO7E_VAMP_iW_I",
+    ],
+)
+def test_what_could_identify_or_let_in_is_masked_wherever_it_stands(
+    lines: io.StringIO, private: str
+) -> None:
+    structlog.get_logger().info("done", why=f"for {private} it was so")
+    logging.getLogger("library").warning("saw %s", private)
+    try:
+        raise ValueError(f"cannot use {private}")
+    except ValueError as error:
+        structlog.get_logger().error("failed", exc_info=error)
+    assert private not in lines.getvalue()
+    assert lines.getvalue().count("***") >= 3
+
+
+@pytest.mark.parametrize(
+    "word", ["A-", "eyJ-", "eyJa.", "0 ", "1-", "input_value=", "ế-", "a@", "a.", "a@a."]
+)
+def test_a_long_text_is_masked_in_time_that_grows_with_it(word: str) -> None:
+    """Anybody may make us log one, and everybody waits meanwhile."""
+    began = time.process_time()
+    logs.masked_text(word * (60_000 // len(word)))
+    assert time.process_time() - began < 1  # some milliseconds; it was two minutes
+
+
+def test_fields_that_are_private_by_name_are_masked(lines: io.StringIO) -> None:
+    structlog.get_logger().info("x", name="Lò Văn Chung", password="a", text="ý kiến")
+    assert not any(word in lines.getvalue() for word in ("Chung", '"a"', "ý kiến"))
+
+
+def test_what_helps_an_operator_stays(lines: io.StringIO) -> None:
+    text = "port 18880, seq 150, session n4x7q2, 2026-11-22T16:55:45Z, 12.5 ms"
+    structlog.get_logger().info("x", what=text)
+    assert json.loads(lines.getvalue())["what"] == text
+
+
+def test_why_a_delivery_failed_can_be_read(lines: io.StringIO) -> None:
+    refused = PeerRefused(409, "report_differs", {})
+    structlog.get_logger().warning("delivery_failed", kind="report", reason=str(refused))
+    assert json.loads(lines.getvalue())["reason"] == "409 report_differs"
+
+
+async def test_signing_in_leaves_nothing_private_in_the_log(site: Site, lines: io.StringIO) -> None:
+    await site.person("0900000101", "Lò Văn Chung")
+    browser = await site.signed_in("0900000101")
+    wrong = {"phone": "0900000101", "password": "nhầm mật khẩu"}
+    await site.browser()("POST", "/api/sign-in/password", wrong)
+    await site.browser()("POST", "/api/sign-in/password", {"phone": "0900000101"})
+    log = lines.getvalue()
+    assert '"route": "/api/sign-in/password"' in log
+    hidden = ("0900000101", "Chung", PASSWORD, "nhầm", site.secrets["0900000101"])
+    for private in (*hidden, browser.http.cookies["chibo"], browser.csrf):
+        assert private not in log
+
+
+async def test_a_strangers_own_words_stay_out_of_log_and_metrics(
+    site: Site, lines: io.StringIO
+) -> None:
+    assert (await site.browser()("SESAME", "/api/me")).status_code == 405
+    assert "SESAME" not in lines.getvalue() + site.services.metrics.render().decode()
+
+
+async def test_live_sockets_leave_neither_address_nor_session_in_the_log(
+    tmp_path: Path, lines: io.StringIO
+) -> None:
+    async with application(Site(tmp_path).config) as address:
+        with pytest.raises(InvalidStatus):
+            await connect(f"ws://{address}/api/sessions/n4x7q2/live", proxy=None)
+    log = lines.getvalue()
+    assert '"route": "/api/sessions/{session_id}/live"' in log
+    assert "n4x7q2" not in log
+    assert "127.0.0.1" not in log

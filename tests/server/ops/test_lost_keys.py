@@ -1,0 +1,63 @@
+"""The disk with the keys is gone, and nobody had kept a copy: the installation comes back."""
+
+from pathlib import Path
+
+import pytest
+
+from server.accounts.identity.installation import first_administrator_link
+from server.base.fingerprints import fingerprint
+from server.base.keys import KeysUnusable
+from server.ops.key_rotation import RotationRefused
+from server.ops.lost_keys import replace_lost_keys
+from server.store.accounts import accounts
+from server.store.ops import heartbeats
+from tests.server.accounts.identity.conftest import ADMINISTRATOR, SECRETARY, Village
+from tests.server.site import PASSWORD
+
+NEW_PASSWORD = "mat khau moi 2"
+
+
+async def test_who_lost_the_keys_keeps_the_id_and_people_begin_anew(tmp_path: Path) -> None:
+    before = Village(tmp_path)
+    async with before.running():
+        await before.settle()
+        thief = await before.signed_in(SECRETARY)
+    with pytest.raises(RotationRefused, match="rotate-key"):
+        replace_lost_keys(before.config, before.clock())
+    for file in before.config.keys_dir.iterdir():
+        file.unlink()
+    with pytest.raises(KeysUnusable, match="replace-lost-keys"):
+        async with Village(tmp_path).running():
+            pass
+    said = replace_lost_keys(before.config, before.clock())
+
+    after = Village(tmp_path)
+    after.clock.now = before.clock.now
+    async with after.running():
+        keys = after.services.keys
+        assert keys.installation_id == before.services.keys.installation_id
+        assert fingerprint(keys.seal.public.spki) in said
+        browser = after.browser()
+        browser.http.cookies = thief.http.cookies
+        assert (await browser("GET", "/api/me")).status_code == 401
+        known = {"phone": SECRETARY, "password": PASSWORD}
+        assert (await browser("POST", "/api/sign-in/password", known)).status_code == 401
+        link = await after.services.database.write(
+            first_administrator_link, after.config, keys, after.clock()
+        )
+        assert link
+        chosen = {"token": link.partition("#")[2], "new_password": NEW_PASSWORD}
+        who = {"name": "Đinh Thị Vân", "phone": ADMINISTRATOR}
+        await browser.ok("POST", "/api/one-time-link", chosen | who)
+        assert len(await after.services.database.read(accounts.administrator_ids)) == 1
+        signing_in = {"phone": ADMINISTRATOR, "password": NEW_PASSWORD}
+        assert (await browser.ok("POST", "/api/sign-in/password", signing_in))["enrol"]
+
+
+async def test_no_key_is_replaced_under_a_running_chibo(tmp_path: Path) -> None:
+    site = Village(tmp_path)
+    async with site.running():
+        await site.services.database.write(heartbeats.beat, "app", "one", site.clock())
+    (site.config.keys_dir / "seal.pem").unlink()
+    with pytest.raises(RotationRefused, match="dừng chibo"):
+        replace_lost_keys(site.config, site.clock())

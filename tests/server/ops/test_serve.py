@@ -1,0 +1,133 @@
+"""`chibo serve` as its administrator sees it: ready only when it is, and plain when it cannot."""
+
+import os
+import signal
+import socket
+import subprocess
+import sys
+import time
+from errno import EACCES
+from pathlib import Path
+
+import pytest
+
+from server.base import machine
+from server.base.command_errors import explain_error
+from server.ops import launch
+from server.ops.launch import CannotStart, check_ports, plan_from_environment, with_public_media
+from server.ops.setup.checks import check_free_ports
+from tests.ports import free_port
+
+ROOT = Path(__file__).parents[3]
+SOON = 40.0  # seconds; a guard for busy machines. Nothing here waits for a start to time out
+
+
+def serve(folder: Path, **settings: str) -> subprocess.Popen[str]:
+    names = ("CHIBO_PORT", "CHIBO_MEDIA_PORT", "CHIBO_MEDIA_TCP_PORT", "CHIBO_MEDIA_UDP_PORT")
+    kept = {k: v for k, v in os.environ.items() if not k.startswith(("CHIBO_", "LIVEKIT_"))}
+    env = kept | {name: str(free_port()) for name in names}
+    env |= {"CHIBO_MEDIA_WORKERS": "1", "CHIBO_SETTINGS": ""}  # not this machine's own
+    return subprocess.Popen(
+        [sys.executable, "-m", "server.cli", "serve"],
+        cwd=ROOT,
+        env=env | {"CHIBO_DATA": str(folder / "data")} | settings,
+        stdout=subprocess.PIPE,
+        stderr=(folder / "log").open("w"),
+        text=True,
+    )
+
+
+def refusal(folder: Path, **settings: str) -> str:
+    """What a start that cannot succeed says."""
+    begun = time.monotonic()
+    process = serve(folder, **settings)
+    assert process.wait(SOON) == 1
+    assert time.monotonic() - begun < SOON
+    return (folder / "log").read_text()
+
+
+def test_it_is_ready_when_a_test_client_has_heard_itself(tmp_path: Path) -> None:
+    process = serve(tmp_path)
+    assert process.stdout is not None
+    said = [process.stdout.readline() for _ in range(3)]
+    process.send_signal(signal.SIGTERM)
+    assert process.wait(SOON) == 0
+    assert said[0].startswith("Sẵn sàng: http://localhost:")
+    assert "/mot-lan?dau-tien#" in said[1]
+    assert "nghe lại được tiếng của mình qua ws://localhost:" in said[2]
+
+
+def test_a_start_can_be_broken_off(tmp_path: Path) -> None:
+    process = serve(tmp_path)
+    deadline = time.monotonic() + SOON
+    while '"process": "cell/' not in (tmp_path / "log").read_text():  # its children have begun
+        assert time.monotonic() < deadline
+        time.sleep(0.05)
+    process.send_signal(signal.SIGTERM)
+    assert process.wait(SOON) == 0
+    assert "Sẵn sàng" not in process.communicate()[0]
+
+
+def test_a_missing_certificate_is_named(tmp_path: Path) -> None:
+    files = {"CHIBO_TLS_CERT": "/nowhere/cert.pem", "CHIBO_TLS_KEY": "/nowhere/key.pem"}
+    assert "Không có tệp /nowhere/cert.pem" in refusal(tmp_path, **files)
+
+
+def test_a_taken_port_is_named(tmp_path: Path) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as other:
+        port = str(other.getsockname()[1])
+        assert f"{port} (CHIBO_PORT)" in refusal(tmp_path, CHIBO_PORT=port)
+
+
+def test_a_port_that_only_the_service_may_open_is_not_called_taken(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(launch, "bind_errno", lambda host, port, kind: EACCES * (port == 443))
+    monkeypatch.setattr(machine, "UNITS", (tmp_path,))
+    plan = plan_from_environment({"CHIBO_PORT": "443"}, at_work=False)
+    with pytest.raises(CannotStart, match=r"không được mở cổng dưới 1024: 443.*sudo"):
+        check_ports([plan])
+    assert len(list(check_free_ports(plan))) == 1
+    (tmp_path / "chibo.service").touch()
+    with pytest.raises(CannotStart, match=r"443.*sudo systemctl start chibo"):
+        check_ports([plan])
+    assert not list(check_free_ports(plan)), "the service may open it"
+
+
+def test_a_database_that_is_away_is_named_without_its_password(tmp_path: Path) -> None:
+    url = f"postgresql://chibo:hidden-word@127.0.0.1:{free_port()}/chibo"
+    said = refusal(tmp_path, CHIBO_DATABASE_URL=url)
+    assert "Không vào được cơ sở dữ liệu" in said
+    assert "refused" in said
+    assert "hidden-word" not in said
+
+
+def test_a_file_of_somebody_else_is_named_with_who_may_not_read_it() -> None:
+    said = explain_error(PermissionError(13, "Permission denied", "/etc/ssl/private/hop.key"))
+    assert "/etc/ssl/private/hop.key" in said
+
+
+@pytest.mark.parametrize(
+    ("given", "host", "seen"),
+    [
+        ({}, None, None),
+        ({"CHIBO_PUBLIC_URL": "https://hop.example.vn"}, "0.0.0.0", None),
+        ({"CHIBO_PUBLIC_URL": "http://localhost:8000"}, None, None),
+        (
+            {"CHIBO_MEDIA_HOST": "0.0.0.0", "CHIBO_MEDIA_NODE_IP": "203.0.113.7"},
+            "0.0.0.0",
+            "203.0.113.7,10.0.0.5",
+        ),
+        (
+            {"CHIBO_MEDIA_HOST": "0.0.0.0", "CHIBO_MEDIA_NODE_IP": "127.0.0.1"},
+            "0.0.0.0",
+            "127.0.0.1",
+        ),
+    ],
+)
+def test_a_public_installation_lets_others_and_its_own_recorder_reach_the_engine(
+    given: dict[str, str], host: str | None, seen: str | None, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("server.ops.launch.local_address", lambda: "10.0.0.5")
+    full = with_public_media(given)
+    assert (full.get("CHIBO_MEDIA_HOST"), full.get("CHIBO_MEDIA_NODE_IP")) == (host, seen)

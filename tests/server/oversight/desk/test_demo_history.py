@@ -1,0 +1,31 @@
+"""The demo's past sessions are lawful, and reach the desk by the way of any other."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from server.demo.history import MONTHS, simulate_sessions, store_sessions
+from server.oversight.desk.indexing import Indexer
+from tests.server.federation.installations import ok, until
+from tests.server.oversight.desk.conftest import Pair
+
+
+@pytest.mark.real_time
+async def test_they_are_reported_and_nothing_in_them_is_found_broken(pair: Pair) -> None:
+    last = simulate_sessions(pair[0].services.keys, datetime.now(UTC), MONTHS)[-1]
+    await pair[0].services.database.write(store_sessions, [last])
+    dossier = f"/api/officer/sessions/{last.id}"
+    pair[1].services.rate_limiter.enforced = False
+    async with pair[0].worker(), await pair[1].officer() as officer:
+
+        async def received() -> bool:
+            return (await officer.get(dossier)).is_success
+
+        await until(received)
+        await Indexer(pair[1].services).index()
+        assert (
+            ok(await officer.get(f"{dossier}/figures"))["sessions"][0]["figures"]["tasks_due"] == 2
+        )
+        checks = ok(await officer.get(f"{dossier}/verdict"))["checks"]
+    assert [one["sentence"] for one in checks if one["level"] == "broken"] == []
+    assert "unchecked" in {one["level"] for one in checks}

@@ -1,0 +1,114 @@
+"""Down to the cell and back, between two installations."""
+
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import httpx
+import typst
+from sqlalchemy import func
+
+from server.store.accounts import people
+from server.store.federation import dispatch_envelopes, dispatches
+from server.store.tables.oversight import dispatch
+from tests.server.federation.installations import ok, signed_post
+from tests.server.oversight.desk.conftest import CELL, DOSSIER, Pair, exchange, of_cell
+from tests.server.oversight.portal.test_need_to_know import standing
+from tests.server.session.meeting import Meeting
+
+OURS, REMARKS = "/api/cells/cell1/dispatches", f"{DOSSIER}/dispatches"
+
+
+async def send(officer: httpx.AsyncClient, kind: str, title: str, **more: Any) -> httpx.Response:
+    cells = [{"peer_id": "installation1", "cell_id": "cell1"}]
+    body = {"kind": kind, "title": title, "cells": cells, **more}
+    return await officer.post("/api/officer/dispatches", json=body)
+
+
+async def tasks(officer: httpx.AsyncClient) -> list[str]:
+    return [one["kind"] for one in ok(await officer.get("/api/officer/tasks"))["tasks"]]
+
+
+async def test_a_finding_is_answered_and_the_conclusion_rests_on_both(
+    pair: Pair, reported: Meeting
+):
+    moment = reported.state.roll_at
+    finding = {"kind": "finding", "text": "Vì sao vắng hai người?", "moment": moment.isoformat()}
+    async with await pair[1].officer() as officer, await of_cell(pair[0], "secretary") as leader:
+        for _ in range(2):  # the first answer was lost
+            (sent,) = ok(await officer.post(REMARKS, json=finding))["threads"]
+        assert sent["received_at"] is None
+        await exchange(pair[0])
+        assert "giải trình" in ok(await leader.get("/api/me/notices"))["notices"][0]["text"]
+        came = ok(await leader.get(OURS))["threads"][0]["dispatch"]
+        assert (came, came["intact"]) == (sent["dispatch"], True)
+        assert datetime.fromisoformat(came["moment"]) == moment
+        ok(await leader.post(f"{OURS}/{came['id']}/answer", json={"text": "Do mưa lũ."}))
+        await exchange(pair[0])
+        assert "answered" in await tasks(officer)
+        conclusion = {"kind": "conclusion", "text": "Đạt yêu cầu.", "seen": [came["id"]]}
+        assert (await officer.post(REMARKS, json=conclusion)).json()["code"] == "dispatch_unseen"
+        (answer,) = ok(await officer.get(REMARKS))["threads"][0]["answers"]
+        assert (answer["text"], answer["by"]) == ("Do mưa lũ.", "secretary")
+        conclusion["seen"].append(answer["id"])
+        ok(await officer.post(REMARKS, json=conclusion))
+        assert "answered" not in await tasks(officer)
+        await exchange(pair[0])
+        last, first = both = ok(await leader.get(OURS))["threads"]
+        assert list(last["dispatch"]["rests_on"]) == conclusion["seen"]
+        assert first["concluded"]
+        assert both == ok(await officer.get(REMARKS))["threads"]
+
+
+async def test_a_cell_that_never_met_gets_its_permit_with_the_paper(pair: Pair):
+    now, pdf = datetime.now(UTC), typst.compile(b"Permit")
+    cell = {"id": "cell1", "name": "Chi bộ mới", "created_at": now}
+    await pair[0].services.database.write(people.create_cell, cell)
+    await exchange(pair[0])
+    async with await pair[1].officer() as officer, await of_cell(pair[0], "deputy") as leader:
+        assert ok(await officer.get("/api/officer/cells"))["cells"][0]["name"] == "Chi bộ mới"
+        file = ok(await officer.post("/api/officer/enclosures", files={"file": pdf}))["sha256"]
+        permit = {"number": "12-CV/ĐU", "until": f"{now + timedelta(days=90):%F}", "file": file}
+        for wrong, code in (({"until": "2020-01-01"}, "permit"), ({"file": "0" * 64}, "file")):
+            refused = await send(officer, "permit", "Đồng ý", **permit | wrong)
+            assert refused.json()["code"] == f"dispatch_{code}"
+        ok(await send(officer, "permit", "Đồng ý", **permit))
+        await exchange(pair[0])
+        (held,) = ok(await leader.get("/api/cells/cell1/authorisations"))["authorisations"]
+        assert (held["issuer"], held["valid_until"]) == ("Đảng ủy xã Thử", permit["until"])
+        assert (await leader.get(f"{OURS}/{held['id']}.pdf")).content == pdf
+        assert ok(await officer.get(f"{CELL}/dispatches"))["threads"][0]["received_at"]
+        await standing(pair[1], "another", "cell")
+        assert (await send(officer, "notice", "Họp")).json()["code"] == "dispatch_cell"
+
+
+async def test_only_what_is_signed_arrives_and_again_after_a_loss(pair: Pair, reported: Meeting):
+    below, above = (side.services for side in pair)
+    async with await pair[1].officer() as officer:
+        for title in ("Altered", "Whole"):
+            ok(await send(officer, "notice", title))
+        alter = dispatch.update().values(body=func.replace(dispatch.c.body, "Altered", "Other"))
+        await above.database.write(lambda conn: conn.execute(alter))
+        for _ in range(2):
+            await below.database.write(lambda conn: conn.execute(dispatch.delete()))
+            await exchange(pair[0])
+            (came,) = await below.database.read(dispatches.find, kind="notice")
+            assert dispatch_envelopes.parse_dispatch(came).title == "Whole"
+        shown = ok(await officer.get(f"{CELL}/dispatches"))["threads"]
+        assert [one["dispatch"]["intact"] for one in shown] == [True, False]
+    for keys, kind, status in ((above.keys, "answer", 400), (below.keys, "conclusion", 404)):
+        forged = dispatch_envelopes.sign_reply(
+            keys, below.clock(), came, kind=kind, issuer="", by=""
+        )
+        given = await signed_post(*pair, "/api/peer/replies", forged.model_dump_json().encode())
+        assert given.status_code == status
+
+
+async def test_a_petition_waits_until_it_is_answered(pair: Pair, reported: Meeting):
+    async with await pair[1].officer() as officer:
+        assert await tasks(officer) == ["petition"]
+        answer = {"kind": "petition_answer", "petition": "k1", "text": "Cấp 2 tấn."}
+        assert ok(await officer.post(REMARKS, json=answer))["petitions"] == []
+        assert await tasks(officer) == []
+    await exchange(pair[0])
+    came = await pair[0].services.database.read(dispatches.answers_to_petitions, "cell1")
+    assert came == {("s1", "k1"): "Cấp 2 tấn."}

@@ -1,0 +1,30 @@
+"""A session in one room at the upper committee: its calendar, and the answer to its petition."""
+
+from server.meeting.followup.open_tasks import answers_for
+from server.oversight.desk.indexing import Indexer
+from tests.server.federation.installations import meeting_of, ok
+from tests.server.oversight.desk.conftest import DOSSIER, Pair, exchange, of_cell
+from tests.server.oversight.portal.test_need_to_know import standing
+from tests.server.oversight.portal.test_officer import delivered
+
+
+async def test_a_petition_comes_back_answered_and_the_calendar_is_for_who_follows(pair: Pair):
+    m = meeting_of(pair[0], mode="in_room").gather().open().roll_call().to_items().to_vote()
+    m.give("p03", "petition", text="Sửa cầu").voted(p01="approve").to_close()
+    await pair[0].hold(await delivered(pair, m))
+    await Indexer(pair[1].services).index()
+    async with await pair[1].officer() as officer, await of_cell(pair[0], "secretary") as leader:
+        checks = ok(await officer.get(f"{DOSSIER}/verdict"))["checks"]
+        assert not [one for one in checks if one["level"] == "broken"]
+        answer = {"kind": "petition_answer", "petition": "k1", "text": "Sửa trong quý I."}
+        ok(await officer.post(f"{DOSSIER}/dispatches", json=answer))
+        await exchange(pair[0])
+        (petition,) = ok(await leader.get("/api/cells/cell1/calendar"))["petitions"]
+        following = {"kind": "monthly", "cell_id": "cell1"}
+        (brought,) = await pair[0].services.database.read(answers_for, following)
+        assert petition["answer"] == brought.answer == answer["text"]
+
+        (cell,) = ok(await officer.get("/api/officer/calendars"))["cells"]
+        assert any("cấp trên đã nhận báo cáo" in duty["sentence"] for duty in cell["duties"])
+        await standing(pair[1], "another", "none")
+        assert ok(await officer.get("/api/officer/calendars"))["cells"] == []

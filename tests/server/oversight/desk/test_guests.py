@@ -1,0 +1,59 @@
+"""An officer sits in: only when the chair says so, seen by all, counted nowhere."""
+
+import httpx
+import jwt
+
+from server.meeting.live.media import AuthorisedDevices, may_join_media_room
+from server.session.log import events as e
+from tests.server.federation.installations import SESSION, meeting_of, ok
+from tests.server.federation.test_witness import say, told
+from tests.server.oversight.desk.conftest import Pair, exchange, of_cell
+from tests.server.oversight.portal.test_need_to_know import standing
+from tests.server.session.meeting import at_vote
+from tests.server.verify.evidence import faults
+
+
+def test_a_guest_is_in_the_media_room_only_while_everybody_is_told() -> None:
+    m, nobody = at_vote(), AuthorisedDevices(frozenset(), {})
+    quorum = m.view("p04").quorum
+    m.append([e.GuestAsked("g", "Hà Thị Mến", "Đảng ủy xã Thử", "d")], e.SYSTEM)
+    assert not may_join_media_room(m.state, "guest.g", nobody)
+    m.refused("p04", "answer-guest", guest="g", admitted=True)
+    for wanted in (True, False):
+        view = m.give("p01", "answer-guest", guest="g", admitted=wanted).view("p04")
+        assert may_join_media_room(m.state, "guest.g", nobody) == bool(view.guests) == wanted
+        assert view.quorum == quorum
+    m.voted(p01="approve", p02="approve", p03="approve").to_close()
+    assert "Hà Thị Mến (Đảng ủy xã Thử)" in m.state.minutes_text
+    assert faults(m.entries) == []
+
+
+async def test_the_committee_vouches_and_the_chair_admits(pair: Pair) -> None:
+    m = meeting_of(pair[0]).gather().open()
+    await pair[0].hold(m)
+    ok(await say(*pair, told(m, 0)))
+    await exchange(pair[0])
+    async with (
+        await pair[1].officer() as officer,
+        await of_cell(pair[0], "secretary", "p01") as chair,
+        httpx.AsyncClient(base_url=pair[0].url, headers={"origin": pair[0].url}) as guest,
+    ):
+        visit = {"session_id": SESSION}
+        key = ok(await officer.post("/api/officer/visits", json=visit))["url"].partition("#")[2]
+
+        async def screen(**more: str) -> tuple[str, dict[str, str] | None]:
+            shown = ok(await guest.post("/api/guest", json={"key": key, **more}))
+            return shown["stage"], shown["media"]
+
+        assert await screen() == ("unknown", None)
+        await exchange(pair[0])
+        assert await screen() == ("asking", None)
+        (asking,) = ok(await chair.get("/api/sessions/s1/view"))["guests"]
+        answer = {"command_id": "come-in-1", "guest": asking["id"], "admitted": True}
+        ok(await chair.post("/api/sessions/s1/commands/answer-guest", json=answer))
+        may = jwt.decode((await screen())[1]["token"], "s" * 40, ["HS256"])["video"]
+        assert (may["canSubscribe"], may["canPublish"], may.get("hidden")) == (True, False, None)
+        assert await screen(key=asking["id"]) == ("unknown", None)
+        assert await screen(wish="leave") == await screen() == ("out", None)
+        await standing(pair[1], "another", "cell")
+        assert (await officer.post("/api/officer/visits", json=visit)).status_code == 403

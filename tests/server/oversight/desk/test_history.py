@@ -1,0 +1,96 @@
+"""Figures of reported sessions, what stands out among them, and the sheets."""
+
+import csv
+import io
+import zipfile
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+from python_calamine import CalamineWorkbook
+
+from server.base.times import VIETNAM
+from server.oversight.desk import sheets
+from server.oversight.desk.anomalies import AnomalyThresholds, find_anomalies
+from server.oversight.desk.figures import Kept, compute_figures
+from server.oversight.desk.models import SessionFigures
+from tests.server.federation.installations import ok
+from tests.server.oversight.desk.conftest import CELL, DOSSIER, Pair
+from tests.server.oversight.portal.test_need_to_know import standing
+from tests.server.session.meeting import Meeting
+from tests.server.session.working import worked
+
+AT = datetime(2026, 3, 3, 12, tzinfo=UTC)
+LIMITS = AnomalyThresholds(attendance=85, fall=15, speakers=20, left=20, absences=3)
+
+
+def kept(**changed: Any) -> Kept:
+    """Exactly at every limit."""
+    figures = {"expected": 100, "attended": 85, "minutes": 90, "speakers": 17, "lead_hours": 24}
+    figures |= {name: changed.pop(name) for name in SessionFigures.model_fields if name in changed}
+    rest = {"opened_at": AT, "roll_at": AT, "ended_at": AT, "left": [AT] * 17} | changed
+    return Kept(figures=SessionFigures(**figures), least_minutes=90, least_lead_hours=24, **rest)
+
+
+@pytest.mark.parametrize(
+    ("changed", "arithmetic"),
+    [
+        ({}, []),
+        ({"expected": 101}, ["85/101 = 84,15%, dưới mức 85%", "3 buổi trước là 300/300 = 100%"]),
+        ({"expected": 101, "opened_at": AT + timedelta(days=200)}, ["85/101"]),
+        ({"minutes": 89}, ["90 − 89 = 1 phút"]),
+        ({"speakers": 16}, ["16/85 = 18,82%"]),
+        ({"lead_hours": 23}, ["trước 23 giờ, trong khi cần 24"]),
+        ({"lead_hours": -1}, ["sau giờ triệu tập"]),
+        ({"left": [AT] * 18}, ["18/85 = 21,17%"]),
+        ({"unexcused": ["a", "b"]}, ["1 đảng viên vắng không lý do ở cả 3 buổi"]),
+        ({"gaps": [(AT, 4), (AT, 9)]}, ["2 lần, cộng 13 giây; lâu nhất 9"]),
+        ({"score_claimed": 95, "score_reckoned": 80}, ["95 − 80 = 15"]),
+        ({"expected": 0, "attended": 0, "left": []}, []),
+    ],
+)
+def test_what_passes_a_limit_is_told_with_its_arithmetic(changed: Any, arithmetic: list[str]):
+    found = find_anomalies(kept(**changed), [kept(attended=100, unexcused=["a"])] * 3, LIMITS)
+    for one, expected in zip(found, arithmetic, strict=True):
+        assert expected in one.sentence
+
+
+def test_a_score_is_reckoned_from_the_log_whatever_is_claimed() -> None:
+    state = worked().state
+    true = state.work.score
+    boasted = replace(state.work, score=replace(true, total=true.total + 7))
+    figures = compute_figures(replace(state, work=boasted)).figures
+    assert (figures.score_claimed, figures.score_reckoned) == (true.total + 7, true.total)
+    assert 0 < figures.tasks_done <= figures.tasks_due
+
+
+def test_what_people_wrote_is_no_formula_in_either_sheet() -> None:
+    typed = ["=1+1", "+84", "-1", "@A1", "{=A1}", "a;=1+1", "http://a.vn", "007", "<r>&</r>"]
+    book = sheets.as_xlsx([[*typed, -3]])
+    *read, number = (
+        CalamineWorkbook.from_filelike(io.BytesIO(book)).get_sheet_by_index(0).to_python()[0]
+    )
+    assert ([one.strip() for one in read], number) == (typed, -3)
+    assert b"<f" not in zipfile.ZipFile(io.BytesIO(book)).read("xl/worksheets/sheet1.xml")
+    for mark in ",;":
+        (row,) = csv.reader([sheets.as_csv([typed]).decode("utf-8-sig")], delimiter=mark)
+        assert not [one for one in row if one.startswith(tuple("=+-@"))]
+
+
+async def test_a_reported_session_stands_in_history_month_and_sheet(pair: Pair, reported: Meeting):
+    month = f"/api/officer/periods/{reported.state.starts_at.astimezone(VIETNAM):%Y-%m}/figures"
+    async with await pair[1].officer() as officer:
+        (one,) = ok(await officer.get(f"{CELL}/figures"))["sessions"]
+        assert [one["figures"][name] for name in ("expected", "attended", "speakers")] == [6, 4, 1]
+        assert one["anomalies"][0]["sentence"] == "Có mặt 4/6 = 66,66%, dưới mức 85%."
+        assert datetime.fromisoformat(one["anomalies"][0]["at"]) == reported.state.roll_at
+        for path in (month, f"{DOSSIER}/figures"):
+            assert ok(await officer.get(path))["sessions"] == [one]
+        assert '"Sinh hoạt thường kỳ tháng 12",6,4,' in (await officer.get(f"{month}.csv")).text
+        assert (await officer.get(f"{CELL}/figures.xlsx")).content.startswith(b"PK")
+        wrong = await officer.get("/api/officer/periods/2026-13/figures")
+        assert wrong.json()["code"] == "period_unknown"
+        await standing(pair[1], "another", "none")
+        assert ok(await officer.get(month))["sessions"] == []
+        assert "Thử" not in (await officer.get(f"{month}.csv")).text

@@ -1,0 +1,115 @@
+"""What a search finds, for whom, and that it stands in the record."""
+
+import unicodedata
+from datetime import UTC, datetime
+from typing import Any
+
+import httpx
+
+from server.base.access_scope import AccessScope
+from server.base.search_passage import Passage
+from server.base.search_terms import excerpt, matches, parse_query
+from server.documents.search.log_passages import passages_of
+from server.store.database import Database
+from server.store.documents import search_index
+from server.store.oversight import summaries
+from server.store.tables.main import member
+from tests.server.federation.installations import ok
+from tests.server.oversight.desk.conftest import DOSSIER, OPINION, Pair, of_cell
+from tests.server.oversight.portal.test_need_to_know import CASES, standing
+from tests.server.session.meeting import Meeting, at_vote
+
+TEXTS = ("Đảng viên Hoà làm đường", "Đang dạng hóa cây trồng", "Đường làm xong, số 12-NQ/CB 1e5")
+FINDS = {
+    "dang": [0, 1],
+    "ĐẢNG": [0],
+    "đang": [1],
+    "hòa": [0],
+    unicodedata.normalize("NFD", "đường"): [0, 2],
+    "Ðường lam": [0, 2],
+    '"lam duong"': [0],
+    "“đường làm”": [2],
+    "12-nq 1e5": [2],
+    "duong OR cay": [],
+    "cay* & !(trong):' --\"": [1],
+    "中文": [],
+}
+
+
+async def test_both_databases_find_the_same_with_and_without_marks(database: Database) -> None:
+    now, reach = (
+        datetime.now(UTC),
+        search_index.SearchScope(AccessScope("me", {}), set(), set(), set()),
+    )
+    of = dict.fromkeys(summaries.NAMED, "a") | {"starts_at": now, "version": 1}
+    await database.write(summaries.put, of, 1, None)
+    await database.write(search_index.put, "a", [Passage("task", "đảng 中文, replaced", now)])
+    await database.write(search_index.put, "a", [Passage("task", text, now) for text in TEXTS])
+    for typed, expected in FINDS.items():
+        rows = await database.read(search_index.find, parse_query(typed), reach, None, 0, 9)
+        assert [TEXTS.index(row["text"]) for row in rows] == expected, typed
+        assert [n for n, text in enumerate(TEXTS) if matches(text, parse_query(typed))] == expected
+
+
+def test_two_ways_to_write_one_word_or_number_find_each_other() -> None:
+    for one, other, same in (
+        ("05-NQ/CB ngày 03/02", "5-NQ/CB ngày 3/2", True),
+        ("5.000.000đ cho 300m", "5000000 đ cho 300 m", True),
+        ("Quy định xử lý kỷ luật", "qui định xử lí kỉ luật", True),
+        ("tay", "tai", False),
+        ("kỳ", "kỉ", False),
+        ("5.000", "5", False),
+        ("2.5", "25", False),
+    ):
+        assert (
+            matches(one, parse_query(f'"{other}"')) == matches(other, parse_query(one)) == same
+        ), one
+    assert excerpt("Chi 5.000đ", parse_query("5000")) == ["Chi ", "5.000", "đ"]
+
+
+def test_a_long_passage_is_shown_where_the_words_stand() -> None:
+    first, hit, last = excerpt("mở " * 300 + "Nước sạch" + " hết" * 300, parse_query("nuoc sach"))
+    assert (first[:5], hit, last[-6:]) == ("… mở ", "Nước sạch", " hết …")
+
+
+def test_a_note_that_was_never_read_out_is_not_for_members() -> None:
+    m = at_vote().give("p03", "note", text=OPINION, person="p02", item="i2")
+    assert [one.text for one in passages_of(m.state, []) if not one.told] == [OPINION]
+
+
+async def hits(who: httpx.AsyncClient, text: str = "duong ong", **more: Any) -> Any:
+    return ok(await who.post("/api/search", json={"text": text, **more}))["hits"]
+
+
+async def test_officers_find_what_they_may_read_and_are_on_record(pair: Pair, reported: Meeting):
+    committee = pair[1]
+    async with await committee.officer("administrator") as admin, await committee.officer() as me:
+        (hit,) = await hits(me)
+        assert hit["pieces"] == ["", "Đường ống", " nước đầu bản bị vỡ"]
+        moment = round(reported.state.notes[0].at.timestamp() * 1000)
+        assert (hit["name"], hit["link"]) == ("Đảng viên 02", f"/ho-so/s1?luc={moment}")
+        assert await hits(me, "nuoc", kind="resolution") == await hits(admin) == []
+        line = ok(await me.get(DOSSIER))["access"]["lines"][0]
+        assert (line["act"], line["about"]) == ("searched", "duong ong")
+        record = ok(await admin.get("/api/admin/searches"))
+        assert [one["about"] for one in record["lines"]] == ["duong ong", "nuoc", "duong ong"]
+        assert record["intact"]
+        assert (await me.post("/api/search", json={"text": "?!"})).json()["code"] == "search_empty"
+        for assigned, grant in CASES:
+            await standing(committee, assigned, grant)
+            assert bool(await hits(me)) == (await me.get(DOSSIER)).is_success, (assigned, grant)
+
+
+async def test_members_find_the_sessions_they_were_summoned_to(pair: Pair, reported: Meeting):
+    async with (
+        await of_cell(pair[0], "deputy") as leader,
+        await of_cell(pair[0], "member", "p04") as summoned,
+        await of_cell(pair[0], "member") as newcomer,
+        await pair[0].officer() as officer,
+    ):
+        assert (await hits(leader))[0]["link"].startswith("/phien/s1/ban-ghi?luc=")
+        assert (await hits(summoned))[0]["link"] == "/phien/s1"
+        assert await hits(newcomer) == await hits(officer) == []
+        leave = member.update().values(left_at=datetime.now(UTC).date())
+        await pair[0].services.database.write(lambda conn: conn.execute(leave))
+        assert await hits(leader) == await hits(summoned) == []

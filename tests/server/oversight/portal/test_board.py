@@ -1,0 +1,149 @@
+"""The board: each cell once, the most urgent first, in plain states."""
+
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+from server.oversight.portal.board import CellInstallation, build_board, month_start
+
+NOW = datetime(2026, 12, 10, 3, 0, tzinfo=UTC)
+PEERS = [CellInstallation(f"peer{n}", f"Chi bộ {n}") for n in range(1, 8)]
+
+
+def row(n: int, stage: str, starts: timedelta, **more: Any) -> dict[str, Any]:
+    return {
+        "peer_id": f"peer{n}",
+        "session_id": f"s{n}",
+        "cell_id": f"cell{n}",
+        "cell_name": f"Chi bộ {n}",
+        "title": "Sinh hoạt tháng 12",
+        "starts_at": NOW + starts,
+        "stage": stage,
+        "status": {},
+        "heard_at": NOW,
+        "review": None,
+        "received_at": None,
+        "corrected": False,
+        **more,
+    }
+
+
+RUNNING = {
+    "opened": True,
+    "item": "5. Nghị quyết",
+    "present": 16,
+    "base": 20,
+    "needed": 11,
+    "recorder": "recording",
+    "results": [{"title": "x", "arithmetic": "13/20, cần 11: thông qua", "passed": True}],
+}
+HOUR, DAY = timedelta(hours=1), timedelta(days=1)
+ROWS = [
+    row(1, "closed", -DAY, review="accepted", received_at=NOW - HOUR, status=RUNNING),
+    row(2, "convened", DAY),
+    row(3, "items", -HOUR, status=RUNNING),
+    row(4, "closed", -5 * DAY, review="returned", received_at=NOW - HOUR, status=RUNNING),
+    row(5, "closed", -2 * DAY - 9 * HOUR, status=RUNNING),
+    row(6, "abandoned", -HOUR, status={"opened": False}),
+]
+
+
+def states(rows: list[dict[str, Any]], now: datetime = NOW) -> dict[str, str]:
+    return {tile.name: tile.state for tile in build_board("Đảng ủy", PEERS, rows, 2, now).tiles}
+
+
+def test_the_most_urgent_cells_come_first():
+    found = build_board("Đảng ủy xã Thử", PEERS, ROWS, 2, NOW)
+    assert [tile.state for tile in found.tiles] == [
+        "late",
+        "returned",
+        "in_session",
+        "due",
+        "reported",
+        "idle",
+        "idle",
+    ]
+    assert (found.committee, found.month) == ("Đảng ủy xã Thử", "12/2026")
+    assert found.tiles[0].hours_late == 9
+
+
+def test_a_running_session_shows_its_counts_while_it_is_heard_of():
+    tile = build_board("", PEERS, ROWS, 2, NOW).tiles[2]
+    assert (tile.present, tile.base, tile.needed, tile.item) == (16, 20, 11, "5. Nghị quyết")
+    assert tile.arithmetic == "13/20, cần 11: thông qua"
+    silent = [row(3, "items", -HOUR, status=RUNNING, heard_at=NOW - 2 * HOUR)]
+    tile = build_board("", PEERS, silent, 2, NOW).tiles[0]
+    assert (tile.state, tile.present, tile.recorder) == ("in_session", None, "")
+
+
+def test_a_session_is_late_only_after_the_days_that_the_rules_give():
+    rows = [row(5, "closed", -2 * DAY, status=RUNNING)]
+    assert states(rows)["Chi bộ 5"] == "due"
+    assert states(rows, NOW + timedelta(seconds=1))["Chi bộ 5"] == "late"
+    never_opened = [row(2, "convened", -3 * DAY)]
+    assert states(never_opened)["Chi bộ 2"] == "late"
+
+
+def test_a_cell_with_two_sessions_shows_the_more_urgent_one():
+    rows = [ROWS[0], row(1, "convened", DAY, session_id="next")]
+    tiles = build_board("", PEERS[:1], rows, 2, NOW).tiles
+    assert [(tile.state, tile.session_id) for tile in tiles] == [("due", "next")]
+
+
+def test_a_report_waits_for_its_officer_whatever_the_cell_convenes_next():
+    old = row(1, "closed", -40 * DAY, review="received", received_at=NOW - 39 * DAY, status=RUNNING)
+    rows = [
+        row(1, "convened", DAY, session_id="next"),
+        row(1, "closed", -DAY, session_id="s2", review="received", received_at=NOW, status=RUNNING),
+        old,
+        row(1, "closed", -70 * DAY, session_id="s0", review="accepted", received_at=NOW - 69 * DAY),
+    ]
+    found = build_board("", PEERS[:1], rows, 2, NOW)
+    assert [tile.session_id for tile in found.tiles] == ["next"]
+    assert [tile.session_id for tile in found.waiting] == ["s1", "s2"]
+    assert [one.session_id for one in found.tiles[0].dossiers] == ["s2", "s1", "s0"]
+    # A month that is over is no tile of this one, and its dossier can still be opened.
+    [idle] = build_board("", PEERS[:1], rows[3:], 2, NOW).tiles
+    assert (idle.state, [one.session_id for one in idle.dossiers]) == ("idle", ["s0"])
+
+
+def test_a_cell_that_has_not_met_this_month_shows_beside_its_neighbour_that_has():
+    for review in ("received", "accepted"):
+        old = row(1, "closed", -30 * DAY, review=review, received_at=NOW - 30 * DAY)
+        new = row(2, "closed", -DAY, peer_id="peer1", review=review, received_at=NOW)
+        tiles = build_board("", PEERS[:1], [old, new], 2, NOW).tiles
+        assert [(tile.name, tile.state, tile.has_reported) for tile in tiles] == [
+            ("Chi bộ 2", "reported", True),
+            ("Chi bộ 1", "idle", False),
+        ]
+
+
+def test_a_cell_that_has_reported_counts_as_such_while_its_next_session_is_due():
+    done = row(1, "closed", -DAY, review="accepted", received_at=NOW, status=RUNNING)
+    [tile] = build_board(
+        "", PEERS[:1], [done, row(1, "convened", DAY) | {"session_id": "s9"}], 2, NOW
+    ).tiles
+    assert (tile.state, tile.has_reported, tile.overdue) == ("due", True, False)
+
+
+def test_a_session_that_did_not_begin_at_its_hour_is_marked():
+    [tile] = build_board("", PEERS[:1], [row(1, "waiting", -HOUR)], 2, NOW).tiles
+    assert (tile.state, tile.has_reported, tile.overdue) == ("due", False, True)
+
+
+def test_a_report_goes_by_its_number_once_it_is_here():
+    numbered = {**RUNNING, "number": "Số 05-BC/CB"}
+    here = row(1, "closed", -DAY, review="received", received_at=NOW, status=numbered)
+    assert [tile.number for tile in build_board("", PEERS[:1], [here], 2, NOW).tiles] == [
+        "Số 05-BC/CB"
+    ]
+    assert build_board("", PEERS[:1], [ROWS[0]], 2, NOW).tiles[0].number == ""
+
+
+def test_an_installation_that_said_nothing_is_shown_as_idle():
+    assert states([])["Chi bộ 7"] == "idle"
+
+
+def test_the_month_begins_in_vietnam():
+    assert month_start(datetime(2026, 11, 30, 17, 30, tzinfo=UTC)).astimezone(UTC) == datetime(
+        2026, 11, 30, 17, 0, tzinfo=UTC
+    )

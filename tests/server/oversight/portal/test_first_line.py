@@ -1,0 +1,71 @@
+"""What a log's first line takes on the cell's word, against what the committee knows by itself."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+
+import pytest
+
+from server.documents.reports.bundle import log_as_jsonl
+from server.oversight.verdict import carried_tasks, permits
+from server.session.log import events as e
+from server.store.federation.dispatch_models import Dispatch
+from server.verify.chain import VerifiedEntry, read_log
+from server.verify.findings import Findings
+from tests.server.federation.installations import meeting_of
+from tests.server.oversight.portal.test_officer import Pair, delivered, get_verdict, sentences
+from tests.server.session.meeting import AGENDA, START, Meeting, convened
+from tests.server.session.working import BROUGHT, TASK, worked
+
+GIVEN = replace(BROUGHT[0], id="s1:t2", member_id="member5", text=TASK["text"], due=TASK["due"])
+OPEN = (replace(BROUGHT[1], due="2026-12-20"), BROUGHT[2], GIVEN)
+
+
+def log_of(m: Meeting) -> Sequence[VerifiedEntry]:
+    return read_log(log_as_jsonl(m.entries).split(b"\n")[:-1], Findings())
+
+
+def test_tasks_come_back_as_the_last_report_left_them() -> None:
+    earlier = [log_of(worked())]
+
+    def told(*tasks: e.TaskLine, days: int = 31, **more: Any) -> str:
+        first = convened(starts_at=START + timedelta(days=days), tasks=tasks, **more)
+        return " ".join(
+            one.sentence
+            for one in carried_tasks.check_carried_tasks(log_of(Meeting(first)), earlier)
+        )
+
+    assert told(*OPEN) == told(kind="thematic") == told(kind="committee") == ""
+    assert told(*OPEN[:2], kind="group", official=4, probationary=0) == ""
+    assert told(*BROUGHT, days=0) == ""  # convened before that one ended
+    assert "không được đưa ra kiểm điểm: “Vận động làm đường”" in told(*OPEN[:2])
+    assert "thời hạn khác" in told(*OPEN[:2], replace(GIVEN, due="2030-01-01"))
+    assert "2 việc đưa ra" in told(*OPEN, BROUGHT[0], replace(GIVEN, id="s9:t1"))
+
+
+def test_a_permit_is_held_against_those_that_were_sent_down() -> None:
+    def levels(mode: str = "online", **other: Any) -> list[str]:
+        said = {"cell_id": "cell1", "number": "12-CV/ĐU", "until": date(2030, 1, 1)} | other
+        sent = Dispatch.model_construct(at=START - timedelta(days=9), **said)
+        return [
+            one.level for one in permits.check_permit(log_of(Meeting(convened(mode=mode))), [sent])
+        ]
+
+    assert levels() == ["ok"]
+    assert levels(until=date(2026, 11, 30)) == ["unchecked"]
+    assert levels(number="3-CV/ĐU") == levels(cell_id="cell2") == ["note"]
+    assert levels("in_room", number="3-CV/ĐU") == []
+
+
+@pytest.mark.parametrize("kind", ["congress", "committee", "group"])
+async def test_an_honest_session_is_intact_and_a_part_is_named_as_one(pair: Pair, kind: str):
+    items = (AGENDA[0], replace(AGENDA[1], decision="ordinary"), *AGENDA[2:])
+    m = meeting_of(pair[0], mode="in_room", kind=kind, items=items, cell_members=50)
+    m.gather().open().roll_call().to_items().to_vote()
+    await delivered(pair, m.voted(p01="approve", p02="approve", p03="approve").to_close())
+    verdict = await get_verdict(pair[1])
+    assert verdict["intact"], sentences(verdict)
+    notes = sentences(verdict, "note")
+    assert "không ghi âm, ghi hình" in notes
+    assert ("không phải của cả chi bộ" in notes) == (kind in ("committee", "group"))

@@ -1,0 +1,399 @@
+"""The cell hands its recording over, and the committee plays it without the cell."""
+
+import errno
+import os
+import random
+import shutil
+import zipfile
+from collections import Counter
+from collections.abc import AsyncIterator, Callable
+from dataclasses import replace
+from datetime import timedelta
+from io import BytesIO
+from pathlib import Path
+from typing import Any
+
+import httpx
+import pytest
+from pyrage import x25519
+
+from recording.encryption import encryptor
+from server import app
+from server.federation.protocol.client import TIMEOUT, PeerClient
+from server.recordings.cell.handover import RecordingSender
+from server.recordings.committee import selection
+from server.recordings.storage import committee_copies
+from server.routes import ROUTES
+from server.store.database import Connection
+from server.store.federation import peers as store
+from server.store.recordings import handovers
+from server.store.recordings import status as status_store
+from server.store.tables.federation import handed_file, handover
+from server.store.tables.main import session
+from server.verify.command import verify
+from tests.server.federation.installations import SESSION, Installation, ok, until
+from tests.server.oversight.portal.test_officer import delivered, get_verdict, sentences
+from tests.server.oversight.portal.test_operator import recorded
+
+Pair = tuple[Installation, Installation]
+OFFICER = f"/api/officer/sessions/{SESSION}"
+SILENT = ("TR_cam5", 0, "p05", "camera", 10)  # of whom nobody asks to be seen
+PAGE = ("TR_page", 0, "p05", "screen_share", 12)
+
+
+async def reported(
+    pair: Pair,
+    *more: tuple[str, int, str, str, float],
+    seal: Callable[[bytes], bytes] | None = None,
+) -> None:
+    """The committee has the report, and the recorder has told the cell that it finished."""
+    cell_side, committee = pair
+    m = await delivered(pair, recorded(cell_side, *more, seal=seal))
+    await cell_side.hold(m)
+    finished = {"head": "", "segments": 5, "duration_ms": 1, "bytes": 1}
+
+    def write(conn: Connection) -> None:
+        now = cell_side.services.clock()
+        message = {"id": "m1", "peer_id": committee.services.keys.installation_id, "sha256": ""}
+        told = {"kind": "report", "session_id": SESSION, "state": "acknowledged"}
+        store.put_message(conn, message | told | {"created_at": now, "next_try_at": now})
+        status_store.finish(conn, SESSION, finished, now)
+
+    await cell_side.services.database.write(write)
+
+
+class Line(httpx.AsyncBaseTransport):
+    """To the committee, over a line that breaks at one request: before, within or after it."""
+
+    def __init__(self, breaks_at: int = -1, how: str = "") -> None:
+        self.real, self.breaks_at, self.how = httpx.AsyncHTTPTransport(), breaks_at, how
+        self.asked, self.arrived = 0, Counter[str]()
+
+    async def handle_async_request(self, request: httpx.Request) -> httpx.Response:
+        broken, self.asked = self.asked == self.breaks_at, self.asked + 1
+        if broken and self.how == "before":
+            raise httpx.ConnectError("cut")
+        if broken and self.how == "within":
+            request.stream = Torn(await request.aread())
+        answer = await self.real.handle_async_request(request)
+        self.arrived[request.url.path] += answer.status_code == 200
+        if broken:
+            await answer.aclose()
+            raise httpx.ReadError("cut")
+        return answer
+
+
+class Torn(httpx.AsyncByteStream):
+    def __init__(self, data: bytes) -> None:
+        self.data = data
+
+    async def __aiter__(self) -> AsyncIterator[bytes]:
+        yield self.data[: len(self.data) // 2]
+        raise httpx.WriteError("cut")
+
+
+def worker_of(cell_side: Installation, line: Line | None = None, later: int = 0) -> RecordingSender:
+    """As it begins anew, so many hours from now."""
+    services = cell_side.services
+    client = PeerClient(services.keys, services.clock)
+    client.http = httpx.AsyncClient(transport=line or Line(), timeout=TIMEOUT)
+    ahead = replace(services, clock=lambda: services.clock() + timedelta(hours=later))
+    return RecordingSender(ahead, client, lambda: 0.0)
+
+
+async def standing(cell_side: Installation) -> Any:
+    return await cell_side.services.database.read(handovers.get_handover, SESSION)
+
+
+async def handed_over(pair: Pair, line: Line | None = None) -> None:
+    for later in range(8):
+        await worker_of(pair[0], line, 72 + later).step()
+        if (await standing(pair[0]))["state"] == "done":
+            return
+    raise AssertionError((await standing(pair[0]))["error"])
+
+
+def stored(committee: Installation) -> Counter[bytes]:
+    """What lies in the committee's store of this recording, half files too."""
+    folder = committee.config.data_dir / "blobs/recording"
+    return Counter(path.read_bytes() for path in folder.rglob("*") if path.is_file())
+
+
+def segments(cell_side: Installation, *but: str) -> Counter[bytes]:
+    folder = cell_side.config.recording_dir / SESSION / "segments"
+    return Counter(path.read_bytes() for path in folder.iterdir() if path.name[:7] not in but)
+
+
+async def test_the_officer_plays_verifies_and_exports_when_the_cells_server_is_no_more(
+    pair: Pair, tmp_path: Path
+):
+    await reported(pair)
+    media = segments(pair[0])
+    await handed_over(pair)
+    await pair[0].stop()
+    shutil.rmtree(pair[0].config.data_dir)
+    async with await pair[1].officer() as officer:
+        shown = ok(await officer.get(f"{OFFICER}/recording"))
+        urls = [one["url"] for track in shown["tracks"] for one in track["segments"]]
+        played = [(await officer.get(url)).content for url in urls]
+        assert Counter(played) == media
+        assert shown["elsewhere"] == []
+        copy = ok(await officer.get(f"{OFFICER}/copy"))
+        assert (copy["files"], copy["files_here"], copy["coming"]) == (5, 5, 0)
+        taken = await officer.get(f"{OFFICER}/export?recording=1")
+        (tmp_path / "taken.zip").write_bytes(taken.content)
+        dossier = ok(await officer.get(OFFICER))
+        assert [line["act"] for line in dossier["access"]["lines"]][-1] == "opened"
+    found = verify(tmp_path / "taken.zip")
+    assert found.first_break is None, found.first_break
+    told = " ".join(one.sentence for one in found.found)
+    # The report's log ends before the recorder tells the end of its manifest.
+    assert "4 tệp bản ghi nguyên vẹn" in told
+    assert "1 tệp cuối của bản ghi chưa được máy ghi báo vào nhật ký" in told
+    verdict = await get_verdict(pair[1])
+    assert verdict["intact"], sentences(verdict)
+    assert "5 tệp hình, tiếng nguyên vẹn" in sentences(verdict, "ok")
+
+
+async def test_a_forged_copy_of_the_committee_is_found_out(pair: Pair, tmp_path: Path):
+    await reported(pair)
+    await handed_over(pair)
+    async with await pair[1].officer() as officer:
+        taken = await officer.get(f"{OFFICER}/export?recording=1")
+    with zipfile.ZipFile(BytesIO(taken.content)) as file:
+        true = {name: file.read(name) for name in file.namelist()}
+    segment, log = "recording/segments/TR_mic1-00000.webm", true["log.jsonl"]
+    forged = {
+        segment: b"never said",
+        "keys.json": None,
+        "report.zip": None,
+        "log.jsonl": log[: log[:-1].rindex(b"\n") + 1],
+        "recording/manifest.jsonl": true["recording/manifest.jsonl"].replace(b"p04", b"p01"),
+    }
+    for name, data in forged.items():
+        with zipfile.ZipFile(tmp_path / "forged.zip", "w") as file:
+            for other, content in (true | {name: data}).items():
+                if content is not None:
+                    file.writestr(other, content)
+        assert verify(tmp_path / "forged.zip").first_break, name
+
+
+async def test_wherever_it_is_cut_it_goes_on_and_sends_nothing_twice(pair: Pair):
+    await reported(pair)
+    media, chance = segments(pair[0]), random.Random(14)
+
+    def again(conn: Connection) -> None:
+        conn.execute(handed_file.delete())
+        conn.execute(handover.delete())
+        handovers.begin(conn, SESSION, pair[0].services.clock())
+
+    for _ in range(50):
+        for side in pair:
+            await side.services.database.write(again if side is pair[0] else forget)
+        shutil.rmtree(pair[1].config.data_dir / "blobs/recording", ignore_errors=True)
+        line = Line(chance.randrange(9), chance.choice(("before", "within", "after")))
+        await handed_over(pair, line)
+        where = (line.breaks_at, line.how)
+        assert stored(pair[1]) == media, where
+        files = {path: n for path, n in line.arrived.items() if path.endswith(".webm")}
+        assert set(files.values()) == {1}, where
+    assert (await get_verdict(pair[1]))["intact"]
+
+
+def forget(conn: Connection) -> None:
+    conn.execute(handed_file.delete())
+
+
+async def test_of_pictures_only_those_come_who_preside_speak_or_show_something(pair: Pair):
+    await reported(pair, SILENT, PAGE)
+    await handed_over(pair)
+    assert stored(pair[1]) == segments(pair[0], SILENT[0])
+    async with await pair[1].officer() as officer:
+        away = f"{OFFICER}/recording/{SILENT[0]}-0.webm"
+        assert len(ok(await officer.get(f"{OFFICER}/recording"))["tracks"]) == 5
+        await pair[0].stop()
+        shown = ok(await officer.get(f"{OFFICER}/recording"))
+        assert (len(shown["tracks"]), shown["elsewhere"]) == (4, ["Đảng viên 05"])
+        refused = await officer.get(away)
+        assert (refused.status_code, refused.json()["code"]) == (503, "recording_file_elsewhere")
+        found = await get_verdict(pair[1])
+        assert (found["intact"], found["unchecked"]) == (False, 1)
+        assert "Chưa kiểm được 1/7 tệp" in sentences(found, "unchecked")
+        assert "6/7 tệp hình, tiếng đã có ở đây" in sentences(found, "ok")
+        await pair[0].start()
+        assert (await officer.get(away)).is_success
+        assert stored(pair[1]) == segments(pair[0])  # what was played is kept
+
+
+async def test_an_officer_has_the_rest_sent_up(pair: Pair, tmp_path: Path):
+    await reported(pair, SILENT)
+    await handed_over(pair)
+    async with await pair[1].officer() as officer:
+        part = await officer.get(f"{OFFICER}/export?recording=1")
+        (tmp_path / "part.zip").write_bytes(part.content)
+        found = verify(tmp_path / "part.zip")
+        assert found.first_break is None
+        assert "1 tệp bản ghi không kèm theo" in " ".join(one.sentence for one in found.found)
+        before = ok(await officer.get(f"{OFFICER}/copy"))
+        assert (before["files"], before["files_here"], before["coming"]) == (6, 5, 0)
+        assert ok(await officer.post(f"{OFFICER}/copy"))["coming"] == 1
+        await handed_over(pair)
+        assert ok(await officer.get(f"{OFFICER}/copy"))["files_here"] == 6
+    assert stored(pair[1]) == segments(pair[0])
+
+
+async def test_a_recording_of_before_the_upgrade_comes_when_it_is_asked_for(pair: Pair):
+    await reported(pair, SILENT)
+
+    def before(conn: Connection) -> None:
+        conn.execute(handover.delete())
+
+    await pair[0].services.database.write(before)
+    await worker_of(pair[0]).step()
+    assert await standing(pair[0]) is None
+    async with await pair[1].officer() as officer:
+        ok(await officer.post(f"{OFFICER}/copy"))
+    await worker_of(pair[0]).step()
+    await handed_over(pair)
+    assert stored(pair[1]) == segments(pair[0])
+
+
+async def test_all_of_it_comes_where_the_committees_body_has_ruled_so(pair: Pair):
+    await reported(pair, SILENT)
+    day = f"{pair[1].services.clock():%Y-%m-%d}"
+    decided = {"settings": [{"key": selection.RULE, "value": "true"}], "effective_from": day}
+    document = {"issuer": "Đảng ủy xã Thử", "number": "12-QĐ/ĐU", "date": day}
+    async with await pair[1].officer("administrator") as administrator:
+        ok(await administrator.post("/api/admin/rulings", json=decided | document))
+    await handed_over(pair)
+    assert stored(pair[1]) == segments(pair[0])
+
+
+async def test_a_full_committee_says_so_and_gets_the_rest_once_there_is_room(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+):
+    await reported(pair)
+
+    def full(_fd: int) -> None:
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    faults = ((committee_copies, "DISK_RESERVE", 2**60), (os, "fsync", full))
+    for day, (where, name, value) in enumerate(faults, 1):
+        monkeypatch.setattr(where, name, value)
+        tried = []
+        for hour in range(4):
+            await worker_of(pair[0], later=24 * day + hour).step()
+            tried.append((await standing(pair[0]))["attempts"])
+        monkeypatch.undo()
+        assert tried[1:] == list(range(tried[1], tried[1] + 3))  # each pause is longer
+        row = await standing(pair[0])
+        assert "hết chỗ" in row["error"]
+        async with await pair[0].officer("administrator") as administrator:
+            [peer] = ok(await administrator.get("/api/admin/peers"))["peers"]
+            assert peer["recordings"] == {"sessions": 1, "why": row["error"]}
+        assert not stored(pair[1])
+    await pair[0].stop()
+    verdict = await get_verdict(pair[1])
+    assert (sentences(verdict, "broken"), verdict["unchecked"]) == ("", 1)
+    assert "Chưa kiểm được 5/5 tệp" in sentences(verdict, "unchecked")
+    await pair[0].start()
+    await handed_over(pair)
+    assert stored(pair[1]) == segments(pair[0])
+    assert (await get_verdict(pair[1]))["intact"]
+
+
+async def test_a_committee_of_the_released_version_is_left_alone_for_a_day(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+):
+    await reported(pair)
+    await pair[1].stop()
+    old = [route for route in ROUTES if not route.path.startswith("/api/peer/recordings")]
+    monkeypatch.setattr(app, "ROUTES", old)
+    await pair[1].start()
+    line = Line()
+    worker = worker_of(pair[0], line)
+    for _ in range(3):
+        await worker.step()
+    assert line.asked == 2  # what it wants, and one offer
+    row = await standing(pair[0])
+    assert row["next_try_at"] - pair[0].services.clock() > timedelta(hours=23)
+    async with await pair[1].officer() as officer:  # who plays from the cell, as ever
+        assert len(ok(await officer.get(f"{OFFICER}/recording"))["tracks"]) == 3
+    await pair[1].stop()
+    monkeypatch.undo()
+    await pair[1].start()
+    await worker_of(pair[0], later=25).step()
+    assert (await standing(pair[0]))["error"] == ""
+
+
+async def test_a_file_that_is_not_the_recorders_is_refused_and_named(pair: Pair):
+    await reported(pair)
+    folder = pair[0].config.recording_dir / SESSION / "segments"
+    (folder / "TR_mic4-00000.webm").write_bytes(b"somebody else")
+    (folder / "TR_mic4-00001.webm").unlink()
+    await handed_over(pair)
+    assert stored(pair[1]) == segments(pair[0], "TR_mic4")
+    told = sentences(await get_verdict(pair[1]), "broken")
+    assert "1 tệp ghi tiếng của đồng chí Đảng viên 04" in told
+    assert "Thiếu 1 tệp ghi tiếng của đồng chí Đảng viên 04" in told
+
+
+async def test_sealed_files_go_as_they_are_and_play_where_the_key_is(pair: Pair):
+    key = x25519.Identity.generate()
+    await reported(pair, seal=encryptor(str(key.to_public())))
+    await handed_over(pair)
+    assert stored(pair[1]) == segments(pair[0])
+    await pair[0].stop()
+    assert (await get_verdict(pair[1]))["intact"]
+    async with await pair[1].officer() as officer:
+        away = await officer.get(f"{OFFICER}/recording")
+        assert (away.status_code, away.json()["code"]) == (503, "cell_away")
+        pair[1].config.recording_identity_file.write_text(f"{key}\n")
+        assert len(ok(await officer.get(f"{OFFICER}/recording"))["tracks"]) == 3
+        played = await officer.get(f"{OFFICER}/recording/TR_mic1-0.webm")
+        assert played.content == b"TR_mic1 0" * 50
+
+
+async def test_nothing_is_sent_while_people_are_in_a_session(pair: Pair):
+    await reported(pair)
+    line = Line()
+
+    def stage(conn: Connection, word: str) -> None:
+        conn.execute(session.update().values(stage=word))
+
+    await pair[0].services.database.write(stage, "items")
+    await worker_of(pair[0], line).step()
+    assert line.asked == 0
+    await pair[0].services.database.write(stage, "closed")
+    await worker_of(pair[0], line).step()
+    assert line.asked > 0
+
+
+async def test_our_own_copy_that_was_damaged_is_asked_for_again(pair: Pair):
+    await reported(pair)
+    await handed_over(pair)
+    folder = pair[1].config.data_dir / "blobs/recording"
+    damaged = next(path for path in folder.rglob("*") if b"TR_mic1 0" in _read(path))
+    damaged.write_bytes(b"")
+    async with await pair[1].officer() as officer:
+        assert (await officer.get(f"{OFFICER}/recording/TR_mic1-0.webm")).is_success
+    assert stored(pair[1]) == segments(pair[0])
+
+
+def _read(path: Path) -> bytes:
+    return path.read_bytes() if path.is_file() else b""
+
+
+async def test_the_worker_reports_and_then_hands_over_by_itself(pair: Pair):
+    cell_side, committee = pair
+    await cell_side.hold(recorded(cell_side))
+    finished = {"head": "", "segments": 5, "duration_ms": 1, "bytes": 1}
+    now = cell_side.services.clock()
+    await cell_side.services.database.write(status_store.finish, SESSION, finished, now)
+    async with cell_side.worker():
+
+        async def done() -> bool:
+            return (await standing(cell_side))["state"] == "done"
+
+        await until(done)
+    assert stored(committee) == segments(cell_side)

@@ -1,0 +1,216 @@
+"""What an officer sees and does: live board, dossier, verdict, return, and who may not."""
+
+import asyncio
+import json
+import time
+
+import httpx
+from websockets.asyncio.client import connect
+
+from server.app import utc_now
+from server.base.keys import Keyring, new_id
+from server.documents.reports.bundle import build_signed_report, pack_report, unpack_report
+from server.http.services import Services
+from server.meeting.convening.views import session_list_item
+from server.store.caller import Principal
+from server.store.database import Connection
+from server.store.federation import peers as store
+from server.store.meeting import convening
+from server.store.tables.main import account, member, role
+from tests.server.federation.installations import (
+    SESSION,
+    Installation,
+    as_it_ran,
+    meeting_of,
+    ok,
+    review,
+    signed_post,
+    until,
+)
+from tests.server.federation.test_witness import say, told
+from tests.server.session.meeting import Meeting
+
+Pair = tuple[Installation, Installation]
+
+
+def closed(cell_side: Installation) -> Meeting:
+    m = meeting_of(cell_side).gather().open().roll_call().to_items().to_vote()
+    return m.voted(p01="approve", p02="approve", p03="approve").to_close()
+
+
+async def delivered(
+    pair: Pair, m: Meeting | None = None, witnessed: bool = True, live: bool = True
+) -> Meeting:
+    """A report at the committee, which had followed the session: `live`, or told of it after."""
+    cell_side, committee = pair
+    m = m or closed(cell_side)
+    if witnessed:
+        ok(await say(cell_side, committee, told(m, 0)))
+    if live:
+        await as_it_ran(committee, m)
+    key = Keyring.open(cell_side.config.keys_dir).seal
+    data = pack_report(build_signed_report(SESSION, m.entries, key), key.public.spki)
+    ok(await signed_post(cell_side, committee, "/api/peer/reports", data))
+    return m
+
+
+def sentences(verdict: dict, level: str = "") -> str:
+    """All of them, or those of one level."""
+    return " ".join(one["sentence"] for one in verdict["checks"] if level in ("", one["level"]))
+
+
+async def get_verdict(committee: Installation) -> dict:
+    async with await committee.officer() as officer:
+        return ok(await officer.get(f"/api/officer/sessions/{SESSION}/verdict"))
+
+
+async def test_the_live_board_shows_what_was_heard_by_itself(pair: Pair):
+    """The aim is two seconds on a machine that does nothing else."""
+    cell_side, committee = pair
+    officer = await committee.officer()
+    cookies = "; ".join(f"{c.name}={c.value}" for c in officer.cookies.jar)
+    url = committee.url.replace("http", "ws") + "/api/officer/live"
+    headers = {"cookie": cookies}
+    async with officer, connect(url, origin=committee.url, additional_headers=headers) as socket:  # type: ignore[arg-type]
+        first = json.loads(await socket.recv())
+        assert [tile["state"] for tile in first["tiles"]] == ["idle"]
+        m = meeting_of(cell_side).gather().open()
+        began = time.monotonic()
+        ok(await say(cell_side, committee, told(m, 0)))
+        async with asyncio.timeout(8):
+            second = json.loads(await socket.recv())
+        print(f"heard to shown: {time.monotonic() - began:.2f} s")
+        assert [tile["state"] for tile in second["tiles"]] == ["in_session"]
+
+
+async def test_the_live_board_closes_when_the_role_ends(pair: Pair):
+    committee = pair[1]
+    officer = await committee.officer()
+    cookies = "; ".join(f"{c.name}={c.value}" for c in officer.cookies.jar)
+    url = committee.url.replace("http", "ws") + "/api/officer/live"
+    headers = {"cookie": cookies}
+    async with officer, connect(url, origin=committee.url, additional_headers=headers) as socket:  # type: ignore[arg-type]
+        await socket.recv()
+
+        def dismiss(conn: Connection) -> None:
+            conn.execute(role.update().where(role.c.role == "officer").values(ended_at=utc_now()))
+
+        await committee.services.database.write(dismiss)
+        async with asyncio.timeout(5):
+            await socket.wait_closed()
+    assert socket.close_code == 4403
+
+
+async def test_the_dossier_has_the_documents_as_they_were_sealed(pair: Pair):
+    m = await delivered(pair)
+    async with await pair[1].officer() as officer:
+        dossier = ok(await officer.get(f"/api/officer/sessions/{SESSION}"))
+        assert (dossier["title"], dossier["state"]) == (m.state.convened.title, "received")
+        assert dossier["report"]["official"] == 5
+        for document in dossier["documents"]:
+            file = await officer.get(document["url"])
+            assert file.is_success, document
+            assert len(file.content) > 100
+        page = await officer.get(f"/api/officer/sessions/{SESSION}/documents/minutes.html")
+        assert page.headers["content-security-policy"].startswith("default-src 'none'")
+        gone = await officer.get(f"/api/officer/sessions/{SESSION}/documents/manifest.json")
+        assert gone.status_code == 404
+
+
+async def test_of_an_untouched_dossier_only_the_missing_recording_is_unchecked(pair: Pair):
+    """The log says that a recorder was at work, and nothing of what it made."""
+    m = await delivered(pair)
+    verdict = await get_verdict(pair[1])
+    assert not sentences(verdict, "broken")
+    assert (verdict["intact"], verdict["unchecked"]) == (False, 1)
+    assert "không có lần nào máy ghi báo vào" in sentences(verdict, "unchecked")
+    assert f"{m.state.seq} dòng" in sentences(verdict)
+
+
+async def test_the_verdict_says_when_nothing_was_heard_during_the_session(pair: Pair):
+    await delivered(pair, witnessed=False)
+    verdict = await get_verdict(pair[1])
+    assert not verdict["intact"]
+    assert verdict["unchecked"] >= 1
+    assert "trong lúc họp" not in sentences(verdict, "ok")
+
+
+async def test_a_history_written_anew_is_named_by_its_line(pair: Pair):
+    cell_side, committee = pair
+    other = meeting_of(cell_side).gather("p01", "p02", "p03").open().roll_call()
+    ok(await say(cell_side, committee, told(other, 0)))
+    await delivered(pair, witnessed=False)
+    verdict = await get_verdict(committee)
+    assert not verdict["intact"]
+    assert "Dòng 6 của nhật ký khác" in sentences(verdict)
+
+
+async def test_a_file_altered_in_our_store_is_named(pair: Pair):
+    await delivered(pair)
+    services: Services = pair[1].services  # type: ignore[assignment]
+    row = await services.database.read(store.received, SESSION)
+    data = await services.blobs.get(row["blob"])
+    package = unpack_report(data)
+    lines = package.files["log.jsonl"].replace("Đảng viên 03".encode(), "Đảng viên 33".encode())
+    package.files["log.jsonl"] = lines
+    spki = Keyring.open(pair[0].config.keys_dir).seal.public.spki
+    await services.blobs.put(row["blob"], pack_report(package, spki))
+    verdict = await get_verdict(pair[1])
+    assert not verdict["intact"]
+    assert "log.jsonl" in sentences(verdict)
+
+
+async def test_a_returned_dossier_is_told_to_the_cells_leaders(pair: Pair):
+    cell_side, committee = pair
+    await cell_side.hold(closed(cell_side))
+    services = cell_side.services
+    assert services
+    secretary = new_id()
+
+    def write(conn: Connection) -> None:
+        now = services.clock()
+        held = {"id": secretary, "phone": "0912345678", "name": "Bí thư", "created_at": now}
+        conn.execute(account.insert().values(**held))
+        seat = {"id": new_id(), "cell_id": "cell1", "account_id": secretary, "name": "Bí thư"}
+        conn.execute(
+            member.insert().values(**seat, phone="0912345678", kind="official", created_at=now)
+        )
+        office = {"id": new_id(), "account_id": secretary, "role": "secretary"}
+        conn.execute(role.insert().values(**office, cell_id="cell1", granted_at=now))
+
+    await services.database.write(write)
+    async with cell_side.worker() as worker, await committee.officer() as officer:
+        await until(lambda: cell_side.events("report-received"))
+        note = "Thiếu chữ ký"
+        assert ok(await review(officer, accept=False, note=note))["state"] == "returned"
+        await worker._reviews()
+        await worker._reviews()
+        from server.store.accounts import accounts
+
+        told_to = await services.database.read(accounts.unseen_notices, secretary)
+        assert [(row["code"], row["params"]["note"]) for row in told_to] == [
+            ("report_returned", "Thiếu chữ ký")
+        ]
+        assert told_to[0]["params"]["link"] == f"/phien/{SESSION}/sau-hop"
+        known = (await services.database.read(convening.receipts, [SESSION]))[SESSION]
+        [row] = await services.database.read(convening.sessions_for, secretary, ["cell1"])
+        leader = Principal(
+            "account", account_id=secretary, roles=frozenset({("secretary", "cell1")})
+        )
+        assert session_list_item(row, known, leader).report_returned
+        assert ok(await officer.get("/api/officer/board"))["tiles"][0]["state"] == "returned"
+        ok(await review(officer, accept=True))
+        final = await review(officer, accept=False, note=note)
+        assert (final.status_code, final.json()["code"]) == (409, "already_accepted")
+
+
+async def test_only_officers_come_in(pair: Pair):
+    await delivered(pair)
+    committee = pair[1]
+    paths = ("/api/officer/board", f"/api/officer/sessions/{SESSION}")
+    async with await committee.officer("administrator") as somebody:
+        assert {(await somebody.get(path)).status_code for path in paths} == {403}
+    async with httpx.AsyncClient(base_url=committee.url) as nobody:
+        assert {(await nobody.get(path)).status_code for path in paths} == {401}
+    async with await committee.officer() as officer:
+        assert (await officer.get("/api/officer/sessions/unknown")).status_code == 404

@@ -1,0 +1,329 @@
+"""Who runs the cell's server alters its own copy, and hopes that the officer sees nothing."""
+
+import hashlib
+import json
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from recording import manifest
+from recording.disk import SessionDisk
+from server.federation.protocol.client import PeerClient
+from server.oversight.portal import api
+from server.recordings.committee.evidence import FetchBudget, ManifestCollector
+from server.session.log import events as e
+from server.store.database import Connection
+from server.store.tables.federation import received_file
+from tests.server.federation.installations import SESSION, Installation, as_it_ran, meeting_of, ok
+from tests.server.oversight.portal.test_officer import delivered, get_verdict, sentences
+from tests.server.recordings.playback.conftest import Recorded
+from tests.server.session.meeting import Meeting
+
+Pair = tuple[Installation, Installation]
+Record = dict[str, Any]
+
+
+def recorded(
+    cell_side: Installation,
+    *more: tuple[str, int, str, str, float],
+    seal: Callable[[bytes], bytes] | None = None,
+) -> Meeting:
+    """A session with a recording on the cell's disk, whose heads stand in the log."""
+    m = meeting_of(cell_side).gather().open().roll_call().to_items()
+    assert m.state.waiting_at
+    disk = SessionDisk(cell_side.config.recording_dir, SESSION, SESSION)
+    disk.open()
+    made = Recorded(disk, m.state.waiting_at, {}, seal)
+
+    def segment(track: str, index: int, person: str, source: str, after: float) -> None:
+        data = f"{track} {index}".encode() * 50
+        made.media = {"video": data, "audio": data}
+        made.segment(track, index, person, source, after)
+
+    def checkpoint() -> None:
+        point = e.Checkpointed(
+            hash="0" * 64,
+            key_id="recorder",
+            manifest_seq=disk.seq,
+            manifest_head=disk.head,
+            nonce="",
+            tracks=3,
+            segments=disk.segments,
+            bytes=disk.size,
+        )
+        m.append([point], e.RECORDER)
+
+    m.give("p04", "ask-floor")
+    m.item("i1").give("p01", "give-floor", person="p04")
+    segment("TR_cam1", 0, "p01", "camera", 0)
+    segment("TR_mic1", 0, "p01", "microphone", 0)
+    segment("TR_mic4", 0, "p04", "microphone", 20)
+    for one in more:
+        segment(*one)
+    checkpoint()
+    m.give("p01", "end-floor").give("p01", "finish-item", item="i1", conclusion="Nhất trí.")
+    m.item("i2").voted(p01="approve", p02="approve", p03="approve")
+    segment("TR_mic4", 1, "p04", "microphone", 30)
+    checkpoint()
+    m.to_close()
+    segment("TR_mic1", 1, "p01", "microphone", 40)
+    facts = disk.end(True)
+    finished = {name: facts[name] for name in ("head", "segments", "duration_ms", "bytes")}
+    m.append([e.RecordingFinished(**finished)], e.RECORDER)
+    return m
+
+
+def anew(folder: Path, change: Callable[[list[Record]], list[Record]]) -> None:
+    """The manifest with other records, and its chain computed again."""
+    path = folder / manifest.NAME
+    chain, lines = manifest.Chain(), b""
+    for record in change([json.loads(line) for line in path.read_bytes().splitlines()]):
+        line, chain = chain.line(record)
+        lines += line
+    path.write_bytes(lines)
+
+
+def of_tracks(folder: Path, change: Callable[[Record], Record]) -> None:
+    anew(folder, lambda records: [r | change(r) if "track" in r else r for r in records])
+
+
+def swapped(folder: Path) -> None:
+    one, other = folder / "segments/TR_mic1-00000.webm", folder / "segments/TR_mic4-00000.webm"
+    first, second = one.read_bytes(), other.read_bytes()
+    one.write_bytes(second)
+    other.write_bytes(first)
+
+
+def renamed(folder: Path) -> None:
+    names = {"p01.0a1b2c3d": "p04.0a1b2c3d", "p04.0a1b2c3d": "p01.0a1b2c3d"}
+
+    def change(records: list[Record]) -> list[Record]:
+        return [
+            r | {"participant": names[r["participant"]]} if "track" in r else r for r in records
+        ]
+
+    anew(folder, change)
+
+
+def cut_out(folder: Path) -> None:
+    anew(folder, lambda records: [r for r in records if r.get("track") != "TR_mic4"])
+    for path in (folder / "segments").glob("TR_mic4*"):
+        path.unlink()
+
+
+def later(folder: Path) -> None:
+    def change(records: list[Record]) -> list[Record]:
+        return [
+            r | {"start_utc_ms": r["start_utc_ms"] + 5000} if "track" in r else r for r in records
+        ]
+
+    anew(folder, change)
+
+
+def other_sound(folder: Path) -> None:
+    """Another voice under the same name, its hash written into a manifest that agrees."""
+    data = b"somebody else" * 50
+    (folder / "segments/TR_mic4-00001.webm").write_bytes(data)
+    told = {"sha256": hashlib.sha256(data).hexdigest(), "bytes": len(data)}
+    anew(
+        folder,
+        lambda records: [
+            r | told if r.get("file") == "segments/TR_mic4-00001.webm" else r for r in records
+        ],
+    )
+
+
+def without_end(folder: Path) -> None:
+    """The last words after the last checkpoint, dropped with their file."""
+
+    def change(records: list[Record]) -> list[Record]:
+        return [r for r in records if (r.get("track"), r.get("index")) != ("TR_mic1", 1)]
+
+    anew(folder, change)
+    (folder / "segments/TR_mic1-00001.webm").unlink()
+
+
+def put_in(folder: Path) -> None:
+    """Words that nobody said, after the end of an account that is otherwise the recorder's."""
+    data = b"never said" * 50
+    (folder / "segments/TR_mic9-00000.webm").write_bytes(data)
+    told = {"track": "TR_mic9", "index": 0, "file": "segments/TR_mic9-00000.webm"}
+    told |= {"sha256": hashlib.sha256(data).hexdigest(), "bytes": len(data)}
+
+    def change(records: list[Record]) -> list[Record]:
+        return [*records, next(r for r in records if r.get("track") == "TR_mic4") | told]
+
+    anew(folder, change)
+
+
+def cut_off(folder: Path) -> None:
+    path = folder / manifest.NAME
+    path.write_bytes(b"".join(path.read_bytes().splitlines(keepends=True)[:-2]))
+
+
+def one_byte(folder: Path) -> None:
+    path = folder / "segments/TR_cam1-00000.webm"
+    path.write_bytes(b"X" + path.read_bytes()[1:])
+
+
+def longer(folder: Path) -> None:
+    path = folder / "segments/TR_cam1-00000.webm"
+    path.write_bytes(path.read_bytes() + b"\0")
+
+
+FORGERIES = {
+    swapped: ("1 tệp ghi tiếng của đồng chí Đảng viên 01", "tiếng của đồng chí Đảng viên 04"),
+    renamed: ("Bản ghi khác với bản mà máy ghi đã báo vào nhật ký",),
+    cut_out: ("Bản ghi khác với bản", "không có tiếng: Đảng viên 04"),
+    later: ("Bản ghi khác với bản mà máy ghi đã báo vào nhật ký",),
+    other_sound: ("Bản ghi khác với bản mà máy ghi đã báo vào nhật ký",),
+    without_end: ("Đoạn cuối của bản ghi khác",),
+    put_in: ("thêm tiếng của đồng chí Đảng viên 04",),
+    cut_off: ("Đoạn cuối của bản ghi khác",),
+    one_byte: ("1 tệp ghi hình của đồng chí Đảng viên 01",),
+    longer: ("1 tệp ghi hình của đồng chí Đảng viên 01",),
+    lambda folder: (folder / "segments/TR_mic4-00000.webm").unlink(): (
+        "Thiếu 1 tệp ghi tiếng của đồng chí Đảng viên 04",
+    ),
+    lambda folder: (folder / manifest.NAME).unlink(): (
+        "không còn bản ghi mà nhật ký đã xác nhận 2 lần",
+    ),
+    lambda folder: (folder / manifest.NAME).write_bytes(b"{}\n"): ("không đọc được",),
+}
+# What the officer reads once their machine has seen the true recording.
+NAMED_LATER = {
+    renamed: "ghi tiếng của đồng chí Đảng viên 04 thành của đồng chí Đảng viên 01",
+    cut_out: "bỏ tiếng của đồng chí Đảng viên 04",
+    later: "sửa hình của đồng chí Đảng viên 01",
+    without_end: "sửa tiếng của đồng chí Đảng viên 01",
+}
+
+
+async def held(pair: Pair) -> Meeting:
+    m = await delivered(pair, recorded(pair[0]))
+    await pair[0].hold(m)
+    return m
+
+
+async def test_each_forgery_of_a_recording_is_named(pair: Pair, tmp_path: Path):
+    await held(pair)
+    folder, true = pair[0].config.recording_dir / SESSION, tmp_path / "true"
+    shutil.copytree(folder, true)
+
+    def forget(conn: Connection) -> None:
+        conn.execute(received_file.delete())
+
+    for forge, told in FORGERIES.items():
+        forge(folder)
+        verdict = await get_verdict(pair[1])
+        assert not verdict["intact"], forge
+        for sentence in told:
+            assert sentence in sentences(verdict, "broken"), forge
+        shutil.rmtree(folder)
+        shutil.copytree(true, folder)
+        await pair[1].services.database.write(forget)
+    verdict = await get_verdict(pair[1])
+    assert verdict["intact"], sentences(verdict)
+    assert "5 tệp hình, tiếng nguyên vẹn" in sentences(verdict, "ok")
+    for forge, sentence in NAMED_LATER.items():
+        forge(folder)
+        assert sentence in sentences(await get_verdict(pair[1]), "broken"), forge
+        shutil.rmtree(folder)
+        shutil.copytree(true, folder)
+
+
+async def test_the_manifest_is_kept_before_anybody_opens_the_dossier(pair: Pair):
+    await held(pair)
+    services = pair[1].services
+    client = PeerClient(services.keys, services.clock)
+    await ManifestCollector(services, client).poll()
+    await client.close()
+    cut_out(pair[0].config.recording_dir / SESSION)
+    found = sentences(await get_verdict(pair[1]), "broken")
+    assert "bỏ tiếng của đồng chí Đảng viên 04" in found
+
+
+async def test_an_altered_file_is_not_played_and_names_stay_as_recorded(pair: Pair):
+    await held(pair)
+    folder, path = pair[0].config.recording_dir / SESSION, f"/api/officer/sessions/{SESSION}"
+    async with await pair[1].officer() as officer:
+        ok(await officer.get(f"{path}/recording"))
+        swapped(folder)
+        renamed(folder)
+        shown = ok(await officer.get(f"{path}/recording"))
+        names = {track["id"]: track["name"] for track in shown["tracks"]}
+        assert names["TR_mic4"] == "Đảng viên 04"
+        refused = await officer.get(f"{path}/recording/TR_mic4-0.webm")
+        assert (refused.status_code, refused.json()["code"]) == (409, "recording_file_altered")
+        ok_file = await officer.get(f"{path}/recording/TR_mic4-1.webm")
+        assert ok_file.content == b"TR_mic4 1" * 50
+    # Put back since: what was given once stays in the verdict.
+    swapped(folder)
+    assert "tiếng của đồng chí Đảng viên 04" in sentences(await get_verdict(pair[1]), "broken")
+
+
+async def test_what_the_cell_does_not_give_is_not_counted_as_intact(pair: Pair):
+    await held(pair)
+    await pair[0].stop()
+    verdict = await get_verdict(pair[1])
+    assert (verdict["intact"], verdict["unchecked"]) == (False, 1)
+    assert "Chưa kiểm được bản ghi âm, ghi hình" in sentences(verdict, "unchecked")
+    assert not sentences(verdict, "broken")
+    await pair[0].start()
+    assert (await get_verdict(pair[1]))["intact"]
+
+
+async def test_files_that_have_not_come_are_fetched_when_the_officer_asks(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+):
+    await held(pair)
+    monkeypatch.setattr(api, "INITIAL_BUDGET", FetchBudget(seconds=8, bytes=0))
+    path = f"/api/officer/sessions/{SESSION}/verdict"
+    async with await pair[1].officer() as officer:
+        first = ok(await officer.get(path))
+        assert not first["intact"]
+        assert "Chưa kiểm được 5/5 tệp" in sentences(first, "unchecked")
+        assert ok(await officer.post(path))["intact"]
+
+
+async def test_files_lost_or_replaced_after_a_first_check_are_named(pair: Pair):
+    """Once by asking to go on, once by playing."""
+    await held(pair)
+    assert "lần gần nhất từ" in sentences(await get_verdict(pair[1]), "ok")
+    folder, path = pair[0].config.recording_dir / SESSION, f"/api/officer/sessions/{SESSION}"
+    lost, replaced = (folder / f"segments/TR_mic4-0000{n}.webm" for n in (0, 1))
+    true = lost.read_bytes()
+    lost.unlink()
+    async with await pair[1].officer() as officer:
+        assert (await officer.get(f"{path}/recording/TR_mic4-0.webm")).status_code == 404
+        gone = "Mất 1 tệp ghi tiếng của đồng chí Đảng viên 04"
+        assert gone in sentences(ok(await officer.get(f"{path}/verdict")), "broken")
+        lost.write_bytes(true)  # the disk was away
+        assert ok(await officer.post(f"{path}/verdict"))["intact"]
+        replaced.write_bytes(b"never said" * 50)
+        altered = "1 tệp ghi tiếng của đồng chí Đảng viên 04"
+        assert altered in sentences(ok(await officer.post(f"{path}/verdict")), "broken")
+        shutil.rmtree(folder)
+        assert "không còn bản ghi" in sentences(ok(await officer.get(f"{path}/verdict")), "broken")
+
+
+async def test_a_conclusion_rewritten_after_a_session_off_line_is_not_certified(pair: Pair):
+    """The committee hears of the session when all is over, and has been written anew."""
+    cell_side, committee = pair
+    m = meeting_of(cell_side).gather().open().roll_call().to_items()
+    m.give("p01", "start-item", item="i1")
+    m.give("p01", "finish-item", item="i1", conclusion="Kết luận viết lại sau khi bế mạc.")
+    m.item("i2").voted(p01="approve", p02="approve", p03="approve").to_close()
+    await delivered(pair, m, live=False)
+    verdict = await get_verdict(committee)
+    assert not verdict["intact"]
+    assert "chưa kiểm được có bị viết lại" in sentences(verdict, "unchecked")
+    assert "trong lúc họp" not in sentences(verdict, "ok")
+    # The same lines, come while it was held.
+    await as_it_ran(committee, m)
+    verdict = await get_verdict(committee)
+    assert "viết lại" not in sentences(verdict)
+    assert "nhận ngay trong lúc họp" in sentences(verdict, "ok")

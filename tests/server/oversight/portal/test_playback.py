@@ -1,0 +1,141 @@
+"""Officers play the cell's recording through their own installation."""
+
+import hashlib
+from datetime import UTC, datetime
+
+import httpx
+import pytest
+from sqlalchemy import func
+
+from recording.disk import SessionDisk
+from server.accounts.access.audit_models import AccessRecord
+from server.federation.protocol.client import PeerAddress, PeerClient, parse_response
+from server.recordings.models import Recording, SegmentListed, TrackListed
+from server.recordings.playback.committee import rebase_urls
+from server.store.database import Connection
+from server.store.tables.federation import access_line
+from server.store.tables.main import sign_in
+from tests.server.federation.installations import SESSION, Installation, ok, review
+from tests.server.oversight.portal.test_officer import closed, delivered
+from tests.server.recordings.playback.conftest import Recorded, media
+
+Pair = tuple[Installation, Installation]
+PATH = f"/api/officer/sessions/{SESSION}/recording"
+__all__ = ["media"]
+
+
+@pytest.fixture
+async def recorded(pair: Pair, media: dict[str, bytes]) -> Recorded:
+    """A reported session whose recording lies at the cell."""
+    m = await delivered(pair, closed(pair[0]))
+    await pair[0].hold(m)
+    assert m.state.waiting_at
+    disk = SessionDisk(pair[0].config.recording_dir, SESSION, SESSION)
+    disk.open()
+    made = Recorded(disk, m.state.waiting_at, media)
+    made.segment("TR_cam1", 0, "p01", "camera", 0)
+    made.segment("TR_mic1", 0, "p01", "microphone", 0.2)
+    disk.end(True)
+    return made
+
+
+async def test_every_file_comes_whole_and_in_ranges(pair: Pair, recorded: Recorded):
+    async with await pair[1].officer() as officer:
+        shown = ok(await officer.get(PATH))
+        urls = [segment["url"] for track in shown["tracks"] for segment in track["segments"]]
+        assert len(urls) == 2
+        assert all(url.startswith(PATH + "/") for url in urls)
+        file = await officer.get(urls[0])
+        assert file.status_code == 200
+        known = {hashlib.sha256(data).hexdigest() for data in recorded.media.values()}
+        assert hashlib.sha256(file.content).hexdigest() in known
+        part = await officer.get(urls[0], headers={"range": "bytes=10-19"})
+        assert (part.status_code, part.content) == (206, file.content[10:20])
+        assert part.headers["content-range"] == f"bytes 10-19/{len(file.content)}"
+        assert (await officer.get(f"{PATH}/manifest.jsonl")).status_code == 404
+
+
+async def test_recordings_need_a_second_factor_given_lately(pair: Pair, recorded: Recorded):
+    committee = pair[1]
+    async with await committee.officer() as officer:
+
+        def age(conn: Connection) -> None:
+            conn.execute(sign_in.update().values(stepped_up_at=datetime(2026, 1, 1, tzinfo=UTC)))
+
+        await committee.services.database.write(age)
+        refused = await officer.get(PATH)
+        assert (refused.status_code, refused.json()["code"]) == (403, "step_up_needed")
+        assert (await officer.get(f"{PATH}/x")).status_code == 403
+
+
+async def test_who_opened_played_and_judged_is_on_record_on_both_sides(
+    pair: Pair, recorded: Recorded
+):
+    cell_side, committee = pair
+    session = f"/api/officer/sessions/{SESSION}"
+    async with await committee.officer() as officer:
+        shown = ok(await officer.get(PATH))
+        for segment in (s for track in shown["tracks"] for s in track["segments"]):
+            assert (await officer.get(segment["url"])).is_success
+        dossier = ok(await review(officer, accept=True))
+        acts = [(line["name"], line["act"]) for line in dossier["access"]["lines"]]
+        assert acts == [("officer", act) for act in ("looked", "opened", "played", "accepted")]
+        assert (dossier["access"]["intact"], dossier["reviewed_by"]) == (True, "officer")
+    async with await cell_side.officer("administrator") as somebody:
+        assert (await somebody.get(f"/api/sessions/{SESSION}/access")).status_code in (403, 404)
+    path = f"/api/peer/reports/{SESSION}/access"
+    client = PeerClient(cell_side.services.keys, cell_side.services.clock)
+    to = PeerAddress(committee.services.keys.installation_id, committee.url)
+    assert len((await client.get(to, path, AccessRecord)).lines) == 3
+    await client.close()
+
+    def rewrite(conn: Connection) -> None:
+        first = access_line.update().where(access_line.c.seq == 1)
+        body = func.replace(access_line.c.body, "officer", "nobody")
+        conn.execute(first.values(body=body))
+
+    await committee.services.database.write(rewrite)
+    async with await committee.officer() as officer:
+        assert ok(await officer.get(session))["access"]["intact"] is False
+
+
+async def test_a_cell_that_is_away_is_said_in_words(pair: Pair, recorded: Recorded):
+    cell_side, committee = pair
+    await cell_side.stop()
+    async with await committee.officer() as officer:
+        refused = await officer.get(PATH)
+        assert (refused.status_code, refused.json()["code"]) == (503, "cell_away")
+        assert (await officer.get(f"{PATH}/a.webm")).status_code == 503
+    await cell_side.start()
+
+
+def test_only_the_last_part_of_the_cells_addresses_is_believed():
+    segment = SegmentListed(url="https://else.example/a/../b c.webm", start_ms=0, duration_ms=1)
+    track = TrackListed(
+        id="t", person=None, name="", kind="video", source="camera", segments=[segment]
+    )
+    found = Recording(
+        session_id="s1",
+        title="",
+        cell_name="",
+        started_at=datetime.now(UTC),
+        duration_ms=1,
+        thumbnail="javascript:alert(1)",
+        tracks=[track],
+        marks=[],
+        gaps=[],
+    )
+    own = rebase_urls(found, "/here")
+    assert own.tracks[0].segments[0].url == "/here/b%20c.webm"
+    assert own.thumbnail == "/here/javascript%3Aalert%281%29"
+
+
+def test_a_released_committee_can_read_what_the_cell_tells_of_its_recording():
+    """It refuses a field that it does not know."""
+    known = "session_id title cell_name started_at duration_ms thumbnail tracks marks gaps"
+    assert list(Recording.model_fields) == known.split()
+
+
+def test_an_answer_may_tell_more_than_we_know():
+    answer = httpx.Response(200, content=b'{"lines": [], "intact": true, "newer": 1}')
+    assert parse_response(answer, AccessRecord).intact

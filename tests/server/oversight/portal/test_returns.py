@@ -1,0 +1,43 @@
+"""The committee knows by itself why it returned a report."""
+
+from datetime import datetime
+
+import pytest
+
+from server.base.times import from_text
+from server.documents.reports.bundle import log_as_jsonl
+from server.federation.protocol.statements import review
+from server.oversight.verdict.returns import check_returned_reports
+from server.session.log import events as e
+from server.verify.chain import read_log
+from server.verify.findings import Findings
+from tests.server.session.meeting import meeting
+from voting.signing import PrivateKey
+
+AT = "2026-12-04T01:00:00.000Z"
+TRUE = "Vì sao biên bản không ghi ý kiến phản đối?"
+OURS = PrivateKey.generate()
+
+
+@pytest.mark.parametrize(
+    ("sha256", "note", "signed", "told"),
+    [
+        ("a" * 64, TRUE, "", ""),
+        ("a" * 64, "Sai lỗi chính tả.", "", f"Ý kiến đúng: “{TRUE}”"),
+        ("a" * 64, "Sai lỗi chính tả.", TRUE, f"Ý kiến đúng: “{TRUE}”"),
+        ("b" * 64, TRUE, "", "chưa hề nhận"),
+        # Returned twice before the cell had answered: the first note is ours too.
+        ("a" * 64, "Thiếu phần giao việc.", "Thiếu phần giao việc.", ""),
+    ],
+)
+def test_another_reason_than_ours_is_named(sha256: str, note: str, signed: str, told: str) -> None:
+    at: datetime = from_text(AT)
+    signature = OURS.sign(review("s1", sha256, "returned", signed, at)) if signed else ""
+    m = meeting()
+    said = e.ReportReviewed(sha256, "returned", note, AT, OURS.key_id if signed else "", signature)
+    m.append([said], e.UPPER)
+    log = read_log(log_as_jsonl(m.entries).split(b"\n")[:-1], Findings())
+    found = " ".join(
+        one.sentence for one in check_returned_reports(log, {"a" * 64: TRUE}, [OURS.public])
+    )
+    assert (told in found) if told else not found

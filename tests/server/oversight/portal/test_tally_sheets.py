@@ -1,0 +1,32 @@
+"""A vote on paper arrives at the upper committee with its photograph."""
+
+from server.base.keys import Keyring
+from server.session.log.events import SheetPhotographed
+from tests.server.federation.installations import AN_HOUR_AGO, SESSION, ok
+from tests.server.federation.test_witness import say, told
+from tests.server.oversight.portal.test_officer import Pair, delivered, get_verdict, sentences
+from tests.server.session.hall import classified
+
+
+async def test_the_officer_sees_the_sheet_beside_its_figures(pair: Pair):
+    key = Keyring.open(pair[0].config.keys_dir).seal
+    m = await delivered(pair, classified(seal=key, starts_at=AN_HOUR_AGO).closed())
+    async with await pair[1].officer() as officer:
+        [sheet] = ok(await officer.get(f"/api/officer/sessions/{SESSION}/tally-sheets"))["sheets"]
+    events = (line.logged().event for line in m.entries)
+    assert [sheet["jpeg"]] == [one.jpeg for one in events if isinstance(one, SheetPhotographed)]
+    assert "Đảng viên 02: 1/4/1/0 phiếu, hoàn thành tốt nhiệm vụ" in sheet["figures"]
+    verdict = await get_verdict(pair[1])
+    assert sentences(verdict, "broken") == ""
+    assert "ảnh biên bản kiểm phiếu phải do người đối chiếu" in sentences(verdict)
+
+
+async def test_results_may_be_told_in_any_order_but_not_of_another_motion(pair: Pair):
+    key = Keyring.open(pair[0].config.keys_dir).seal
+    m = classified(seal=key, starts_at=AN_HOUR_AGO).closed()
+    body = told(m, 0)
+    first, second = body.results
+    first["title"], second["title"] = second["title"], first["title"]
+    ok(await say(*pair, body))
+    await delivered(pair, m, witnessed=False)
+    assert "báo lên kết quả khác với báo cáo" in sentences(await get_verdict(pair[1]), "broken")

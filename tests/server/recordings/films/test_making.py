@@ -1,0 +1,101 @@
+"""A film is asked for, stopped, made on and taken away, at the cell and at the committee."""
+
+import asyncio
+import hashlib
+import shutil
+from pathlib import Path
+from typing import Any
+
+import httpx
+import pytest
+
+from server.recordings.films.queue import FOLDER, render_next_film
+from server.store.recordings import films
+from tests.server.federation.installations import SESSION, ok, until
+from tests.server.oversight.portal.test_handover import OFFICER, Pair, handed_over, reported
+from tests.server.recordings.films.watching import beeps, probed
+from tests.server.recordings.playback.conftest import Recorded
+from tests.server.recordings.retention.conftest import leader
+from voting.signing import PublicKey
+
+
+@pytest.fixture
+async def finished(pair: Pair, media: dict[str, bytes], monkeypatch: pytest.MonkeyPatch) -> Pair:
+    """Voices at 0, 20, 30 and 40 seconds; at 10 a file that is no sound."""
+    write = Recorded.segment
+
+    def real(self: Recorded, track: str, *rest: Any) -> None:
+        self.media = self.media if track == "TR_odd" else media
+        write(self, track, *rest)
+
+    monkeypatch.setattr(Recorded, "segment", real)
+    await reported(pair, ("TR_odd", 0, "p05", "microphone", 10))
+    return pair
+
+
+async def film(officer: httpx.AsyncClient) -> dict[str, Any]:
+    return ok(await officer.get(f"{OFFICER}/films"))["films"][0]
+
+
+async def test_the_committee_makes_it_without_the_cell_and_goes_on_where_it_stopped(
+    finished: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    cell_side, committee = finished
+    await handed_over(finished)
+    await cell_side.stop()
+    shutil.rmtree(cell_side.config.data_dir)
+    url, data = f"{OFFICER}/films/video", committee.config.data_dir
+    async with await committee.officer() as officer:
+        assert (await officer.post(f"{OFFICER}/films/other")).status_code == 404
+        ok(await officer.post(url))
+        with monkeypatch.context() as machine:
+            machine.setenv("PATH", "")
+            await render_next_film(committee.services)
+        assert "sudo apt install ffmpeg" in (await film(officer))["why"]
+
+        async def begun() -> bool:
+            rows = await committee.services.database.read(films.films_by_kind, SESSION)
+            return rows["video"]["parts_done"] > 0
+
+        ok(await officer.post(url))
+        work = asyncio.create_task(render_next_film(committee.services))
+        await until(begun, 200)
+        ok(await officer.delete(url))
+        await work
+        stopped = await film(officer)
+        assert (stopped["state"], stopped["why"]) == ("stopped", "")
+        assert 0 < stopped["percent"] < 100
+        assert (await officer.get(url)).json()["code"] == "film_not_made"
+        assert not (data / FOLDER).exists()
+
+        assert ok(await officer.post(url))["films"][0]["percent"] == stopped["percent"]
+        await render_next_film(committee.services)
+        whole, told = (await officer.get(url)).content, ok(await officer.get(f"{url}/parentage"))
+        assert (await officer.get(url, headers={"range": "bytes=4-7"})).content == b"ftyp"
+        lines = ok(await officer.get(OFFICER))["access"]["lines"]
+    digest = hashlib.sha256(whole).hexdigest()
+    assert [(one["act"], one["about"]) for one in lines[1:]] == [("filmed", ""), ("film", digest)]
+    assert PublicKey.from_text(told["spki"]).verify(told["record"], told["signature"])
+    assert (told["record"]["sha256"], told["record"]["left_out"]) == (digest, ["TR_odd-0.webm"])
+    (tmp_path / "film.mp4").write_bytes(whole)
+    assert [round(at, -2) for at in beeps(tmp_path / "film.mp4")] == [0, 20_000, 30_000, 40_000]
+    kept = [path for path in (data / "blobs/derived").rglob("*") if path.is_file()]
+    assert not [one for one in kept if ".mkv" in str(one) or b"ftypisom" in one.read_bytes()]
+
+
+async def test_the_cell_makes_sound_only_and_leaves_out_what_was_altered(
+    finished: Pair, tmp_path: Path
+):
+    cell_side, url = finished[0], f"/api/sessions/{SESSION}/films/audio"
+    with (cell_side.config.recording_dir / SESSION / "segments/TR_mic4-00000.webm").open("ab") as f:
+        f.write(b"\0")
+    async with await leader(cell_side) as secretary:
+        ok(await secretary.post(url))
+        await render_next_film(cell_side.services)
+        (tmp_path / "sound.m4a").write_bytes((await secretary.get(url)).content)
+        assert ok(await secretary.get(url.rpartition("/")[0]))["films"][1]["left_out"] == 2
+        shutil.rmtree(cell_side.config.data_dir / "blobs/derived")
+        assert (await secretary.get(url)).json()["code"] == "film_damaged"
+        assert ok(await secretary.post(url))["films"][1]["state"] == "making"
+    assert "video" not in {one["codec_type"] for one in probed(tmp_path / "sound.m4a")["streams"]}
+    assert [round(at, -2) for at in beeps(tmp_path / "sound.m4a")] == [0, 30_000, 40_000]

@@ -1,0 +1,100 @@
+"""Several recorders of one installation: each session is recorded by exactly one of them."""
+
+from datetime import datetime, timedelta
+from pathlib import Path
+
+import pytest
+from sqlalchemy import select, update
+
+from recording.config import RecorderConfig
+from server.base.errors import BadInput
+from server.ops.supervisor import Program, Supervisor
+from server.recordings import assignment
+from server.recordings.assignment import assign_sessions, fair_share
+from server.store.database import Connection, Database
+from server.store.tables.main import job_lease
+from tests.server.conftest import Desk
+
+ONE, TWO = "a.recorder/11111111", "b.recorder/22222222"
+ALL = frozenset(f"s{n}" for n in range(4))
+
+
+@pytest.fixture
+def database(desk: Desk) -> Database:
+    return desk.services.database
+
+
+def pass_by(conn: Connection, seconds: int) -> None:
+    """As if the leases had been taken so much earlier."""
+    for name, until in conn.execute(select(job_lease.c.name, job_lease.c.expires_at)).all():
+        earlier = until - timedelta(seconds=seconds)
+        conn.execute(update(job_lease).where(job_lease.c.name == name).values(expires_at=earlier))
+
+
+def ends(conn: Connection) -> set[datetime]:
+    return set(conn.execute(select(job_lease.c.expires_at)).scalars())
+
+
+async def test_a_lone_recorder_takes_all_and_a_second_shares_what_comes(
+    database: Database,
+) -> None:
+    assert await assign_sessions(database, ALL, ONE) == ALL
+    assert await assign_sessions(database, ALL, TWO) == set(), (
+        "none changes hands while its recorder lives"
+    )
+    more = ALL | {"s5", "s6"}
+    assert await assign_sessions(database, more, TWO) == {"s5", "s6"}
+    assert await assign_sessions(database, more, ONE) == ALL
+
+
+async def test_two_that_begin_together_share_evenly(database: Database) -> None:
+    await assign_sessions(database, frozenset(), ONE)
+    await assign_sessions(database, frozenset(), TWO)
+    assert len(await assign_sessions(database, ALL, ONE)) == 2
+    assert await assign_sessions(database, ALL, TWO) == ALL - await assign_sessions(
+        database, ALL, ONE
+    )
+
+
+async def test_the_sessions_of_a_dead_recorder_go_to_the_living(database: Database) -> None:
+    await assign_sessions(database, ALL, ONE)
+    await database.write(pass_by, assignment.LEASE_SECONDS - 3)
+    assert await assign_sessions(database, ALL, TWO) == set()
+    await database.write(pass_by, 3)
+    assert await assign_sessions(database, ALL, TWO) == ALL
+    assert await assign_sessions(database, ALL, ONE) == set(), "it comes back, and stops"
+
+
+async def test_a_recorder_started_again_goes_on_at_once(database: Database) -> None:
+    await assign_sessions(database, ALL, ONE)
+    successor = "a.recorder/33333333"
+    assert await assign_sessions(database, ALL, successor) == ALL
+    assert fair_share(["new"], {}, [ONE, successor], successor) == ["new"], "the dead has no part"
+
+
+async def test_leases_are_not_written_at_every_question(database: Database) -> None:
+    await assign_sessions(database, ALL, ONE)
+    before = await database.read(ends)
+    await assign_sessions(database, ALL, ONE)
+    assert await database.read(ends) == before
+    await database.write(pass_by, assignment.RENEW_MARGIN + 1)
+    await assign_sessions(database, ALL, ONE)
+    assert min(await database.read(ends)) >= min(before)
+
+
+def test_a_recorder_under_a_supervisor_has_a_name_that_is_taken(tmp_path: Path) -> None:
+    seat = Supervisor([]).slot_id(Program("cell/recorder", ("recorder",), {}, bool))
+    env = {
+        "CHIBO_APP_URL": "http://localhost",
+        "CHIBO_SERVICE_KEY": "key",
+        "CHIBO_RECORDER_KEY_FILE": str(tmp_path / "key"),
+        "CHIBO_RECORDING_DIR": str(tmp_path),
+        "CHIBO_SEAT": seat,
+    }
+    assert assignment.NAME.fullmatch(RecorderConfig.from_env(env).name)
+
+
+async def test_a_strange_name_is_refused(desk: Desk) -> None:
+    desk.query = b"recorder=a%20b/11111111"
+    with pytest.raises(BadInput, match="recorder_name"):
+        await desk("GET", "/api/recorder/jobs")

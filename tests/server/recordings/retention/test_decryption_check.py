@@ -1,0 +1,41 @@
+"""Sealed files whose hashes all hold, and that are of no use to the committee."""
+
+from datetime import timedelta
+
+import pytest
+from pyrage import x25519
+
+from recording.encryption import encryptor
+from server.recordings.committee import decryption_check
+from server.recordings.keys import session_keys
+from tests.server.federation.installations import SESSION
+from tests.server.oversight.portal.test_handover import OFFICER, Pair
+from tests.server.oversight.portal.test_officer import get_verdict, sentences
+from tests.server.recordings.retention.conftest import Taping, reported
+
+
+async def test_one_file_under_another_key_or_no_key_for_long_is_not_intact(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+):
+    taping = await Taping.begun(pair[0])
+    taping.made.seal = encryptor(str(x25519.Identity.generate().to_public()))
+    await reported(pair, taping)
+    assert "không mở được 1/3 tệp" in sentences(await get_verdict(pair[1]), "unchecked")
+    await session_keys.destroy_keys(pair[1].services, SESSION)
+    monkeypatch.setattr(decryption_check, "RECORDING_FINISH_DELAY", timedelta(0))
+    assert "chưa có khóa" in sentences(await get_verdict(pair[1]), "unchecked")
+
+
+async def test_a_seal_hides_neither_other_content_nor_the_same_again(pair: Pair):
+    taping = await Taping.begun(pair[0])
+    made, seal = taping.made, taping.made.seal
+    made.media = {"audio": b"once more " * 500}
+    for index in (0, 1):
+        made.segment("TR_mic2", index, "p02", "microphone", 20 * index)
+    made.seal = lambda _: seal(b"something else")
+    await reported(pair, taping)
+    broken = sentences(await get_verdict(pair[1]), "broken")
+    assert "2 tệp của bản ghi giống hệt nhau" in broken
+    assert "1/5 tệp giải mã thử có nội dung khác" in broken
+    async with await pair[1].officer() as officer:
+        assert (await officer.get(f"{OFFICER}/recording/TR_mic1-1.webm")).is_client_error

@@ -1,0 +1,189 @@
+"""Two people, the committee's consent, a certificate; and a loss stays a loss."""
+
+import json
+import shutil
+import zipfile
+from pathlib import Path
+from typing import Any
+
+import httpx
+import pytest
+
+from server.base.errors import Conflict
+from server.federation.cell.app_client import AppClient
+from server.federation.cell.reviews import poll_reviews
+from server.recordings.keys import session_keys
+from server.recordings.retention import destruction
+from server.recordings.retention.destruction import RecordingDestroyer, sign_with_key_history
+from server.recordings.retention.rules import FOR_TERM
+from server.recordings.storage import derived
+from server.recordings.storage import segments as storage_segments
+from server.verify.command import verify
+from server.verify.destruction import consent_statement
+from server.verify.recordings import DESTRUCTION
+from tests.server.federation.installations import SESSION, Installation, ok, review
+from tests.server.oversight.portal.test_handover import OFFICER, Pair, handed_over, segments
+from tests.server.oversight.portal.test_officer import get_verdict, sentences
+from tests.server.recordings.retention.conftest import (
+    LEADER,
+    SAID,
+    checked_export,
+    escort_of,
+    holding,
+    leader,
+    reported,
+    said,
+)
+
+SEALED = b"age-encryption.org"
+
+
+async def accepted(pair: Pair) -> None:
+    async with await pair[1].officer() as officer, escort_of(pair[0]) as escort:
+        ok(await review(officer, True))
+        app = AppClient(pair[0].config, pair[0].services.keys)
+        await poll_reviews(pair[0].services, escort.client, app)
+        await app.close()
+
+
+async def without_term(side: Installation) -> None:
+    await ruled(side, "false", FOR_TERM)
+
+
+async def ruled(side: Installation, value: str, *rules: str) -> None:
+    day = f"{side.services.clock():%Y-%m-%d}"
+    decided = {"settings": [{"key": key, "value": value} for key in rules], "effective_from": day}
+    document = {"issuer": "Đảng ủy xã Thử", "number": "12-QĐ/ĐU", "date": day}
+    async with await side.officer("administrator") as administrator:
+        ok(await administrator.post("/api/admin/rulings", json=decided | document))
+
+
+async def do(who: httpx.AsyncClient, base: str, act: str) -> str:
+    """The state after it, or why not."""
+    answer = (await who.post(f"{base}/keeping", json={"act": act, "reason": "Theo 12-QĐ"})).json()
+    return answer.get("state") or answer["code"]
+
+
+async def seconded(side: Installation) -> None:
+    async with await side.officer("administrator") as administrator:
+        [listed] = ok(await administrator.get("/api/admin/recordings"))["recordings"]
+        path = f"/api/admin/recordings/{listed['session_id']}"
+        ok(await administrator.post(path, json={"act": "approve"}))
+
+
+async def worked(side: Installation, who: httpx.AsyncClient, base: str) -> str:
+    """What they read after the worker's next step."""
+    async with escort_of(side) as escort:
+        await RecordingDestroyer(side.services, escort).step()
+    return " ".join(ok(await who.get(f"{base}/keeping"))["sentences"])
+
+
+async def test_from_the_term_to_the_certificates_on_both_sides(
+    pair: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    cell, committee = pair
+    await reported(pair)
+    for side in pair:
+        await derived.put(side.services, SESSION, "film", SAID)
+    media = segments(cell)
+    async with await leader(cell) as secretary, await committee.officer() as officer:
+        assert await do(secretary, LEADER, "ask") == "recording_not_due"
+        await without_term(cell)
+        assert await do(secretary, LEADER, "ask") == "recording_not_accepted"
+        await accepted(pair)
+        assert await do(secretary, LEADER, "ask") == "asked"
+        assert await do(secretary, LEADER, "approve") == "destruction_by_two"
+        await seconded(cell)
+        assert "đã duyệt hủy bản ghi" in (await secretary.get("/api/me/notices")).text
+        assert "theo quy định của cấp trên" in await worked(cell, secretary, LEADER)
+        await without_term(committee)
+        assert await do(officer, OFFICER, "hold") == "held"
+        assert "cấp trên đang giữ lại" in await worked(cell, secretary, LEADER)
+        assert await do(officer, OFFICER, "release") == "due"
+        assert "cần đối chiếu trước" in await worked(cell, secretary, LEADER)
+        await handed_over(pair)
+        assert segments(cell) == media
+
+        def cut_off(_folder: Path) -> None:
+            raise OSError
+
+        with monkeypatch.context() as fault:
+            fault.setattr(destruction, "_empty", cut_off)
+            assert "chưa xóa xong" in await worked(cell, secretary, LEADER)
+        assert await session_keys.read_key_file(cell.services, SESSION) == b""
+        assert "4 tệp" in await worked(cell, secretary, LEADER)
+        verdict = await get_verdict(committee)  # which has all of it
+        assert verdict["intact"], sentences(verdict)
+        assert "ở máy của chi bộ đã hủy theo quy định" in sentences(verdict, "note")
+        assert (await officer.get(f"{OFFICER}/recording/TR_mic1-0.webm")).content.startswith(SAID)
+
+        assert await do(officer, OFFICER, "ask") == "asked"
+        async with await committee.officer() as second:
+            assert await do(second, OFFICER, "approve") == "approved"
+        assert "ở máy của cấp trên đã hủy" in await worked(committee, officer, OFFICER)
+        for side, who, base in ((committee, officer, OFFICER), (cell, secretary, LEADER)):
+            for path in ("recording", "recording/TR_mic1-0.webm", "recording/thumbnail.jpg"):
+                assert (await who.get(f"{base}/{path}")).json()["code"] == "recording_destroyed"
+            with pytest.raises(Conflict):
+                await derived.put(side.services, SESSION, "late", SAID)
+            verdict = ok(await who.get(f"{base}/verdict"))
+            assert (verdict["erased"], verdict["unchecked"]) == (True, 0), sentences(verdict)
+            found = await checked_export(who, base, tmp_path)
+            assert said(found, "broken") == said(found, "unchecked") == ""
+            assert "đã hủy theo quy định" in said(found, "erased")
+            assert holding(side, SEALED) == []
+    no_forgery_counts(cell, tmp_path)
+
+
+def no_forgery_counts(cell: Installation, folder: Path) -> None:
+    """Of the cell's export, by whoever has the cell's seal."""
+    with zipfile.ZipFile(folder / "export.zip") as file:
+        file.extractall(folder / "forged")
+        [true] = json.loads(file.read(DESTRUCTION))
+
+    def resealed(**changed: Any) -> dict[str, Any]:
+        statement = true["statement"] | changed
+        return true | {
+            "statement": statement,
+            "seal": sign_with_key_history(cell.services.keys, statement),
+        }
+
+    own = true["consent"] | sign_with_key_history(cell.services.keys, consent_statement(true))
+    forgeries = [
+        true | {"consent": other} for other in (None, own, true["consent"] | {"lost": [1]})
+    ]
+    forgeries += [resealed(files=9), resealed(side="committee"), resealed(time="soon"), {}]
+    for forged in forgeries:
+        (folder / "forged" / DESTRUCTION).write_text(json.dumps([forged]))
+        found = verify(folder / "forged")
+        assert not said(found, "erased"), forged
+        assert "Chứng nhận hủy" in said(found, "broken") + said(found, "unchecked")
+
+
+@pytest.mark.parametrize("owned_to", [True, False])
+async def test_what_was_lost_before_is_certified_as_lost(
+    pair: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, owned_to: bool
+):
+    cell, committee = pair
+    await reported(pair)
+    await accepted(pair)
+    for side in pair:
+        await without_term(side)
+    shutil.rmtree(cell.config.recording_dir / SESSION / "segments")
+
+    async def all_there(_services: Any, _session: str, records: Any) -> dict[str, str]:
+        return {one["file"]: one["sha256"] for one in records}
+
+    if not owned_to:
+        monkeypatch.setattr(storage_segments, "hash_stored_segments", all_there)
+    async with await leader(cell) as secretary:
+        assert "Thiếu 4 tệp" in sentences(ok(await secretary.get(f"{LEADER}/verdict")), "broken")
+        await do(secretary, LEADER, "ask")
+        await seconded(cell)
+        await worked(cell, secretary, LEADER)
+        await handed_over(pair)
+        # The committee has three of them itself, and asked in vain for the fourth.
+        lost = f"{4 if owned_to else 1} tệp ở máy của chi bộ đã thiếu hoặc hỏng từ trước khi hủy"
+        assert lost in await worked(cell, secretary, LEADER)
+        assert lost in said(await checked_export(secretary, LEADER, tmp_path), "broken")
+    assert lost in sentences(await get_verdict(committee), "broken")

@@ -1,0 +1,74 @@
+"""Real speech, through the recorder's own code onto its disk.
+
+The clip is number 23397238 of Mozilla Common Voice's Vietnamese, read by one of its volunteers and
+given to the public domain (CC0 1.0). It is very quiet.
+"""
+
+import struct
+from collections.abc import Iterator
+from functools import cache
+from pathlib import Path
+
+import av
+import numpy as np
+
+from recording import synthetic
+from recording.audio import RATE, decoded, wav
+from recording.disk import SessionDisk
+from recording.timing import MinOffset
+from recording.track import Append, Begin, Close, TrackRecorder
+from server.recordings.recogniser.interface import Samples, normalise_gain, rms_level, samples_of
+from signaling.client.interface import RemoteTrack
+
+CLIP = Path(__file__).with_name("common_voice_vi_23397238.opus")
+SAID = "vào người"  # some of it
+PACKET = RATE // 50
+
+
+@cache
+def clip() -> Samples:
+    return samples_of(decoded(CLIP.read_bytes()))
+
+
+def voice(path: Path) -> Path:
+    """What a synthetic member says over and over, as loud as a browser would make it."""
+    synthetic.voice(path, wav(normalise_gain(clip(), rms_level(clip())).astype(np.int16).tobytes()))
+    return path
+
+
+def silence(seconds: float) -> Samples:
+    return np.zeros(round(seconds * RATE), np.float32)
+
+
+def packets(sound: Samples, bit_rate: int = 24_000) -> Iterator[tuple[int, bytes]]:
+    """Opus, with the ms at which each begins. Of silence one in twenty, as browsers send it."""
+    codec = av.CodecContext.create("libopus", "w")
+    codec.sample_rate, codec.layout, codec.format, codec.bit_rate = RATE, "mono", "s16", bit_rate
+    codec.options = {"application": "voip", "compression_level": "5"}
+    for n in range(len(sound) // PACKET):
+        if n % 20 and not sound[max(0, n - 10) * PACKET : (n + 1) * PACKET].any():
+            continue
+        block = np.clip(sound[None, n * PACKET : (n + 1) * PACKET], -32767, 32767)
+        frame = av.AudioFrame.from_ndarray(block.astype(np.int16), "s16", "mono")
+        frame.sample_rate, frame.pts = RATE, n * PACKET
+        yield from ((20 * n, bytes(packet)) for packet in codec.encode(frame))
+
+
+def speaking(disk: SessionDisk, person: str, sound: Samples, start_ms: int) -> Iterator[int]:
+    """A track of its own, written five times a second; each time it tells how late it is."""
+    sid, identity = f"TR_{person}_{start_ms}", f"{person}.0a1b2c3d"
+    track = RemoteTrack(sid, "audio", "microphone", identity, person, "audio/opus", 1, False)
+    recorder, effects = TrackRecorder(track, MinOffset(), 0, start_ms * 10**6), []
+    for number, (ms, data) in enumerate(packets(sound)):
+        header = struct.pack("!BBHII", 0x80, 111, number, 48 * ms, 1)
+        effects += recorder.packet(header + data, (start_ms + ms) * 10**6)
+        if ms % 200 == 0:
+            disk.apply(one for one in effects if isinstance(one, Begin | Append | Close))
+            effects = []
+            yield start_ms + ms
+    disk.apply([*effects, *recorder.end("muted")])
+
+
+def speak(disk: SessionDisk, person: str, sound: Samples, start_ms: int) -> None:
+    for _ in speaking(disk, person, sound, start_ms):
+        pass

@@ -1,0 +1,184 @@
+"""Servers of the body's own: where they may be, and what is kept of their answers."""
+
+import json
+import threading
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+from typing import Any
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from server.base.settings import transcription
+from server.base.settings.transcription import ModelServer, ModelUnavailable, is_allowed_url
+from server.config import Config, ConfigError
+from server.ops.launch import Plan, programs
+from server.recordings.recogniser.external import RemoteRecogniser
+from server.recordings.transcription import model_output, private_http
+from server.recordings.transcription import storage as transcription_storage
+from server.recordings.transcription.transcript import display_lines
+from server.store.recordings import transcripts
+from tests.server.federation.installations import ok, until
+from tests.server.recordings.transcription.conftest import Sitting
+from tests.server.recordings.transcription.speaking import clip
+from tests.server.recordings.transcription.test_names import mend, transcript
+
+SPOKEN = (
+    "kính thưa hội nghị tôi không đồng ý chi hai mươi lăm triệu đồng sửa nhà văn hóa xin hết ạ",
+    "việc làm đường giao đồng chí sen phụ trách còn việc thu quỹ giao đồng chí duyên phụ trách",
+)
+TEXT = transcript(*SPOKEN)
+SAID = {one.id: one for one in display_lines(TEXT, TEXT.utterances)}
+SHORTER = "tôi không đồng ý chi hai mươi lăm triệu đồng sửa nhà văn hoá"
+
+
+class Answering(BaseHTTPRequestHandler):
+    def do_POST(self) -> None:
+        body = self.rfile.read(int(self.headers["content-length"]))
+        self.server.asked.append((self.path, self.headers["authorization"], body))
+        self.send_response(self.server.status)
+        self.send_header("location", "/elsewhere")
+        self.end_headers()
+        self.wfile.write(json.dumps(self.server.answer).encode())
+
+    def log_message(self, *_: Any) -> None:
+        pass
+
+
+@pytest.fixture
+def own() -> Iterator[Any]:
+    with HTTPServer(("127.0.0.1", 0), Answering) as server:
+        server.asked, server.status, server.answer = [], 200, {}
+        server.named = ModelServer(f"http://127.0.0.1:{server.server_port}/v1", "model", "token")
+        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+def test_only_private_addresses_are_taken() -> None:
+    """Judged as text: nothing is looked up or connected to."""
+    for host in ("127.0.0.1:8080", "10.1.2.3", "172.31.0.1", "192.168.1.9", "[fd12::1]", "ai.lan"):
+        assert is_allowed_url(f"http://{host}/v1")
+    public = ("203.0.113.7", "172.32.0.1", "169.254.0.9", "0.0.0.0", "[::ffff:203.0.113.7]")
+    for host in (*public, "[2001:db8::1]", "a:b@10.0.0.1", "10.0.0.1:x", "[", ""):
+        assert not is_allowed_url(f"http://{host}/v1")
+    assert private_http.pick_private_address(["::1", "127.0.0.1"]) == "127.0.0.1"
+    for leads_to in ([], ["203.0.113.7"], ["10.0.0.1", "203.0.113.7"]):
+        with pytest.raises(ModelUnavailable):
+            private_http.pick_private_address(leads_to)
+
+
+def test_wrong_settings_stop_the_start_and_a_missing_wheel_does_not(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for name, value, named in (
+        ("CHIBO_SCRIBE", "no", "on hoặc off"),
+        ("CHIBO_LLM_URL", "https://203.0.113.7/v1", "mạng nội bộ"),
+        ("CHIBO_SCRIBE_URL", "http://10.0.0.2", "CHIBO_SCRIBE_MODEL"),
+        ("CHIBO_SCRIBE_DIR", str(tmp_path), "encoder"),
+    ):
+        with pytest.raises(ConfigError, match=named):
+            Config.load({name: value}, at_work=False)
+
+    def started(**env: str) -> bool:
+        return ("scribe",) in [one.command for one in programs(Plan(env, False, at_work=False))]
+
+    assert started()
+    assert not started(CHIBO_SCRIBE="off")
+    assert not started(CHIBO_KIND="committee")
+    monkeypatch.setattr(transcription, "find_spec", lambda _: None)
+    assert not started()
+
+
+def test_a_recogniser_is_asked_directly_and_never_followed_elsewhere(
+    own: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("http_proxy", f"http://127.0.0.1:{own.server_port}")
+    monkeypatch.setenv("no_proxy", "")
+    own.answer = {"text": " Kính\nthưa."}
+    assert RemoteRecogniser(own.named).recognise(clip(), ["Lường Thị Sen"]) == [
+        ("Kính", None),
+        ("thưa.", None),
+    ]
+    ((path, bearer, body),) = own.asked
+    assert (path, bearer) == ("/v1/audio/transcriptions", "Bearer token")  # a proxy gets the URL
+    assert b"WAVE" in body
+    assert "Lường Thị Sen".encode() in body
+    own.status = 307
+    with pytest.raises(ModelUnavailable, match="307"):
+        RemoteRecogniser(own.named).recognise(clip(), [])
+    assert len(own.asked) == 2
+
+
+@pytest.mark.parametrize(
+    ("cited", "text"),
+    [
+        (7, SHORTER),
+        (1, SHORTER),
+        ([0], SHORTER),
+        (0, SHORTER.removeprefix("tôi không ")),
+        (0, SHORTER.replace("hai", "ba")),
+        (0, SHORTER.replace("mươi lăm ", "")),
+        (0, f"đồng chí Duyên nói {SHORTER}"),
+        (0, ""),
+        (1, "việc làm đường giao đồng chí Duyên phụ trách"),
+    ],
+)
+def test_a_false_quote_name_or_number_is_dropped(cited: Any, text: str) -> None:
+    assert model_output.validate_excerpt({"id": cited, "text": text}, SAID) is None
+
+
+@given(st.integers(0, 24), st.integers(0, 5), st.sampled_from(["", "năm", "Sen", "<b>", "9"]))
+def test_whatever_is_kept_was_said_so(at: int, cut: int, put: str) -> None:
+    parts = SPOKEN[0].split()
+    parts[at : at + cut] = [put]
+    if kept := model_output.validate_excerpt({"id": 0, "text": " ".join(parts)}, SAID):
+        assert all(piece.strip() in SAID[0].text for piece in kept.text.split("…"))
+        assert "không đồng ý" in kept.text
+        assert "hai mươi lăm triệu đồng" in kept.text
+
+
+async def test_the_secretary_asks_and_gets_what_is_true_of_the_answer(
+    sitting: Sitting, own: Any
+) -> None:
+    services, earlier = sitting.site.services, datetime.now(UTC) - timedelta(days=30)
+    await services.database.write(transcripts.begin, "s0", "", "cell1", earlier)
+    taught = mend(transcript("bản hủi lướt"), 0, "bản Huổi Lướt")
+    await transcription_storage.update_transcript(
+        services, "s0", lambda *_: (taught, {"stage": "logged"})
+    )
+    await sitting.says("p04", SPOKEN[0])
+    await sitting.says("p05", "kiến nghị làm cầu hủi lướt")
+    unset = await sitting.ask("p03", "heard/advice", {"about": "petitions"})
+    assert unset.json()["code"] == "no_language_model"
+    sitting.set(language_model=own.named)
+    services.rate_limiter.enforced = False
+
+    async def advised(about: str, *answers: Any) -> tuple[str, list[Any], int]:
+        reply = f"Vâng:\n```json\n{json.dumps(answers)}\n```"
+        own.answer = {"choices": [{"message": {"content": reply}}]}
+        ok(await sitting.ask("p03", "heard/advice", {"about": about, "item": "i1"}))
+
+        async def done() -> Any:
+            last = ok(await sitting.ask("p03", "heard"))["advice"][-1]
+            return last["state"] != "waiting" and last
+
+        last = await until(done)
+        return last["state"], [one["text"] for one in last["suggestions"]], last["dropped"]
+
+    summary = await advised("summary", {"id": 1, "text": SHORTER}, {"id": 2, "text": SHORTER})
+    assert summary == ("done", [f"… {SHORTER.replace('hoá', 'hóa')} …"], 1)
+    topics = await advised("petitions", {"id": 2, "topic": "roads"}, {"id": 2, "topic": "5 tỷ"})
+    assert topics == ("done", ["Kiến nghị làm cầu Huổi Lướt"], 1)  # as corrected a month ago
+    more = {"measure": "speakers", "from": 0, "to": 1, "trend": "up"}
+    _, (compared,), dropped = await advised("months", more, more | {"trend": "down"})
+    assert "tăng từ 1" in compared
+    assert dropped == 1
+    own.status = 500
+    assert await advised("months") == ("failed", [], 0)
+    mended = await sitting.ask("p03", "heard/lines/1", {"before": "", "text": "Khác."}, "PUT")
+    assert ok(mended)["advice"][0]["suggestions"] == []
+    assert await sitting.site.events("note-added") == []

@@ -1,0 +1,68 @@
+"""Names that stay right, and what an utterance probably is."""
+
+import pytest
+
+from server.recordings.transcription.cues import classify_utterance
+from server.recordings.transcription.models import Transcript, Utterance
+from server.recordings.transcription.names import apply_correction
+from server.recordings.transcription.transcript import display_lines, transcript_digest
+
+ROSTER = ["Lường Thị Sen", "Vi Thị Duyên", "Lò Văn Hoà"]
+
+
+def transcript(*said: str) -> Transcript:
+    same = {"track": "t", "person": "p01", "name": ROSTER[0], "item": None, "sure": [], "to_ms": 9}
+    made = [Utterance(id=n, from_ms=n, text=text, **same) for n, text in enumerate(said)]
+    return Transcript(roster=ROSTER, utterances=made)
+
+
+def mend(text: Transcript, number: int, written: str) -> Transcript:
+    change = {"mended": written, "mended_by": "Thư ký"}
+    return apply_correction(text, text.utterances[number].model_copy(update=change))
+
+
+@pytest.mark.parametrize(
+    ("heard", "written", "elsewhere", "reads"),
+    [
+        (
+            "mời đồng chí xen",
+            "Mời đồng chí Sen.",
+            "đồng chí xen trồng xen",
+            "Đồng chí Sen trồng xen",
+        ),
+        ("ở bản là lúa", "Ở bản Nà Lúa", "dân là lúa", "Dân Nà Lúa"),
+        (
+            "ông quang văn ban nói",
+            "ông Quàng Văn Pản nói",
+            "gặp quang văn ban",
+            "Gặp Quàng Văn Pản",
+        ),
+        ("có hai hộ", "Có ba hộ. Hết", "có hai hộ", "Có hai hộ"),
+        ("mời đồng chí duyên", "Mời đồng chí Sen", "hỏi đồng chí duyên", "Hỏi đồng chí Duyên"),
+        ("ừ", "", "gặp lò văn hòa", "Gặp Lò Văn Hòa"),
+    ],
+)
+def test_a_correction_teaches_names_and_nothing_else(
+    heard: str, written: str, elsewhere: str, reads: str
+) -> None:
+    before = transcript(heard, elsewhere)
+    after = mend(before, 0, written)
+    assert [one.text for one in display_lines(after, after.utterances)] == [written, reads]
+    assert transcript_digest(after) == transcript_digest(before)
+
+
+def test_a_wrong_lesson_is_undone_by_writing_back_what_was_heard() -> None:
+    taught = mend(transcript("bản là lúa", "đây là lúa", "kia là lúa"), 0, "bản Nà Lúa")
+    undone = mend(taught, 1, "đây là lúa")
+    assert [one.said for one in undone.utterances] == ["bản Nà Lúa", "đây là lúa", "kia là lúa"]
+
+
+def test_opinions_tasks_and_petitions_are_picked_by_their_words() -> None:
+    said = {
+        "tôi đề nghị Đảng uỷ cấp thêm giống": "petition",
+        "giao đồng chí sen làm xong trước tết": "task",
+        "tôi không nhất trí": "opinion",
+        "mời các đồng chí cho ý kiến": None,
+        "giao thông còn khó": None,
+    }
+    assert {text: classify_utterance(text) for text in said} == said

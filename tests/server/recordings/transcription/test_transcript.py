@@ -1,0 +1,258 @@
+"""From sealed sound to who may read it, at the cell and at its committee."""
+
+import asyncio
+import json
+import os
+import re
+import signal
+import sys
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from recording.audio import RATE, decoded
+from server.base.probe_state import ProbeState
+from server.base.times import VIETNAM
+from server.ops.condition import evaluate_alarms
+from server.ops.monitoring.health_checks import check_health
+from server.recordings.recogniser.app_client import AppRequestFailed
+from server.recordings.storage.derived import ROW_DELETERS
+from server.recordings.transcription import consent
+from server.recordings.transcription import storage as transcription_storage
+from server.recordings.transcription.protocol import HeardLine
+from server.recordings.transcription.transcript import transcript_digest
+from server.store.accounts import assignments, audit_log
+from server.store.recordings import transcripts
+from server.store.tables import main as main_store
+from tests.server.federation.installations import SESSION, Installation, introduce, ok, until
+from tests.server.recordings.transcription.conftest import Sitting
+from tests.server.recordings.transcription.speaking import SAID, clip, speak
+from voting.rules import RuleSet, rules_of_log
+
+# Only one step behind: beside other tests, ten would starve it for minutes.
+CHIBO = "from server import cli, priority; priority.NICE = 1; cli.main()"
+
+
+@pytest.mark.real_time
+async def test_the_process_hears_sealed_sound_and_speaks_to_the_application_alone(
+    sitting: Sitting, tmp_path: Path
+) -> None:
+    for person in ("p05", "p04"):
+        speak(sitting.disk, person, clip(), sitting.now_ms)
+        sitting.meeting.wait(10)
+    next(sitting.disk.directory.glob("segments/TR_p05*.age")).write_bytes(b"damaged")
+    site, calls = sitting.site, tmp_path / "calls"
+    settings = {"CHIBO_DATA": str(site.config.data_dir), "CHIBO_APP_URL": site.url}
+    await sitting.close()
+    traced = ["strace", "-fq", "--seccomp-bpf", "-e", "trace=socket,connect,listen", "-o", calls]
+    process = await asyncio.create_subprocess_exec(
+        *(*traced, "-D", sys.executable, "-c", CHIBO, "scribe"),
+        env={**os.environ, **settings, "CHIBO_SCRIBE": "on"},
+    )
+
+    async def made() -> Any:
+        assert process.returncode is None
+        await asyncio.sleep(0.3)
+        return (await transcription_storage.load_transcript(site.services, SESSION))[0][
+            "stage"
+        ] == "made"
+
+    try:
+        await until(made, 220)
+        assert os.getpriority(os.PRIO_PROCESS, process.pid) > os.nice(0)
+    finally:
+        process.send_signal(signal.SIGTERM)
+        await process.wait()
+    words = ok(await sitting.ask("p01", "words"))
+    (line,) = words["lines"]
+    assert (line["name"], line["item"], words["unread"]) == ("Đảng viên 04", "i1", 1)
+    assert SAID in line["text"]
+    opened = re.findall(r" (socket|connect|listen)\((.*)", calls.read_text())
+    ours = f'htons({site.port}), sin_addr=inet_addr("127.0.0.1")'
+    assert any(ours in told for _, told in opened)
+    assert [
+        one for one in opened if not re.search(f"{re.escape(ours)}|AF_INET, SOCK_STREAM", one[1])
+    ] == []
+
+
+async def test_the_secretary_reads_hears_and_corrects_while_the_session_sits(
+    sitting: Sitting,
+) -> None:
+    speak(sitting.disk, "p04", clip(), sitting.now_ms)
+    told = await sitting.says("p04", "tôi kiến nghị sửa đường vào bản hủi lướt")
+    await asyncio.to_thread(sitting.scribe.submit_text, SESSION, told)  # its answer was lost
+    with pytest.raises(
+        AppRequestFailed, match="words_changed"
+    ):  # a second scribe, which cut elsewhere
+        await asyncio.to_thread(
+            sitting.scribe.submit_text, SESSION, told.model_copy(update={"until": (2, 0)})
+        )
+    draft = ok(await sitting.ask("p03", "heard"))
+    (line,) = draft["lines"]
+    assert line["likely"] == "petition"
+    assert (await sitting.ask("p03", f"heard?known={draft['version']}")).status_code == 204
+    sound = await sitting.ask("p03", "heard/lines/1/sound")
+    assert len(decoded(sound.content)) == 2 * 4 * RATE
+
+    right = {"before": line["text"], "text": "Tôi kiến nghị sửa đường vào bản Huổi Lướt."}
+    ok(await sitting.ask("p03", "heard/lines/1", right, "PUT"))
+    late = await sitting.ask("p01", "words/lines/1", right | {"text": "Khác"}, "PUT")
+    assert late.json()["code"] == "words_changed"
+    await sitting.says("room", "hủi lướt còn thiếu nước")
+    first, second = await sitting.lines()
+    assert (first["mended_by"], first["heard"]) == ("p03", told.utterances[0].text)
+    assert (second["text"], second["person"]) == ("Huổi Lướt còn thiếu nước", None)
+    assert await sitting.site.events("note-added") == []
+
+    for path in ("heard", "heard/lines/1/sound", "words"):
+        assert (await sitting.ask("p04", path)).status_code == 403
+    await sitting.close()
+    assert (await sitting.ask("p03", "heard")).json()["code"] == "draft_of_others"
+    looks = await sitting.site.services.database.read(audit_log.list_entries, SESSION)
+    assert {"read", "played"} <= {json.loads(one["body"])["act"] for one in looks}
+
+
+@pytest.mark.real_time
+async def test_it_is_logged_after_the_report_goes_up_and_lies_nowhere_in_the_clear(
+    sitting: Sitting, committee: Installation, tmp_path: Path
+) -> None:
+    site = sitting.site
+    await introduce(site, committee)
+    await sitting.says("p04", "đường vào bản bị sạt lở")
+    await sitting.close()
+    await asyncio.to_thread(sitting.scribe.finish, SESSION)
+    assert await asyncio.to_thread(sitting.scribe.jobs) == []
+    assert await site.events("transcript-made") == []
+    async with site.worker(), await committee.officer() as officer:
+        await until(lambda: site.events("report-received"), 120)
+        await asyncio.to_thread(sitting.scribe.jobs)
+
+        async def arrived(ending: str) -> bool:
+            text = await transcription_storage.try_load_transcript(committee.services, SESSION)
+            return bool(text and text.utterances and text.utterances[0].said.endswith(ending))
+
+        await until(lambda: arrived("sạt lở"))
+        right = {"before": "", "text": "Đường vào bản bị sạt lở nặng."}
+        ok(await sitting.ask("p01", "words/lines/1", right, "PUT"))
+        await until(lambda: arrived("nặng."))
+        (line,) = ok(await officer.get(f"/api/officer/sessions/{SESSION}/words"))["lines"]
+        assert (line["text"], line["mended_by"]) == (right["text"], "p01")
+        asked = "/api/search/speech"
+        (found,) = ok(await officer.post(asked, json={"text": "duong vao"}))["sessions"]
+        assert found["hits"][0]["pieces"] == ["", "Đường vào", " bản bị sạt lở nặng."]
+        assert found["hits"][0]["link"] == f"/ho-so/{SESSION}?luc={line['from_ms']}"
+        await (await committee.officer("administrator")).aclose()
+        await committee.services.database.write(followed_by_another)
+        assert ok(await officer.post(asked, json={"text": "duong"}))["sessions"] == []
+    for person, typed, hits in (("p01", "ĐƯỜNG", 1), ("p01", "dương", 0), ("p04", "đường", 0)):
+        assert len(ok(await sitting.ask(person, asked, {"text": typed}))["sessions"]) == hits
+    (logged,) = await site.events("transcript-made")
+    assert logged.event.sha256 == transcript_digest(
+        await transcription_storage.try_load_transcript(committee.services, SESSION)
+    )
+    assert holding(tmp_path, "sạt lở") == []
+    for side in (site, committee):
+        row = await side.services.database.read(transcripts.get_transcript, SESSION)
+        assert row["sealed"].startswith(b"age-encryption.org/")
+    for forget in ROW_DELETERS:
+        await site.services.database.write(forget, SESSION)
+    assert ok(await sitting.ask("p01", "words"))["stage"] == "none"
+
+
+def followed_by_another(conn: Any) -> None:
+    others = [one.id for one in conn.execute(main_store.account.select()) if one.name != "officer"]
+    assignments.assign(conn, assignments.cell_of(conn, SESSION), others, datetime.now(UTC))
+
+
+def holding(folder: Path, text: str) -> list[Path]:
+    return [one for one in folder.rglob("*") if one.is_file() and text.encode() in one.read_bytes()]
+
+
+async def test_a_ruling_ends_it_and_who_was_not_told_is_not_recognised(sitting: Sitting) -> None:
+    state, now = sitting.meeting.state, datetime.now(UTC)
+    older = RuleSet.of("older", (one for one in state.rules.entries if one.key != consent.RULE))
+    untold = replace(state, rules=rules_of_log(older.to_data()))
+    assert not await consent.transcription_allowed(sitting.site.services, untold, now)
+
+    await sitting.site.hold(sitting.meeting.give("p01", "recess").wait(60).give("p01", "resume"))
+    (job,) = await asyncio.to_thread(sitting.scribe.jobs)
+    (opened, paused), (resumed, _) = job.spans
+    assert opened == consent.epoch_ms(state.opened_at)
+    assert resumed - paused >= 60_000
+    assert {"Đảng viên 04", "Kết quả tháng 11"} <= set(job.phrases)
+    offered = ok(await sitting.ask("p04", "recognition"))
+    assert offered == {"recognised": True, "captions": True, "stopped": False}
+
+    day = now.astimezone(VIETNAM).date().isoformat()
+    paper = {"issuer": "Đảng ủy xã Thử", "number": "1-QĐ/ĐU", "date": day, "effective_from": day}
+    async with (
+        await sitting.site.officer("administrator") as administrator,
+        sitting.captions("p05") as socket,
+    ):
+        await socket.recv()
+        ruling = {"settings": [{"key": consent.RULE, "value": "false"}], **paper}
+        ok(await administrator.post("/api/admin/rulings", json=ruling))
+        await socket.wait_closed()
+        assert socket.close_code == 4409
+    assert await asyncio.to_thread(sitting.scribe.jobs) == []
+    assert ok(await sitting.ask("p04", "recognition")) == dict.fromkeys(offered, False)
+    with pytest.raises(AppRequestFailed, match="no_words"):
+        await sitting.says("p04", "câu này không được giữ")
+
+
+async def test_captions_and_what_was_missed_are_for_who_is_in_the_room(sitting: Sitting) -> None:
+    await sitting.says("p01", "câu đã nghe")
+    assert not (await asyncio.to_thread(sitting.scribe.jobs))[0].captions
+    async with sitting.captions("p05") as socket:
+        assert json.loads(await socket.recv()) == {"lines": []}
+        assert (await asyncio.to_thread(sitting.scribe.jobs))[0].captions
+        heard = HeardLine(id="a", participant="p04.0a1b2c3d", text="kính thưa")
+        await asyncio.to_thread(sitting.scribe.publish_captions, SESSION, [heard])
+        while not (shown := json.loads(await socket.recv())["lines"]):
+            pass
+        assert shown == [{"id": "a", "name": "Đảng viên 04", "text": "kính thưa"}]
+        await sitting.site.hold(sitting.meeting.wait(40).drop("p05"))
+        assert (await sitting.ask("p05", "missed")).json()["code"] == "words_outside"
+        await socket.wait_closed()
+        assert socket.close_code == 4403
+    sitting.meeting.give("p06", "leave")
+    await sitting.says("p04", "câu bị lỡ")
+    await sitting.site.hold(sitting.meeting.connect("p05").check_in("p06"))
+    await sitting.says("p04", "câu sau đó")
+    assert [one["text"] for one in ok(await sitting.ask("p05", "missed"))["lines"]] == ["Câu bị lỡ"]
+    for person in ("p02", "p06"):
+        assert ok(await sitting.ask(person, "missed")) == {"dropped": False, "lines": []}
+
+    async def missed(person: str, since: int) -> list[str]:
+        told = await sitting.ask(person, f"missed?down={since}-{sitting.now_ms}")
+        return [one["text"] for one in ok(told)["lines"]]
+
+    assert await missed("p02", sitting.now_ms - 2000) == ["Câu sau đó"]  # too short for the log
+    assert await missed("p06", 0) == ["Câu đã nghe", "Câu sau đó"]
+    assert (await sitting.ask("p02", "missed?down=1e9")).json()["code"] == "missed_when"
+
+
+async def test_administrator_reader_and_secretary_learn_that_the_scribe_is_away_or_fails(
+    sitting: Sitting,
+) -> None:
+    senses = ProbeState()
+
+    async def alarms(minutes: int = 0) -> list[tuple[str, bool]]:
+        now = sitting.site.services.clock() + timedelta(minutes=minutes)
+        found = evaluate_alarms(await check_health(sitting.site.services, senses, now), now)
+        return [(one.code, one.urgent) for one in found if "scribe" in one.code]
+
+    assert await alarms() == []  # it may be starting
+    async with sitting.captions("p05") as socket:
+        assert json.loads(await socket.recv()) == {"lines": [], "stopped": True}
+    await asyncio.to_thread(sitting.scribe.jobs, text="status 500")
+    assert await alarms() == [("scribe_fails", False)]
+    assert ok(await sitting.ask("p03", "recognition"))["stopped"]
+    await asyncio.to_thread(sitting.scribe.jobs)
+    assert await alarms() == []
+    assert await alarms(2) == [("scribe_away", False)]
+    sitting.set(recognises=False)
+    assert await alarms(2) == []
