@@ -26,36 +26,31 @@ class Appointment:
 
 
 def calendar(about: Appointment) -> Calendar:
+    import icalendar  # here: it is slow to load, and most processes never send mail
+
+    event = icalendar.Event()
+    event.add("uid", f"{about.session_id}@chibo")
+    event.add("sequence", int((about.changed_at - FIRST).total_seconds()))
+    event.add("dtstamp", about.changed_at.astimezone(UTC))
+    event.add("dtstart", about.starts_at.astimezone(UTC))
+    event.add("dtend", (about.starts_at + about.lasts).astimezone(UTC))
+    event.add("summary", say("outgoing.appointment"))
+    event.add("location", about.link)
+    event.add("url", about.link)
+    event.add("status", "CANCELLED" if about.cancelled else "CONFIRMED")
+    event.add("class", "PRIVATE")  # shared calendars show "busy"
+    event.add("organizer", _mailto(about.organizer))
+    # Outlook and Gmail add the event only for an attendee. Members reply on the page.
+    event.add("attendee", _mailto(about.guest), {"PARTSTAT": "NEEDS-ACTION", "RSVP": "FALSE"})
+
     method = "CANCEL" if about.cancelled else "REQUEST"
-    lines = [
-        "BEGIN:VCALENDAR",
-        "PRODID:-//chibo//chibo//VI",
-        "VERSION:2.0",
-        f"METHOD:{method}",
-        "BEGIN:VEVENT",
-        f"UID:{about.session_id}@chibo",
-        f"SEQUENCE:{int((about.changed_at - FIRST).total_seconds())}",
-        f"DTSTAMP:{_utc(about.changed_at)}",
-        f"DTSTART:{_utc(about.starts_at)}",
-        f"DTEND:{_utc(about.starts_at + about.lasts)}",
-        f"SUMMARY:{say('outgoing.appointment')}",
-        f"LOCATION:{about.link}",
-        f"URL:{about.link}",
-        f"STATUS:{'CANCELLED' if about.cancelled else 'CONFIRMED'}",
-        "CLASS:PRIVATE",  # shared calendars show "busy"
-        f"ORGANIZER:mailto:{quote(about.organizer, safe='@+')}",
-        # Outlook and Gmail enter it only for somebody who is invited; answers go by the page.
-        "ATTENDEE;PARTSTAT=NEEDS-ACTION;RSVP=FALSE:mailto:" + quote(about.guest, safe="@+"),
-        "END:VEVENT",
-        "END:VCALENDAR",
-    ]
-    return Calendar(method, "".join(_folded(line) + "\r\n" for line in lines).encode())
+    document = icalendar.Calendar()
+    document.add("prodid", "-//chibo//chibo//VI")
+    document.add("version", "2.0")
+    document.add("method", method)
+    document.add_component(event)
+    return Calendar(method, document.to_ical())
 
 
-def _utc(time: datetime) -> str:
-    return time.astimezone(UTC).strftime("%Y%m%dT%H%M%SZ")
-
-
-def _folded(line: str) -> str:
-    """At most 75 bytes a line; the long ones are ASCII."""
-    return "\r\n ".join(line[at : at + 74] for at in range(0, len(line), 74))
+def _mailto(address: str) -> str:
+    return f"mailto:{quote(address, safe='@+')}"

@@ -1,0 +1,56 @@
+"""The iCalendar invitation, checked on its bytes: escaping, folding and times."""
+
+import subprocess
+import sys
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta, timezone
+
+import icalendar
+
+from server.accounts.messages.calendar import Appointment, calendar
+
+APPOINTMENT = Appointment(
+    session_id="s1",
+    starts_at=datetime(2026, 11, 5, 8, 30, tzinfo=timezone(timedelta(hours=7))),
+    lasts=timedelta(minutes=90),
+    link="https://chibo.example.vn/phien/s1",
+    organizer="chibo@example.vn",
+    guest="lan+hop@example.vn",
+    changed_at=datetime(2026, 11, 1, 2, 0, 0, 500, tzinfo=UTC),
+    cancelled=False,
+)
+
+
+def unfolded(data: bytes) -> list[str]:
+    return data.replace(b"\r\n ", b"").decode().split("\r\n")
+
+
+def test_an_invitation_has_its_times_in_utc_and_asks_for_no_reply() -> None:
+    assert set(unfolded(calendar(APPOINTMENT).data)) >= {
+        "METHOD:REQUEST",
+        "UID:s1@chibo",
+        "DTSTAMP:20261101T020000Z",
+        "DTSTART:20261105T013000Z",
+        "DTEND:20261105T030000Z",
+        "CLASS:PRIVATE",
+        "ORGANIZER:mailto:chibo@example.vn",
+        "ATTENDEE;PARTSTAT=NEEDS-ACTION;RSVP=FALSE:mailto:lan+hop@example.vn",
+    }
+
+
+def test_text_is_escaped_and_folded_by_bytes_between_characters() -> None:
+    path = "sinh-hoạt-chi-bộ-" * 12
+    link = f"https://chibo.example.vn/{path}?a=1,2;b=\\3"
+    data = calendar(replace(APPOINTMENT, link=link)).data
+
+    for line in data.split(b"\r\n"):
+        assert len(line) <= 75
+        line.decode()  # raises if a fold cuts a character
+    assert rf"LOCATION:https://chibo.example.vn/{path}?a=1\,2\;b=\\3" in unfolded(data)
+    assert f"URL:{link}" in unfolded(data)  # a URI is not text, and is not escaped
+    assert icalendar.Calendar.from_ical(data).walk("VEVENT")[0]["location"] == link
+
+
+def test_the_library_is_not_loaded_when_a_process_starts() -> None:
+    script = f"import sys, {calendar.__module__}; sys.exit('icalendar' in sys.modules)"
+    subprocess.run([sys.executable, "-c", script], check=True)
