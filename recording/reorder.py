@@ -54,7 +54,7 @@ class ReorderBuffer:
         return out
 
     def flush(self) -> list[rtp.Packet | Lost]:
-        """All that is left, when no more will come."""
+        """Returns all held packets; call when the stream has ended."""
         return self._drain()
 
     def _in_order(self, now_ns: int) -> list[rtp.Packet | Lost]:

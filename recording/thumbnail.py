@@ -13,8 +13,8 @@ WIDTH = 480
 
 
 def moment(timeline: Timeline, among: Container[tuple[str, int]]) -> tuple[str, int, float] | None:
-    """Of those segments the track, number and second nearest to the middle of the recording; None
-    if none has a picture."""
+    """The track, segment number and second nearest to the middle of the recording, `among` those
+    segments; None if none has video."""
     wanted = (timeline.start_ms + timeline.end_ms) // 2
     shown = [
         (abs(s.start_ms + s.duration_ms // 2 - wanted), -s.width, track.track, s)

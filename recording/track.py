@@ -402,7 +402,7 @@ class TrackRecorder:
         return (until - self._open.first.ticks) * 1_000_000_000 >= SEGMENT_NS * self._rate
 
     def _ahead_ns(self, unit: Unit) -> int | None:
-        """Of the open segment's last unit."""
+        """How far `unit` is ahead of the open segment's last unit."""
         if self._open is None:
             return None
         return (unit.ticks - self._open.last.ticks) * 1_000_000_000 // self._rate

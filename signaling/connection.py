@@ -236,7 +236,7 @@ class Connection:
                 self.room.execute(self.room.state.track_live(self.sid, item.track_sid, item.mid))
 
     def claim_sections(self) -> None:
-        """After `add_track`: an offer that overtook it may already have brought the section."""
+        """Call after `add_track`: binds a section from an offer that arrived before it."""
         claimed = False
         for index, item in enumerate(self._received):
             if not item.track_sid:
@@ -479,7 +479,7 @@ class Connection:
         return now < self.downlink.idle_until and now < self._uplink.idle_until
 
     def tick(self, now: float, load_state: LoadState) -> DisconnectReason | None:
-        """Every 50 ms. Returns why the connection has to end, if it has to."""
+        """Runs upkeep; call every 50 ms. Returns why the connection has to end, if it has to."""
         wait = self.downlink.round_trip + (LAGGING_NACK_DELAY if load_state.late else 0.0)
         self._uplink.overrun = load_state.overrun
         self._uplink.tick(now, wait)

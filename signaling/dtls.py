@@ -184,7 +184,7 @@ class Transport(RTCDtlsTransport):
         await self.transport._send(flight)
 
     def srtp(self) -> Srtp:
-        """Once the keys are there."""
+        """The SRTP sessions; call once the keys exist."""
         assert self._ssl is not None
         name, gcm = self._ssl.get_selected_srtp_profile(), b""
         if b"GCM" in name:  # RFC 5764 §4.2
@@ -206,7 +206,8 @@ class Srtp:
 
     @property
     def addresses(self) -> tuple[int, int]:
-        """Of libsrtp's contexts: sending, receiving. Good as long as this object lives."""
+        """The addresses of libsrtp's sending and receiving contexts, valid while this object
+        lives."""
         return _address(self._tx), _address(self._rx)
 
     def protect(self, packet: bytes) -> memoryview | None:
@@ -287,7 +288,7 @@ class Handshake:
         return self._early or self.transport.srtp()
 
     def _about_to_send(self, flight: bytes) -> None:
-        """On a client's side: after its hello comes what completes its keys."""
+        """False Start: sets up SRTP when the client is about to send its last flight."""
         transport = self.transport
         if self._early is not None or not flights.finishes(flight):
             return

@@ -99,7 +99,7 @@ def _pong(connection: Connection, request: SignalRequest, now_ms: int) -> None:
 
 
 def _sync(connection: Connection, sync: SyncState) -> None:
-    """After a resume: the client's choices, in case the last ones were lost with the socket."""
+    """Reapplies the client's subscriptions after a resume; the last changes may have been lost."""
     choice = sync.subscription
     connection.room.execute(
         connection.room.state.choose(

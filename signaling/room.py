@@ -448,7 +448,7 @@ class Room:
 
 
 def _too_long(request: AddTrackRequest) -> bool:
-    """Everybody hears of a track again with every change of it."""
+    """Limits a track's description, which is sent to everybody again at each change."""
     texts = (request.cid, request.name, request.stream)
     lists = (request.layers, request.simulcast_codecs, request.audio_features)
     return any(len(text) > MAX_TEXT for text in texts) or any(

@@ -217,7 +217,7 @@ class RoomRuntime:
                     publisher.send(announcement(track_sid, track.codec, top, layers))
 
     def forget_announced(self, connection: Connection) -> None:
-        """After a resume the client may have missed what was announced."""
+        """Makes dynacast announce again: a resumed client may have missed the last message."""
         for track_sid in connection.tracks:
             self._dynacast.forget(track_sid)
 

@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from typing import cast
 
-from tests.signaling.link_simulator import Line
+from tests.signaling.link_simulator import Link
 
 HEADERS = 28  # bytes of IP and UDP, which a line carries too
 
@@ -46,8 +46,8 @@ class Relay(asyncio.DatagramProtocol):
     def __init__(self, engine: Address, seed: int = 1) -> None:
         chance = random.Random(seed)
         clock = _Clock()
-        self.down = Line(clock, random.Random(chance.random()), delay=0.0)
-        self.up = Line(clock, random.Random(chance.random()), delay=0.0)
+        self.down = Link(clock, random.Random(chance.random()), delay=0.0)
+        self.up = Link(clock, random.Random(chance.random()), delay=0.0)
         self.port = 0
         self._engine = engine
         self._inside: dict[Address, asyncio.Task[asyncio.DatagramTransport]] = {}

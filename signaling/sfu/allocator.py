@@ -143,7 +143,7 @@ def _needed(demand: Demand, index: int) -> float:
 
 
 def _steps(group: Sequence[Demand], chosen: dict[str, int | None]) -> Iterator[tuple[Demand, int]]:
-    """Each picture's next better option in turns, as long as its last one was taken."""
+    """Each video's next better option in round robin, as long as its last one was chosen."""
     rounds = max(len(demand.options) for demand in group)
     for index in range(1, rounds):
         for demand in group:

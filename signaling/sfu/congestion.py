@@ -122,13 +122,13 @@ class BandwidthEstimator:
         return least + EMPTY if wide and clean and least != float("inf") else None
 
     def on_outcomes(self, outcomes: Sequence[PacketResult], now: float) -> None:
-        """Takes what one feedback packet told."""
+        """Takes the packet results of one feedback packet."""
         if self.probe is not None:
             self.probe.add(outcomes)
         self.on_summary(summarize(outcomes, self._stats.latest), now)
 
     def on_summary(self, summary: FeedbackSummary, now: float) -> None:
-        """The same, summed up; enough while there is no probe."""
+        """Takes the summary of a feedback packet, which is enough while there is no probe."""
         if not summary.known:
             return
         self._heard, self._sent_since = now, 0

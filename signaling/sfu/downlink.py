@@ -146,7 +146,7 @@ class Downlink:
             self._next_choice = 0.0
 
     def _invalidate(self) -> None:
-        """Something that the choice depends on has changed."""
+        """Forces a new layer selection, because one of its inputs has changed."""
         self._settled = None
         self.idle_until = 0.0
 
@@ -231,7 +231,7 @@ class Downlink:
             estimator.on_outcomes(self._log.outcomes(feedback), now)
 
     def tick(self, now: float) -> None:
-        """Every 50 ms."""
+        """Runs pacing, probing, sender reports and layer selection; call every 50 ms."""
         if now < self.idle_until:
             return
         self._catch_up()
@@ -257,7 +257,7 @@ class Downlink:
                 self._go_idle(now)
 
     def _update_stats(self, now: float) -> None:
-        """Each second."""
+        """Updates sending rate, loss and round-trip time; call each second."""
         octets, loss, round_trip = 0, 0.0, 0.0
         for down in self._by_ssrc.values():
             octets += down.octets

@@ -259,7 +259,7 @@ class PythonOutlet:
         self._segments[self._segment % SEGMENTS] = segment
 
     def forget(self) -> None:
-        """Nothing sent so far is to be repeated."""
+        """Clears the record of sent packets, so that none of them is retransmitted."""
         self._ring = [None] * len(self._ring)
         self.mid_frame = 0
 

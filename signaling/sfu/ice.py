@@ -39,7 +39,7 @@ class CandidatePair:
 
 
 def _place(key: object) -> tuple[str, int] | None:
-    """Of a UDP address, as a candidate writes it."""
+    """The host and port of a UDP address, as a candidate writes them."""
     return (key[0].removeprefix("::ffff:"), key[1]) if isinstance(key, tuple) else None
 
 

@@ -165,7 +165,7 @@ class LinkStats:
         return octets * 8 / span if span > 0.05 else None
 
     def _recent(self) -> list[_Batch]:
-        """Those of the last while, the newest first."""
+        """The batches of the last QUEUE_WINDOW seconds, the newest first."""
         found: list[_Batch] = []
         for batch in reversed(self._batches):
             if found and batch.at < found[0].at - QUEUE_WINDOW:

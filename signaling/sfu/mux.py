@@ -150,7 +150,7 @@ class Mux:
         self._sync_native()
 
     def _sync_native(self) -> None:
-        """After an address has gone: native code learns the remaining ones anew."""
+        """Rebuilds native code's address table after an address was removed."""
         if self._native is not None:
             self._native.listen(
                 {

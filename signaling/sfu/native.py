@@ -66,7 +66,7 @@ class NativeMedia:
         self.flush()
 
     def settle(self) -> None:
-        """After something may have been queued: sends it, unless a batch is under way."""
+        """Sends what is queued, unless a batch is in progress."""
         if not self.batching:
             self.flush()
 

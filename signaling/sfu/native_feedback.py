@@ -41,7 +41,7 @@ class NativeFeedback:
             self._transport.stable, self._gathers = self._stable, True
 
     def take(self) -> tuple[FeedbackSummary, float] | None:
-        """All that was gathered, and when the last of it came."""
+        """The accumulated feedback, and when the last of it arrived."""
         if not self._gathers:
             return None
         self._transport.stable, self._gathers = self._null, False

@@ -61,7 +61,7 @@ class SendHistory:
         return number & 0xFFFF
 
     def repeated(self, number: int) -> None:
-        """The same bytes, with this number as on the wire, are sent once more."""
+        """Marks the packet with this 16-bit number as retransmitted without RTX."""
         extended = unwrap(number, self.counter[0])
         if self.counter[0] - SIZE <= extended < self.counter[0]:
             index = extended & SIZE - 1

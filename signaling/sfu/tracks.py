@@ -153,7 +153,7 @@ class Layer:
         self.interrupt()
 
     def interrupt(self) -> None:
-        """Everybody who does not wait for another layer already waits for the next keyframe."""
+        """Makes subscribers wait for the next keyframe, unless they are switching layers."""
         for sink in self._sinks:
             self.fanout.remove(sink.outlet)
         self._waiting += [sink for sink in self._sinks if sink.leave()]
@@ -281,7 +281,7 @@ class Layer:
         self._update_intercept()
 
     def standby(self, sink: Sink) -> None:
-        """As `attach`, but no keyframe is asked for: should one come, it is taken."""
+        """Like `attach`, but requests no keyframe: the sink enters only if one arrives."""
         self._standby_sinks.append(sink)
         self._update_intercept()
 

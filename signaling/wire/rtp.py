@@ -1,4 +1,4 @@
-"""RTP packets (RFC 3550 §5.1) and header extensions (RFC 8285), without objects we do not need."""
+"""Parsing and building of RTP packets (RFC 3550 §5.1) and header extensions (RFC 8285)."""
 
 from __future__ import annotations
 

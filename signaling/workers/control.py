@@ -192,7 +192,7 @@ class Control:
 
 
 def _address(connection: socket.socket) -> str:
-    """Of the other end; empty where TLS was ended here, and for one that is gone."""
+    """The peer's address; empty if TLS was terminated here or the peer is gone."""
     try:
         name = connection.getpeername()
     except OSError:

@@ -24,7 +24,7 @@ STOP_SECONDS = 2.5  # for the workers to disconnect their clients
 
 
 class WorkerPool:
-    """Use: `start`, then `of_room` and `place` for every request, `stop` at the end."""
+    """Call `start`, then `of_room` and `place` for every request, and `stop` at the end."""
 
     def __init__(self, workers: int, fork_server: ForkServer) -> None:
         self.placement = Placement(workers)
@@ -71,7 +71,7 @@ class WorkerPool:
 
     @property
     def usable(self) -> list[WorkerHandle]:
-        """Those that serve, and those just forked that soon will."""
+        """The workers that serve, and those just forked that soon will."""
         now = time.monotonic()
         return [self._workers[slot.index] for slot in self.placement.slots if slot.usable(now)]
 

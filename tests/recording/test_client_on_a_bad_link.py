@@ -21,7 +21,7 @@ DROPPED = 0.07
 ENOUGH = 40  # dropped packets
 
 
-class BadLine:
+class BadLink:
     """A client's handler behind a line that drops a seeded part of its packets."""
 
     def __init__(self) -> None:
@@ -57,8 +57,8 @@ async def line(
     flash_and_beep: tuple[Path, Path],
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
-) -> AsyncIterator[BadLine]:
-    made = BadLine()
+) -> AsyncIterator[BadLink]:
+    made = BadLink()
     secured = MediaTransport._secured
 
     def lossy(self: MediaTransport, size: int, arrival: int) -> None:
@@ -78,7 +78,7 @@ async def line(
         await member.stop()
 
 
-async def test_what_a_bad_link_drops_is_asked_for_and_comes(line: BadLine) -> None:
+async def test_what_a_bad_link_drops_is_asked_for_and_comes(line: BadLink) -> None:
     async with asyncio.timeout(90):
         await line.enough.wait()
     # LiveKit answers a request three times at most, so one packet may be lost for good.

@@ -1,4 +1,4 @@
-"""Lines with a rate, delay, jitter, loss and outages, and a viewer, in virtual time with seeds.
+"""Simulated links with a rate, delay, jitter, loss and outages, and a viewer, in virtual time.
 
 One camera with three layers of three temporal levels and one microphone come in perfectly; what
 is under test is the way from our engine to one viewer and back.
@@ -76,7 +76,7 @@ class Clock(Protocol):
 
 
 @dataclass
-class Line:
+class Link:
     """One direction. `rate` in bit/s (None: wide), `depth` seconds of queue before it drops."""
 
     world: Clock
@@ -385,8 +385,8 @@ class Call:
     ) -> None:
         self.world = World()
         chance = random.Random(seed)
-        self.down = Line(self.world, random.Random(chance.random()))
-        self.up = Line(self.world, random.Random(chance.random()))
+        self.down = Link(self.world, random.Random(chance.random()))
+        self.up = Link(self.world, random.Random(chance.random()))
         self.microphone = Microphone(self.world)
         self.cameras = [Camera(self.world, chance, f"TR_{n}") for n in range(cameras)]
         self.viewer = Viewer(self.world, self._to_engine, feedback)

@@ -46,7 +46,7 @@ class World:
         self.now = until
 
 
-class Line:
+class Link:
     """A camera of 100 packets a second, our engine, one viewer that repairs as browsers do."""
 
     def __init__(self, world: World) -> None:
@@ -123,7 +123,7 @@ class Line:
 @pytest.mark.parametrize(("loss", "allowed"), [(0.0, 0), (0.03, 0.001), (0.1, 0.005), (0.3, 0.06)])
 def test_loss_is_repaired_in_both_directions(loss: float, allowed: float) -> None:
     world = World(seed=5, loss=loss)
-    line = Line(world)
+    line = Link(world)
     # The repair stream is announced, as browsers do for a camera without layers.
     line.uplink.configure(
         [Source("0", line.track, MEDIA_PT, RTX_PT, [PUBLISHER, 20], {20: PUBLISHER})], {}
@@ -139,7 +139,7 @@ def test_loss_is_repaired_in_both_directions(loss: float, allowed: float) -> Non
 
 def test_an_outage_ends_with_a_picture_within_a_second() -> None:
     world = World(seed=2, loss=0.0)
-    line = Line(world)
+    line = Link(world)
     line.start()
     world.run(5)
     world.loss = 1.0
