@@ -8,7 +8,7 @@ import pytest
 from recorder_rig import (
     PATIENCE,
     SERVICE_KEY,
-    AppClient,
+    Application,
     Process,
     application,
     recorder,
@@ -17,7 +17,7 @@ from recorder_rig import (
 )
 
 from recording import journal, manifest, service
-from recording.app_client import AppClient as Conversation
+from recording.app_client import AppClient
 from recording.config import RecorderConfig
 from recording.disk import SessionDisk
 from recording.job import RecordingJob
@@ -34,13 +34,13 @@ NOWHERE = Process([], "ws://127.0.0.1:9", Path())
 
 
 @pytest.fixture
-def app() -> Iterator[AppClient]:
+def app() -> Iterator[Application]:
     with application() as served:
         yield served
 
 
 def test_a_session_that_ended_while_the_recorder_was_dead_is_finished(
-    app: AppClient, flash_and_beep: tuple[Path, Path], tmp_path: Path
+    app: Application, flash_and_beep: tuple[Path, Path], tmp_path: Path
 ) -> None:
     disk = SessionDisk(tmp_path / "recordings", "s1", "room")
     disk.open()
@@ -64,7 +64,7 @@ def test_a_session_that_ended_while_the_recorder_was_dead_is_finished(
     assert len(app.finished) == 1, "an acknowledged end is not told again"
 
 
-def test_a_recorder_that_cannot_record_says_why(app: AppClient, tmp_path: Path) -> None:
+def test_a_recorder_that_cannot_record_says_why(app: Application, tmp_path: Path) -> None:
     disk = SessionDisk(tmp_path / "recordings", "broken", "room")
     disk.open()
     disk.leave()
@@ -81,7 +81,7 @@ def test_a_recorder_that_cannot_record_says_why(app: AppClient, tmp_path: Path) 
 
 
 def test_a_recorder_leaves_the_sessions_of_another_alone_until_that_one_is_gone(
-    app: AppClient, tmp_path: Path
+    app: Application, tmp_path: Path
 ) -> None:
     disk = SessionDisk(tmp_path / "recordings", "s1", "room")
     disk.open()
@@ -109,7 +109,7 @@ def test_a_recorder_with_a_bad_setting_does_not_start(tmp_path: Path) -> None:
 
 
 async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
-    app: AppClient,
+    app: Application,
     flash_and_beep: tuple[Path, Path],
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
@@ -125,7 +125,7 @@ async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
     monkeypatch.setattr(service, "RecordingJob", Job)
     config = RecorderConfig(app.url, SERVICE_KEY, tmp_path / "key.pem", tmp_path / "recordings")
     config.directory.mkdir()
-    stop, talk = asyncio.Event(), Conversation(config, Signer.load(config.key_file))
+    stop, talk = asyncio.Event(), AppClient(config, Signer.load(config.key_file))
 
     async def told(state: str, *gaps: str) -> None:
         def last() -> tuple[str, list[str]]:
@@ -160,11 +160,11 @@ async def test_a_gap_is_told_when_it_ends_not_at_the_next_checkpoint(
 
 
 async def test_statements_go_on_while_the_application_is_slow_to_give_jobs(
-    app: AppClient, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     stop = asyncio.Event()
 
-    class Slow(Conversation):
+    class Slow(AppClient):
         async def jobs(self, *told):
             if app.polls:
                 await stop.wait()
