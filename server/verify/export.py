@@ -1,4 +1,7 @@
-"""Verifies an export: its log, keys, signed head, recording and report."""
+"""Verifies an export: its log, keys, signed head, recording and report.
+
+docs/security/evidence.md lists the checks.
+"""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass

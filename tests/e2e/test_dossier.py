@@ -1,4 +1,4 @@
-"""The table of docs/dossier-format.md: the command, and the saved page without a network."""
+"""The tampering table of docs/reference/dossier-format.md, by command and by the offline page."""
 
 import asyncio
 import os

@@ -1,4 +1,7 @@
-"""The log's hash chain: linked headers over salted payload hashes."""
+"""The log's hash chain: linked headers over salted payload hashes.
+
+docs/reference/log-format.md specifies it.
+"""
 
 import hashlib
 import json

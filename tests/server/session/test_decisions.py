@@ -1,4 +1,4 @@
-"""A test for each row of docs/decisions.md, under the name that the row gives."""
+"""A test for each row of docs/reference/decisions.md, under the name that the row gives."""
 
 import re
 from dataclasses import replace

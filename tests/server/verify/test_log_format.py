@@ -1,4 +1,4 @@
-"""docs/log-format.md names every kind of line as it is written."""
+"""docs/reference/log-format.md names every kind of line as it is written."""
 
 from dataclasses import MISSING, fields
 from pathlib import Path

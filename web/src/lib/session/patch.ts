@@ -1,4 +1,4 @@
-/** Brings this device's copy of the view up to the server's: docs/protocol.md, "Patches". */
+/** Applies the server's patches to this device's view. The format: docs/reference/http-api.md. */
 import type { Json } from './canonical';
 
 interface ListPatch {
