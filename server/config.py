@@ -11,10 +11,12 @@ from urllib.parse import quote, unquote, urlsplit
 
 from server.base.settings.messages import BadGateway, BadMailServer, Gateway, MailServer
 from server.base.settings.operations import OperationsSettings
+from server.base.settings.reader import NOT_A_NUMBER, NOT_A_PORT, settings_reader
 from server.base.settings.signatures import SigningSettings
 from server.base.settings.transcription import TranscriptionSettings
 from server.base.texts import say
 from signaling.client.localhost import reachable
+from signaling.shared.settings import PORTS, SettingsReader
 
 MIN_SECRET = 32  # characters; an HS256 key shorter than its hash is weaker than the hash
 KINDS = ("cell", "committee")
@@ -109,17 +111,18 @@ class Config:
 
         Not `at_work`, e.g. for a backup: the secrets shared with other processes may be missing.
         """
-        read = _Reader(env)
-        data = Path(env.get("CHIBO_DATA") or "data").resolve()
-        host, port = env.get("CHIBO_HOST") or "127.0.0.1", read.port("CHIBO_PORT", 8000)
-        media_port = read.port("CHIBO_MEDIA_PORT", 7880)
-        tls_cert, tls_key = env.get("CHIBO_TLS_CERT", ""), env.get("CHIBO_TLS_KEY", "")
+        read = settings_reader(env)
+        data = read.path("CHIBO_DATA", Path("data"))
+        host = read.text("CHIBO_HOST", "127.0.0.1")
+        port = read.number("CHIBO_PORT", 8000, NOT_A_PORT, PORTS)
+        media_port = read.number("CHIBO_MEDIA_PORT", 7880, NOT_A_PORT, PORTS)
+        tls_cert, tls_key = read.text("CHIBO_TLS_CERT"), read.text("CHIBO_TLS_KEY")
         secure = "s" if tls_cert else ""
-        public = read.origin("CHIBO_PUBLIC_URL", f"http{secure}://localhost:{port}")
+        public = _origin(read, "CHIBO_PUBLIC_URL", f"http{secure}://localhost:{port}")
         # Browsers find the engine where they found us, our own processes inside this machine.
         named = urlsplit(public).hostname or "localhost"
-        engine = reachable(env.get("CHIBO_MEDIA_HOST") or "localhost")
-        engine_secure = "s" if tls_cert or env.get("CHIBO_MEDIA_TLS_CERT") else ""
+        engine = reachable(read.text("CHIBO_MEDIA_HOST", "localhost"))
+        engine_secure = "s" if tls_cert or read.text("CHIBO_MEDIA_TLS_CERT") else ""
         # Where somebody else ends TLS, the engine is found through them too.
         proxied = public.startswith("https:") and not engine_secure
         engine_url = (
@@ -127,55 +130,52 @@ class Config:
             if proxied
             else f"ws{engine_secure}://{named}:{media_port}"
         )
+        app_url = read.text("CHIBO_APP_URL", f"http{secure}://{reachable(host)}:{port}")
         config = cls(
             data_dir=data,
             keys_dir=read.path("CHIBO_KEYS", data / "keys"),
-            database_url=read.secret("CHIBO_DATABASE_URL").value
+            database_url=read.secret("CHIBO_DATABASE_URL")
             or f"sqlite:///{quote(str(data))}/chibo.db",
-            blob_url=env.get("CHIBO_BLOB_URL") or (data / "blobs").as_uri(),
+            blob_url=read.text("CHIBO_BLOB_URL") or (data / "blobs").as_uri(),
             host=host,
             port=port,
-            app_url=(env.get("CHIBO_APP_URL") or f"http{secure}://{reachable(host)}:{port}").rstrip(
-                "/"
-            ),
+            app_url=app_url.rstrip("/"),
             public_url=public,
-            demo=env.get("CHIBO_DEMO", "") == "1",
-            demo_other_url=env.get("CHIBO_DEMO_OTHER_URL", ""),
-            installation_kind=env.get("CHIBO_KIND") or "cell",
-            livekit_url=env.get("LIVEKIT_URL") or engine_url,
-            livekit_internal_url=env.get("LIVEKIT_INTERNAL_URL")
+            demo=read.text("CHIBO_DEMO") == "1",
+            demo_other_url=read.text("CHIBO_DEMO_OTHER_URL"),
+            installation_kind=read.text("CHIBO_KIND", "cell"),
+            livekit_url=read.text("LIVEKIT_URL") or engine_url,
+            livekit_internal_url=read.text("LIVEKIT_INTERNAL_URL")
             or f"http{engine_secure}://{engine}:{media_port}",
-            livekit_api_key=env.get("LIVEKIT_API_KEY", ""),
-            livekit_api_secret=read.secret("LIVEKIT_API_SECRET"),
-            recorder_service_key=read.secret("CHIBO_SERVICE_KEY"),
+            livekit_api_key=read.text("LIVEKIT_API_KEY"),
+            livekit_api_secret=Secret(read.secret("LIVEKIT_API_SECRET")),
+            recorder_service_key=Secret(read.secret("CHIBO_SERVICE_KEY")),
             recorder_spki_file=read.path("CHIBO_RECORDER_SPKI_FILE", data / "keys/recorder.spki"),
             recording_dir=read.path("CHIBO_RECORDING_DIR", data / "recordings"),
-            recording_url=env.get("CHIBO_RECORDING_URL", ""),
-            recording_recipient=read.recipient("CHIBO_RECORDING_RECIPIENT"),
+            recording_url=read.text("CHIBO_RECORDING_URL"),
+            recording_recipient=_recipient(read, "CHIBO_RECORDING_RECIPIENT"),
             recording_identity_file=read.path(
                 "CHIBO_RECORDING_IDENTITY_FILE", data / "keys/recording.age"
             ),
             tls_cert=tls_cert,
             tls_key=tls_key,
-            metrics_token=read.secret("CHIBO_METRICS_TOKEN"),
-            sessions_at_once=read.number("CHIBO_SESSIONS_AT_ONCE", _sessions_carried()),
-            trusted_proxies=env.get("CHIBO_TRUSTED_PROXIES", ""),
+            metrics_token=Secret(read.secret("CHIBO_METRICS_TOKEN")),
+            sessions_at_once=read.number(
+                "CHIBO_SESSIONS_AT_ONCE", _sessions_carried(), NOT_A_NUMBER, range(1_000_000)
+            ),
+            trusted_proxies=read.text("CHIBO_TRUSTED_PROXIES"),
             web_dist=read.path("CHIBO_WEB_DIST", Path(__file__).parent.parent / "web" / "dist"),
-            mail=read.mail_server(),
-            sms=read.gateway(),
-            upkeep=OperationsSettings.read(env, read.problems),
-            signing=SigningSettings.read(
-                env, data, read.secret("CHIBO_TSA_URL").value, read.problems
-            ),
-            words=TranscriptionSettings.read(
-                env, lambda name: read.secret(name).value, read.problems
-            ),
-            seat=env.get("CHIBO_SEAT", ""),
-            name=env.get("CHIBO_NAME") or "Sinh hoạt chi bộ trực tuyến",
-            operator=env.get("CHIBO_OPERATOR", ""),
-            place=env.get("CHIBO_PLACE", ""),
-            helper_name=env.get("CHIBO_HELPER_NAME", ""),
-            helper_phone=env.get("CHIBO_HELPER_PHONE", ""),
+            mail=_mail_server(read),
+            sms=_gateway(read),
+            upkeep=OperationsSettings.read(read),
+            signing=SigningSettings.read(read, data),
+            words=TranscriptionSettings.read(read),
+            seat=read.text("CHIBO_SEAT"),
+            name=read.text("CHIBO_NAME", "Sinh hoạt chi bộ trực tuyến"),
+            operator=read.text("CHIBO_OPERATOR"),
+            place=read.text("CHIBO_PLACE"),
+            helper_name=read.text("CHIBO_HELPER_NAME"),
+            helper_phone=read.text("CHIBO_HELPER_PHONE"),
         )
         if problems := read.problems + config.problems(at_work):
             raise ConfigError(problems)
@@ -234,82 +234,52 @@ def _weak(name: str, secret: Secret) -> list[str]:
     return [say("config.weak", name=name, least=MIN_SECRET)]
 
 
-class _Reader:
-    """Typed reads that collect problems instead of stopping at the first."""
+def _recipient(read: SettingsReader, name: str) -> str:
+    """An age public key, or nothing. A wrong one must stop the start, not the recording."""
+    value = read.text(name).strip()
+    if value and not _RECIPIENT.fullmatch(value):
+        read.problems.append(say("config.recipient", name=name))
+    return value
 
-    def __init__(self, env: Mapping[str, str]) -> None:
-        self.env = env
-        self.problems: list[str] = []
 
-    def port(self, name: str, default: int) -> int:
-        text = self.env.get(name) or str(default)
-        if text.isdecimal() and int(text) < 65536:
-            return int(text)
-        self.problems.append(say("config.port", name=name, value=text))
+def _mail_server(read: SettingsReader) -> MailServer | None:
+    url = read.secret("CHIBO_SMTP_URL")
+    if not url:
+        return None
+    try:
+        return MailServer.parse(url, read.text("CHIBO_MAIL_FROM"))
+    except BadMailServer as error:
+        read.problems.append(str(error))
+        return None
+
+
+def _gateway(read: SettingsReader) -> Gateway | None:
+    names = ("URL", "HEADERS", "BODY", "ACCEPTED")
+    url, headers, body, accepted = (read.secret(f"CHIBO_SMS_{name}") for name in names)
+    if not url:
+        return None
+    try:
+        return Gateway.parse(url, headers, body, accepted)
+    except BadGateway as error:
+        read.problems.append(str(error))
+        return None
+
+
+def _origin(read: SettingsReader, name: str, default: str) -> str:
+    """The address as a browser names it in Origin (RFC 6454): small letters, punycode, and no
+    port that the scheme implies. Compared to the letter, it must be written so here too."""
+    text = read.text(name, default)
+    try:
+        parts = urlsplit(text)
+        host, port = (parts.hostname or "").encode("idna").decode(), parts.port
+    except ValueError:
+        read.problems.append(say("config.address", name=name, value=text))
         return default
-
-    def number(self, name: str, default: int) -> int:
-        text = self.env.get(name) or str(default)
-        if text.isdecimal() and len(text) < 7:
-            return int(text)
-        self.problems.append(say("config.number", name=name, value=text))
-        return default
-
-    def recipient(self, name: str) -> str:
-        """An age public key, or nothing. A wrong one must stop the start, not the recording."""
-        value = self.env.get(name, "").strip()
-        if value and not _RECIPIENT.fullmatch(value):
-            self.problems.append(say("config.recipient", name=name))
-        return value
-
-    def mail_server(self) -> MailServer | None:
-        url = self.secret("CHIBO_SMTP_URL").value
-        if not url:
-            return None
-        try:
-            return MailServer.parse(url, self.env.get("CHIBO_MAIL_FROM", ""))
-        except BadMailServer as error:
-            self.problems.append(str(error))
-            return None
-
-    def gateway(self) -> Gateway | None:
-        names = ("URL", "HEADERS", "BODY", "ACCEPTED")
-        url, headers, body, accepted = (self.secret(f"CHIBO_SMS_{name}").value for name in names)
-        if not url:
-            return None
-        try:
-            return Gateway.parse(url, headers, body, accepted)
-        except BadGateway as error:
-            self.problems.append(str(error))
-            return None
-
-    def origin(self, name: str, default: str) -> str:
-        """The address as a browser names it in Origin (RFC 6454): small letters, punycode, and no
-        port that the scheme implies. Compared to the letter, it must be written so here too."""
-        text = self.env.get(name) or default
-        try:
-            parts = urlsplit(text)
-            host, port = (parts.hostname or "").encode("idna").decode(), parts.port
-        except ValueError:
-            self.problems.append(say("config.address", name=name, value=text))
-            return default
-        if parts.path.strip("/") or parts.query or parts.fragment:
-            self.problems.append(say("config.below", name=name, value=text))
-        host = f"[{host}]" if ":" in host else host
-        implied = {"http": 80, "https": 443}.get(parts.scheme)
-        return f"{parts.scheme}://{host}" + (f":{port}" if port not in (None, implied) else "")
-
-    def path(self, name: str, default: Path) -> Path:
-        return Path(self.env.get(name) or default).resolve()
-
-    def secret(self, name: str) -> Secret:
-        if file := self.env.get(f"{name}_FILE"):
-            try:
-                return Secret(Path(file).read_text("utf-8").strip())
-            except OSError as error:
-                told = {"name": f"{name}_FILE", "file": file, "reason": error.strerror}
-                self.problems.append(say("config.secret_file", **told))
-        return Secret(self.env.get(name, ""))
+    if parts.path.strip("/") or parts.query or parts.fragment:
+        read.problems.append(say("config.below", name=name, value=text))
+    host = f"[{host}]" if ":" in host else host
+    implied = {"http": 80, "https": 443}.get(parts.scheme)
+    return f"{parts.scheme}://{host}" + (f":{port}" if port not in (None, implied) else "")
 
 
 def _sessions_carried() -> int:

@@ -24,6 +24,7 @@ from server.accounts.identity.installation import first_administrator_link, regi
 from server.base import machine
 from server.base.errors import Unavailable
 from server.base.keys import ensure_secret, write_secret
+from server.base.settings.reader import settings_reader
 from server.base.texts import say
 from server.config import Config, is_here
 from server.ops.backup.restored_copy import require_original
@@ -79,9 +80,10 @@ def with_secrets(env: Mapping[str, str]) -> dict[str, str]:
         _reached(lambda: open_keys(config, database), database)
     if _kind(env) != "cell":
         return full  # holds no sessions: neither media nor recorder
-    if not (env.get("CHIBO_SERVICE_KEY") or env.get("CHIBO_SERVICE_KEY_FILE")):
+    read = settings_reader(env)
+    if not read.has_secret("CHIBO_SERVICE_KEY"):
         full["CHIBO_SERVICE_KEY"] = ensure_secret(keys / "service.key")
-    if not (env.get("LIVEKIT_API_SECRET") or env.get("LIVEKIT_API_SECRET_FILE")):
+    if not read.has_secret("LIVEKIT_API_SECRET"):
         full["LIVEKIT_API_SECRET"] = ensure_secret(keys / "livekit.key")
     full.setdefault("LIVEKIT_API_KEY", API_KEY)
     full.setdefault("CHIBO_RECORDER_KEY_FILE", str(keys / "recorder.pem"))

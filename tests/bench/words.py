@@ -18,6 +18,7 @@ import numpy as np
 
 from recording.audio import RATE, Decoder, decoded
 from recording.disk import SessionDisk
+from server.base.settings.reader import settings_reader
 from server.base.settings.transcription import TranscriptionSettings
 from server.recordings.recogniser.captioning import LiveCaptioner
 from server.recordings.recogniser.interface import Samples, rms_level, samples_of
@@ -54,11 +55,9 @@ def _clips(folder: Path) -> list[Clip]:
 
 def _measure(folder: Path) -> dict[str, Any]:
     clips = _clips(folder)
-    problems: list[str] = []
-    ears = ModelLoader(
-        TranscriptionSettings.read(os.environ, lambda name: os.environ.get(name, ""), problems)
-    )
-    assert not problems, problems
+    read = settings_reader(os.environ)
+    ears = ModelLoader(TranscriptionSettings.read(read))
+    assert not read.problems, read.problems
     recogniser, rates, spent = ears.configured_recogniser(), {}, 0.0
     for name, impair in IMPAIRMENTS.items():
         sounds, begun = [impair(sound) for sound, _ in clips], time.process_time()

@@ -1,15 +1,17 @@
 """Settings for operations: alerts, certificates and backups."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import time
+from functools import partial
 from pathlib import Path
 from typing import Self
 from urllib.parse import urlsplit
 
 from server.base.settings.messages import mail_address
 from server.base.texts import say
+from signaling.shared.settings import SettingsReader
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,49 +34,48 @@ class OperationsSettings:
     backup_passphrase_file: Path | None = None  # the keys go in, encrypted under it
 
     @classmethod
-    def read(cls, env: Mapping[str, str], problems: list[str]) -> Self:
-        """Adds a sentence to `problems` for each setting that makes no sense."""
+    def read(cls, read: SettingsReader) -> Self:
+        """Adds a sentence to `read.problems` for each invalid setting."""
         certificates = (
-            *_certificate(env, "CHIBO_TLS_CERT", "CHIBO_TLS_KEY"),
-            *_certificate(env, "CHIBO_MEDIA_TLS_CERT", "CHIBO_MEDIA_TLS_KEY", media=True),
-            *_certificate(env, "CHIBO_PROXY_CERT"),
+            *_certificate(read, "CHIBO_TLS_CERT", "CHIBO_TLS_KEY"),
+            *_certificate(read, "CHIBO_MEDIA_TLS_CERT", "CHIBO_MEDIA_TLS_KEY", media=True),
+            *_certificate(read, "CHIBO_PROXY_CERT"),
         )
-        webhook = env.get("CHIBO_ALARM_WEBHOOK", "").strip()
+        webhook = read.text("CHIBO_ALARM_WEBHOOK").strip()
         parts = urlsplit(webhook)
         if webhook and (parts.scheme not in ("http", "https") or not parts.hostname):
-            problems.append(say("config.webhook", value=webhook))
-        told = env.get("CHIBO_ALARM_EMAIL", "").replace(";", ",").split(",")
+            read.problems.append(say("config.webhook", value=webhook))
+        listed = read.text("CHIBO_ALARM_EMAIL").replace(";", ",").split(",")
         mail_to = []
-        for one in filter(None, map(str.strip, told)):
+        for one in filter(None, map(str.strip, listed)):
             if address := mail_address(one):
                 mail_to.append(address)
             else:
-                problems.append(say("config.alarm_address", value=one))
-        if mail_to and not (env.get("CHIBO_SMTP_URL") or env.get("CHIBO_SMTP_URL_FILE")):
-            problems.append(say("config.alarm_mail"))
-        at, keep = env.get("CHIBO_BACKUP_AT") or "02:30", env.get("CHIBO_BACKUP_KEEP") or "7"
+                read.problems.append(say("config.alarm_address", value=one))
+        if mail_to and not read.has_secret("CHIBO_SMTP_URL"):
+            read.problems.append(say("config.alarm_mail"))
+        at = read.text("CHIBO_BACKUP_AT", "02:30")
         if not re.fullmatch(r"([01]?\d|2[0-3]):[0-5]\d", at):
-            problems.append(say("config.backup_at", value=at))
+            read.problems.append(say("config.backup_at", value=at))
             at = "02:30"
-        if not (keep.isdecimal() and 1 <= int(keep) <= 1000):
-            problems.append(say("config.backup_keep", value=keep))
-            keep = "7"
-        folder = env.get("CHIBO_BACKUP_DIR", "").strip()
-        passphrase = env.get("CHIBO_BACKUP_PASSPHRASE_FILE", "").strip()
+        keep = read.number(
+            "CHIBO_BACKUP_KEEP", 7, partial(say, "config.backup_keep"), range(1, 1001)
+        )
         hour, _, minute = at.partition(":")
         return cls(
             certificates=certificates,
             webhook=webhook,
             mail_to=tuple(mail_to),
-            backup_dir=Path(folder).resolve() if folder else None,
+            backup_dir=read.optional_path("CHIBO_BACKUP_DIR"),
             backup_at=time(int(hour), int(minute)),
-            backup_keep=int(keep),
-            backup_passphrase_file=Path(passphrase).resolve() if passphrase else None,
+            backup_keep=keep,
+            backup_passphrase_file=read.optional_path("CHIBO_BACKUP_PASSPHRASE_FILE"),
         )
 
 
 def _certificate(
-    env: Mapping[str, str], cert: str, key: str = "", *, media: bool = False
+    read: SettingsReader, cert: str, key: str = "", *, media: bool = False
 ) -> Iterator[CertificateFiles]:
-    if env.get(cert):
-        yield CertificateFiles(Path(env[cert]), Path(env[key]) if env.get(key) else None, media)
+    cert_file, key_file = read.text(cert), read.text(key)
+    if cert_file:
+        yield CertificateFiles(Path(cert_file), Path(key_file) if key_file else None, media)

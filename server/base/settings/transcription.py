@@ -1,7 +1,6 @@
 """Settings that choose the speech recogniser and the language model, if any."""
 
 import ipaddress
-from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from importlib.util import find_spec
 from pathlib import Path
@@ -9,6 +8,7 @@ from typing import Self
 from urllib.parse import urlsplit
 
 from server.base.texts import say
+from signaling.shared.settings import SettingsReader
 
 # Named one by one: what libraries call private includes the link-local services of cloud hosts.
 _PRIVATE_NETWORKS = (
@@ -43,33 +43,31 @@ class TranscriptionSettings:
     language_model: ModelServer | None = None
 
     @classmethod
-    def read(
-        cls, env: Mapping[str, str], secret: Callable[[str], str], problems: list[str]
-    ) -> Self:
-        """What is wrong is added to `problems`, a sentence each."""
+    def read(cls, read: SettingsReader) -> Self:
+        """Adds a sentence to `read.problems` for each invalid setting."""
 
         def server(name: str, model: str, key: str) -> ModelServer | None:
-            url = env.get(name, "").strip().rstrip("/")
+            url = read.text(name).strip().rstrip("/")
             if not url:
                 return None
             if not is_allowed_url(url):
-                problems.append(say("words.setting.address", name=name))
+                read.problems.append(say("words.setting.address", name=name))
                 return None
-            if not env.get(model):
-                problems.append(say("words.setting.model", name=name, model=model))
+            if not read.text(model):
+                read.problems.append(say("words.setting.model", name=name, model=model))
             whole = url if urlsplit(url).path else f"{url}/v1"
-            return ModelServer(whole, env.get(model, ""), secret(key))
+            return ModelServer(whole, read.text(model), read.secret(key))
 
-        switch, named = env.get("CHIBO_SCRIBE") or "on", env.get("CHIBO_SCRIBE_DIR")
+        switch, named = read.text("CHIBO_SCRIBE", "on"), read.text("CHIBO_SCRIBE_DIR")
         if switch not in ("on", "off"):
-            problems.append(say("words.setting.switch", value=switch))
-        on = switch == "on" and env.get("CHIBO_KIND") != "committee"
+            read.problems.append(say("words.setting.switch", value=switch))
+        on = switch == "on" and read.text("CHIBO_KIND") != "committee"
         remote = server("CHIBO_SCRIBE_URL", "CHIBO_SCRIBE_MODEL", "CHIBO_SCRIBE_TOKEN")
         folder = Path(named).resolve() if named else None
         if folder and remote:
-            problems.append(say("words.setting.both"))
+            read.problems.append(say("words.setting.both"))
         elif on and folder:
-            problems += _of_folder(folder)
+            read.problems += _of_folder(folder)
         embedded = on and embedded_library() is not None
         model = server("CHIBO_LLM_URL", "CHIBO_LLM_MODEL", "CHIBO_LLM_TOKEN")
         return cls(on and bool(embedded or folder or remote), embedded, folder, remote, model)
