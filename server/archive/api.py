@@ -119,7 +119,7 @@ async def show_archive_status(call: Call) -> Archived:
     )
 
 
-async def record_filing(call: Call) -> Archived:
+async def record_filing(call: Call[FilingBody]) -> Archived:
     """Entries are only added; the same one twice is one."""
     before, reference = await show_archive_status(call), one_line(call.body.reference)
     if not reference:
@@ -132,14 +132,14 @@ async def record_filing(call: Call) -> Archived:
     return await show_archive_status(call)
 
 
-async def dispose(call: Call) -> disposal.Disposal:
+async def dispose(call: Call[disposal.DisposalBody]) -> disposal.Disposal:
     """Holds a kind or lets it go; asks for, approves or calls off its destruction."""
     await _received(call)
     asked = call.path["session_id"], call.body, call.actor, False
     return await call.services.database.write(disposal.apply_disposal_action, *asked)
 
 
-async def decide_disposal_as_admin(call: Call) -> disposal.Disposal:
+async def decide_disposal_as_admin(call: Call[disposal.DisposalBody]) -> disposal.Disposal:
     """An administrator as the second person."""
     asked = call.path["session_id"], call.body, call.actor, True
     return await call.services.database.write(disposal.apply_disposal_action, *asked)

@@ -18,15 +18,26 @@ from server.federation.committee.chunks import read_upload
 from server.federation.peers import enrolment, key_rotation
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.models import (
+    AddressBody,
+    ContactBody,
     Countersignature,
+    EnrolBody,
     EnrolmentCode,
+    KeyRotations,
+    NewKeyBody,
     Peer,
     PeerCard,
+    PeerHello,
     Peers,
     ProposedKey,
     RecordingsWaiting,
+    RemovalBody,
     ReportReceipt,
     ReportStatus,
+    RunningBody,
+    ScheduleBody,
+    SeenKeyBody,
+    WorkerNote,
 )
 from server.http.authorise import leads
 from server.http.call import Call
@@ -71,21 +82,21 @@ async def create_enrolment_code(call: Call) -> EnrolmentCode:
     )
 
 
-async def enrol(call: Call) -> Peer:
+async def enrol(call: Call[EnrolBody]) -> Peer:
     peer_id = await enrolment.request_enrolment(
         call.services, call.body.url, call.body.code, call.now
     )
     return await _peer(call, peer_id)
 
 
-async def confirm_peer_fingerprint(call: Call) -> Peer:
+async def confirm_peer_fingerprint(call: Call[SeenKeyBody]) -> Peer:
     """The administrator has compared the fingerprint with what the other side reads out."""
     peer_id, seen = call.path["peer_id"], call.body.fingerprint
     await call.services.database.write(enrolment.confirm, call.actor, peer_id, seen)
     return await _peer(call, call.path["peer_id"])
 
 
-async def change_address(call: Call) -> Peer:
+async def change_address(call: Call[AddressBody]) -> Peer:
     peer_id = call.path["peer_id"]
     await call.services.database.write(
         enrolment.change_peer_url, call.actor, peer_id, enrolment.validate_peer_url(call.body.url)
@@ -93,13 +104,13 @@ async def change_address(call: Call) -> Peer:
     return await _peer(call, peer_id)
 
 
-async def remove_peer(call: Call) -> Peer:
+async def remove_peer(call: Call[RemovalBody]) -> Peer:
     peer_id, reason = call.path["peer_id"], one_line(call.body.reason)
     await call.services.database.write(enrolment.remove, call.actor, peer_id, reason)
     return await _peer(call, peer_id)
 
 
-async def set_peer_contact(call: Call) -> Peer:
+async def set_peer_contact(call: Call[ContactBody]) -> Peer:
     """Whom officers phone when a report of that installation is late."""
     name, phone = one_line(call.body.name), call.body.phone.strip()
     number = normalise_phone(phone) or ""
@@ -117,7 +128,7 @@ async def set_peer_contact(call: Call) -> Peer:
     return await _peer(call, call.path["peer_id"])
 
 
-async def accept_enrolment(call: Call) -> PeerCard:
+async def accept_enrolment(call: Call[PeerHello]) -> PeerCard:
     return await enrolment.answer_enrolment(call.services, call.body, call.now)
 
 
@@ -155,12 +166,12 @@ def _proposed(row: RowMapping | None) -> ProposedKey | None:
     )
 
 
-async def receive_key_rotation(call: Call) -> Done:
+async def receive_key_rotation(call: Call[KeyRotations]) -> Done:
     await key_rotation.apply_rotations(call.services, call.body, call.now)
     return Done()
 
 
-async def accept_key(call: Call) -> Peer:
+async def accept_key(call: Call[NewKeyBody]) -> Peer:
     """The administrator types what the other side read out of its new key."""
     peer_id, typed = call.path["peer_id"], call.body.fingerprint
     if not await call.services.database.write(
@@ -175,12 +186,12 @@ async def refuse_key(call: Call) -> Peer:
     return await _peer(call, call.path["peer_id"])
 
 
-async def receive_schedule(call: Call) -> Done:
+async def receive_schedule(call: Call[ScheduleBody]) -> Done:
     await inbox.store_schedule(call.services, _sender(call), call.body, call.now)
     return Done()
 
 
-async def receive_live_status(call: Call) -> Countersignature:
+async def receive_live_status(call: Call[RunningBody]) -> Countersignature:
     return await inbox.countersign_head(call.services, _sender(call), call.body, call.now)
 
 
@@ -198,7 +209,7 @@ def _sender(call: Call) -> str:
     return call.principal.peer_id
 
 
-async def receive_worker_event(call: Call) -> Done:
+async def receive_worker_event(call: Call[WorkerNote]) -> Done:
     """Append an event for the worker; only the application writes to a session's log."""
     note = call.body
     try:

@@ -19,6 +19,7 @@ from server.recordings.playback.cell import build_recording, open_recording_file
 from server.recordings.statements import SignedBody, enrolled_key, require_fresh, require_signature
 from server.recordings.timeline import THUMBNAIL
 from server.recordings.transcription import jobs as words
+from server.session.law.checkpoint import Checkpoint
 from server.session.log import events as e
 from server.store.meeting import sessions
 from server.store.recordings import retention, transcripts
@@ -69,7 +70,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     return m.RecorderJobs(jobs=jobs, elsewhere=sorted(running - mine))
 
 
-async def receive_checkpoint(call: Call) -> Done:
+async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
     """Keeps the signed statement as posted and lets the session law draw its conclusions.
 
     A statement no newer than the last one is not taken: replayed, it would vouch for a recorder
@@ -89,10 +90,10 @@ async def receive_checkpoint(call: Call) -> Done:
     return Done()
 
 
-async def finish_recording(call: Call) -> Done:
+async def finish_recording(call: Call[m.RecordingFinished]) -> Done:
     """Record that the recorder has closed its files. Idempotent."""
     posted = await _signed(call)
-    told: m.RecordingFinished = call.body
+    told = call.body
     values = told.model_dump(exclude={"session_id"})
     await session_service(call.services).append_system_event(
         told.session_id, e.RecordingFinished.TYPE, values, call.now
@@ -121,7 +122,7 @@ async def show_verdict(call: Call) -> m.Verdict:
     return await verify_stored_session(call.services, call.path["session_id"], call.now)
 
 
-async def _signed(call: Call) -> SignedBody:
+async def _signed(call: Call[Checkpoint | m.RecordingFinished]) -> SignedBody:
     """The body as posted, once its signature is found right and its session is known."""
     assert isinstance(call.request, Request)
     posted = SignedBody(

@@ -4,7 +4,7 @@ import datetime as dt
 from collections.abc import AsyncIterator
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
+from typing import Any, get_type_hints
 
 import httpx
 import pytest
@@ -18,6 +18,7 @@ from server.http.call import Call
 from server.http.peer_signatures import signed_headers
 from server.http.routing import Route, Who
 from server.routes import ROUTES
+from server.session.law.bodies import Command
 from server.store.database import Connection
 from server.store.tables import main as t
 from server.store.tables.assignments import cell_officer, reading_grant
@@ -381,6 +382,17 @@ async def test_a_member_of_a_sibling_cell_is_kept_by_that_cells_leader(world: Wo
 async def test_every_kind_of_permission_has_its_expected_callers() -> None:
     """A new kind of relation must be given its row here before a route may use it."""
     assert {route.who for route in ROUTES} <= set(MAY)
+
+
+async def test_every_handler_is_annotated_with_the_body_model_of_its_route() -> None:
+    """The type checker trusts the annotation; only the route table decides what arrives."""
+    wrong = []
+    for route in ROUTES:
+        annotated, *_ = get_type_hints(route.handler).values()
+        body = Command if route.role else route.body  # the law takes each command's own model
+        if annotated != (Call[body] if body else Call):
+            wrong.append(f"{route.method} {route.path}: {annotated}, not {route.body}")
+    assert wrong == []
 
 
 async def test_what_one_may_not_know_of_is_not_found(world: World) -> None:

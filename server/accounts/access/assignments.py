@@ -7,7 +7,17 @@ record the purpose for which a recording is opened.
 from collections.abc import Collection
 from datetime import date, timedelta
 
-from server.accounts.access.models import CellFollowed, Followers, Grant, Grants, OfficerListed
+from server.accounts.access.models import (
+    AskBody,
+    CellFollowed,
+    DecisionBody,
+    Followers,
+    FollowersBody,
+    Grant,
+    Grants,
+    OfficerListed,
+    PurposeBody,
+)
 from server.base.access_scope import Cell, state_of_grant
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.model import Done
@@ -43,7 +53,7 @@ def _followers(conn: Connection) -> Followers:
     )
 
 
-async def assign_followers(call: Call) -> Followers:
+async def assign_followers(call: Call[FollowersBody]) -> Followers:
     """These officers follow the cell; with none everybody does again."""
     cell, chosen, actor = (call.body.peer_id, call.body.cell_id), call.body.officers, call.actor
 
@@ -110,7 +120,7 @@ def _require_purpose(purpose: str) -> str:
     return purpose
 
 
-async def request_grant(call: Call) -> Grants:
+async def request_grant(call: Call[AskBody]) -> Grants:
     """An officer who does not follow a cell asks to see one session, or all of it."""
     body, actor, purpose = call.body, call.actor, _require_purpose(call.body.purpose)
     me = actor.account_id or ""
@@ -139,7 +149,7 @@ def _asked(conn: Connection, session_id: str, cell: Cell, known: Collection[Cell
     return found
 
 
-async def decide_grant(call: Call) -> Grants:
+async def decide_grant(call: Call[DecisionBody]) -> Grants:
     """Granted until the end of a day, or refused."""
     grant_id, until, actor = call.path["grant_id"], call.body.until, call.actor
 
@@ -172,7 +182,7 @@ async def revoke_grant(call: Call) -> Grants:
     return await call.services.database.write(write)
 
 
-async def state_purpose(call: Call) -> Done:
+async def state_purpose(call: Call[PurposeBody]) -> Done:
     """Store the purpose that is logged with each opening while viewing stays allowed."""
     values = {
         "session_id": call.path["session_id"],

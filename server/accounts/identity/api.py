@@ -31,9 +31,9 @@ async def installation(call: Call) -> models.Installation:
     return describe_installation(call.services, await call.services.database.read(witness_key))
 
 
-async def give_password(call: Call) -> Response:
+async def give_password(call: Call[models.PasswordBody]) -> Response:
     """The same answer, after the same time, for an unknown phone and for a wrong password."""
-    body: models.PasswordBody = call.body
+    body = call.body
     database, keys = call.services.database, call.services.keys
     phone = sign_in_number(body.phone)
     source = client_address(call.request)
@@ -58,7 +58,7 @@ async def give_password(call: Call) -> Response:
     return with_cookie(call, step, token)
 
 
-async def give_factor(call: Call) -> Response:
+async def give_factor(call: Call[models.CodeBody]) -> Response:
     await _check_code(call)
     return await complete_sign_in(call)
 
@@ -84,7 +84,7 @@ async def begin_totp(call: Call) -> models.TotpSecret:
     return models.TotpSecret(secret=secret, uri=uri, qr_svg=picture.getvalue().decode())
 
 
-async def confirm_totp(call: Call) -> Response:
+async def confirm_totp(call: Call[models.CodeBody]) -> Response:
     """The code proves that the app has the secret; it counts as the second factor as well."""
     database, keys = call.services.database, call.services.keys
     account_id = account_of(call)
@@ -116,15 +116,15 @@ async def me(call: Call) -> models.Me:
     return await build_me(call.services, call.principal, call.now)
 
 
-async def prove_factor(call: Call) -> models.Me:
+async def prove_factor(call: Call[models.CodeBody]) -> models.Me:
     """The second factor again, on this device: for the roll call, or to step up."""
     await _check_code(call)
     return await complete_step_up(call)
 
 
-async def change_password(call: Call) -> Done:
+async def change_password(call: Call[models.NewPasswordBody]) -> Done:
     """Every other sign-in of this person ends."""
-    body: models.NewPasswordBody = call.body
+    body = call.body
     database, account_id = call.services.database, account_of(call)
     tries = [slow.key(call.services.keys, slow.SIGN_IN, call.principal.sign_in_id or "")]
     await database.write(slow.count_attempt, tries, call.now)
@@ -190,16 +190,16 @@ async def list_notices(call: Call) -> models.Notices:
     )
 
 
-async def see_notices(call: Call) -> Done:
+async def see_notices(call: Call[models.SeenBody]) -> Done:
     await call.services.database.write(
         accounts.mark_notices_seen, account_of(call), call.body.ids, call.now
     )
     return Done()
 
 
-async def _check_code(call: Call) -> None:
+async def _check_code(call: Call[models.CodeBody]) -> None:
     """Uses up the code in the body. Raises TooMany, or NotSignedIn when it is wrong or used."""
-    body: models.CodeBody = call.body
+    body = call.body
     database, keys = call.services.database, call.services.keys
     tries = throttle_keys(call)
     await database.write(slow.count_attempt, tries, call.now)
@@ -213,8 +213,8 @@ async def _check_code(call: Call) -> None:
     await database.write(slow.record_success, tries, call.now)
 
 
-async def _why_wrong(call: Call) -> str:
-    body: models.CodeBody = call.body
+async def _why_wrong(call: Call[models.CodeBody]) -> str:
+    body = call.body
     off = body.kind == "totp" and await call.services.database.read(
         sign_in.clock_is_off, call.services.keys, account_of(call), body.code, call.now
     )

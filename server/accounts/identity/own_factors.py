@@ -24,7 +24,7 @@ async def list_factors(call: Call) -> models.Factors:
     )
 
 
-async def rename_factor(call: Call) -> Done:
+async def rename_factor(call: Call[models.FactorLabel]) -> Done:
     label = one_line(call.body.label)
     if not 1 <= len(label) <= LONGEST_LABEL:
         raise BadInput("label_length", most=LONGEST_LABEL)

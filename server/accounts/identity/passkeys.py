@@ -69,7 +69,7 @@ async def registration_options(call: Call) -> models.PasskeyQuestion:
     return models.PasskeyQuestion(options=options_to_json_dict(options))
 
 
-async def register_passkey(call: Call) -> Response:
+async def register_passkey(call: Call[models.PasskeyAnswer]) -> Response:
     """The new passkey counts as the second factor of this sign-in as well."""
     await require_may_add_factor(call)
     database, account_id = call.services.database, account_of(call)
@@ -131,18 +131,18 @@ async def authentication_options(call: Call) -> models.PasskeyQuestion:
     return models.PasskeyQuestion(options=options_to_json_dict(options))
 
 
-async def sign_in(call: Call) -> Response:
+async def sign_in(call: Call[models.PasskeyAnswer]) -> Response:
     await _check(call)
     return await complete_sign_in(call)
 
 
-async def prove(call: Call) -> models.Me:
+async def prove(call: Call[models.PasskeyAnswer]) -> models.Me:
     """Instead of a code: for the roll call, or to step up."""
     await _check(call)
     return await complete_step_up(call)
 
 
-async def _check(call: Call) -> None:
+async def _check(call: Call[models.PasskeyAnswer]) -> None:
     """Raises as for a wrong code, and counts alike."""
     database, tries = call.services.database, throttle_keys(call)
     challenge, given = await _asked(call), call.body.credential

@@ -23,9 +23,9 @@ INVITATION_LASTS = timedelta(days=7)
 RESET_LINK_LASTS = timedelta(days=1)
 
 
-async def use_one_time_link(call: Call) -> Done:
+async def use_one_time_link(call: Call[models.OneTimeLinkBody]) -> Done:
     """Sets the password of the account the link is for, or makes the first administrator."""
-    body: models.OneTimeLinkBody = call.body
+    body = call.body
     database, keys = call.services.database, call.services.keys
     tries = [slow.key(keys, slow.LINK, client_address(call.request))]
     await database.write(slow.count_attempt, tries, call.now)
@@ -129,7 +129,7 @@ async def _account(call: Call) -> Any:
     return account
 
 
-async def request_reset(call: Call) -> models.Reset:
+async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
     """A leader says that the member lost password or phone; an administrator must agree."""
     database, giver = call.services.database, call.actor
     reason = one_line(call.body.reason)

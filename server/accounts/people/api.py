@@ -36,7 +36,7 @@ async def list_cells(call: Call) -> m.Cells:
     return m.Cells(cells=[_cell(row) for row in ordered])
 
 
-async def create_cell(call: Call) -> m.Cell:
+async def create_cell(call: Call[m.CellBody]) -> m.Cell:
     actor, cell_id = call.actor, call.services.new_id()
 
     def create(conn: Connection) -> None:
@@ -48,7 +48,7 @@ async def create_cell(call: Call) -> m.Cell:
     return await _shown_cell(call, cell_id)
 
 
-async def change_cell(call: Call) -> m.Cell:
+async def change_cell(call: Call[m.CellBody]) -> m.Cell:
     actor, cell_id = call.actor, call.path["cell_id"]
 
     def change(conn: Connection) -> None:
@@ -81,29 +81,29 @@ async def _touched(call: Call) -> list[m.SummonedOtherwise]:
     return found
 
 
-async def create_member(call: Call) -> m.Member:
+async def create_member(call: Call[m.MemberBody]) -> m.Member:
     write = call.services.database.write
     member_id = await write(members.create_member, call.actor, call.path["cell_id"], call.body)
     return await _shown_member(call, member_id)
 
 
-async def change_member(call: Call) -> m.Member:
+async def change_member(call: Call[m.MemberBody]) -> m.Member:
     member_id = call.path["member_id"]
     await call.services.database.write(members.change_member, call.actor, member_id, call.body)
     return await _shown_member(call, member_id)
 
 
-async def change_roles(call: Call) -> m.Member:
+async def change_roles(call: Call[m.RolesBody]) -> m.Member:
     member_id, wanted = call.path["member_id"], set(call.body.roles)
     await call.services.database.write(members.change_roles, call.actor, member_id, wanted)
     return await _shown_member(call, member_id)
 
 
-async def preview_csv(call: Call) -> m.CsvPreview:
+async def preview_csv(call: Call[m.CsvBody]) -> m.CsvPreview:
     return await _import(call, keep=False)
 
 
-async def import_csv(call: Call) -> m.CsvPreview:
+async def import_csv(call: Call[m.CsvBody]) -> m.CsvPreview:
     return await _import(call, keep=True)
 
 
@@ -112,7 +112,7 @@ async def list_authorisations(call: Call) -> m.Authorisations:
     return m.Authorisations(authorisations=[_authorisation(row) for row in rows])
 
 
-async def create_authorisation(call: Call) -> m.Authorisation:
+async def create_authorisation(call: Call[m.AuthorisationBody]) -> m.Authorisation:
     actor, body = call.actor, call.body
     document = validate_document(body, actor.today)
     if body.valid_until < body.date:
@@ -148,12 +148,12 @@ async def show_rules(call: Call) -> m.RulesInForce:
     return await call.services.database.read(rules_in_force, _today(call))
 
 
-async def rule_on(call: Call) -> m.RulesInForce:
+async def rule_on(call: Call[m.RulingBody]) -> m.RulesInForce:
     await call.services.database.write(rulings.rule_on, call.actor, call.body)
     return await show_rules(call)
 
 
-async def withdraw_ruling(call: Call) -> m.RulesInForce:
+async def withdraw_ruling(call: Call[m.WithdrawalBody]) -> m.RulesInForce:
     ruling_id, reason = call.path["ruling_id"], call.body.reason
     await call.services.database.write(rulings.withdraw, call.actor, ruling_id, reason)
     return await show_rules(call)
@@ -175,7 +175,7 @@ def _today(call: Call) -> date:
     return call.now.astimezone(VIETNAM).date()
 
 
-async def _import(call: Call, *, keep: bool) -> m.CsvPreview:
+async def _import(call: Call[m.CsvBody], *, keep: bool) -> m.CsvPreview:
     cell_id = call.path["cell_id"]
     return await import_members(call.services.database, call.actor, cell_id, call.body, keep=keep)
 

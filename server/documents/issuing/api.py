@@ -18,7 +18,7 @@ from server.base.threads import in_thread_pool
 from server.documents.issuing import files, listing, signing, writing
 from server.documents.issuing.drafting import draft_document
 from server.documents.issuing.kinds import FOR_MEMBERS, kind_of
-from server.documents.issuing.models import IssuedDocuments, SignBody, Way
+from server.documents.issuing.models import IssueBody, IssuedDocuments, SignBody, Way, WritingBody
 from server.documents.issuing.reminders import send_reminders
 from server.documents.issuing.session_documents import (
     DocumentVersion,
@@ -39,7 +39,7 @@ async def list_issued(call: Call) -> IssuedDocuments:
     return await _listed(call, await _folder(call))
 
 
-async def write_draft(call: Call) -> IssuedDocuments:
+async def write_draft(call: Call[WritingBody]) -> IssuedDocuments:
     await writing.save_draft(call.services, await _to_write(call), call.path["name"], call.body)
     return await list_issued(call)
 
@@ -53,7 +53,7 @@ async def show_draft(call: Call) -> Response:
     )
 
 
-async def fix_version(call: Call) -> IssuedDocuments:
+async def fix_version(call: Call[IssueBody]) -> IssuedDocuments:
     folder = await _to_write(call)
     await writing.freeze_version(call.services, call.actor, folder, call.path["name"], call.body)
     return await _moved_on(call)
@@ -72,9 +72,9 @@ async def read_issued(call: Call) -> Response:
     return files.issued_file_response(files.download_title(version.record), form, data)
 
 
-async def sign_here(call: Call) -> IssuedDocuments:
+async def sign_here(call: Call[SignBody]) -> IssuedDocuments:
     """With the personal key on the server, or a token that is plugged in there."""
-    body: SignBody = call.body
+    body = call.body
     services, (folder, version, signer) = call.services, await _turn(call)
     if body.sha256 != version.record.sha256:
         raise Conflict("issue_changed")

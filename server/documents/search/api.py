@@ -12,9 +12,9 @@ from server.store.documents import search_index
 PAGE = 20
 
 
-async def search(call: Call) -> SearchHits:
+async def search(call: Call[SearchBody]) -> SearchHits:
     """Searches, and writes an audit entry for each session shown before it responds."""
-    body: SearchBody = call.body
+    body = call.body
     phrases = parse_query(body.text)
     if not phrases:
         raise BadInput("search_empty")

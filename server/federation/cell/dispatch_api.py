@@ -7,7 +7,7 @@ from server.store.accounts import audit_log, people
 from server.store.database import Connection
 from server.store.federation import dispatch_envelopes
 from server.store.federation import dispatches as store
-from server.store.federation.dispatch_models import Threads
+from server.store.federation.dispatch_models import DispatchAnswerBody, Threads
 
 
 async def list_dispatches(call: Call) -> Threads:
@@ -18,7 +18,7 @@ def _threads(conn: Connection, cell_id: str) -> Threads:
     return Threads(threads=dispatch_envelopes.build_threads(store.find(conn, cell_id=cell_id)))
 
 
-async def answer_finding(call: Call) -> Threads:
+async def answer_finding(call: Call[DispatchAnswerBody]) -> Threads:
     """Sign and store an answer; the worker sends it once the committee is reachable."""
     cell_id, about = call.path["cell_id"], call.path["dispatch_id"]
     if not call.body.text:

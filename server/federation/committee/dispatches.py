@@ -17,10 +17,10 @@ from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, peer_keys
 from server.store.federation import dispatches as store
 from server.store.federation.dispatch_envelopes import REPLIES
-from server.store.federation.dispatch_models import DispatchesThere
+from server.store.federation.dispatch_models import DispatchesHere, DispatchesThere, Envelope
 
 
-async def compare_dispatches(call: Call) -> DispatchesThere:
+async def compare_dispatches(call: Call[DispatchesHere]) -> DispatchesThere:
     """List the dispatches and replies we hold for the caller, if its digest differs.
 
     There is no queue cursor, so a cell restored from a backup gets everything again.
@@ -63,7 +63,7 @@ async def download(call: Call) -> Response:
     raise Unavailable("dispatch_file_damaged")
 
 
-async def receive_reply(call: Call) -> Done:
+async def receive_reply(call: Call[Envelope]) -> Done:
     """Only to something that we sent to that very cell."""
     peer_id, ours = call.principal.peer_id or "", call.services.keys.installation_id
 

@@ -29,12 +29,12 @@ async def show_holdings(call: Call) -> Holdings:
     )
 
 
-async def restore_signed_statements(call: Call) -> Done:
+async def restore_signed_statements(call: Call[OwnWords]) -> Done:
     """Restore a receipt and review that carry our own signature.
 
     A later or final decision is never overwritten.
     """
-    body: OwnWords = call.body
+    body = call.body
     receipt, review = body.receipt, body.review
     of = receipt.session_id, receipt.sha256
     at = review.reviewed_at if review else None

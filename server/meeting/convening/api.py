@@ -57,7 +57,7 @@ async def list_sessions(call: Call) -> m.Sessions:
 _HELD = (Stage.WAITING, *RUNNING)
 
 
-async def create_session(call: Call) -> m.SessionDetail:
+async def create_session(call: Call[m.SessionBody]) -> m.SessionDetail:
     body, session_id = call.body, call.services.new_id()
     values, day = validate_session(body), vietnamese_day(body.starts_at)
     values |= {"id": session_id, "cell_id": call.path["cell_id"], "stage": "draft"}
@@ -73,7 +73,7 @@ async def create_session(call: Call) -> m.SessionDetail:
     return await _detail(call, session_id)
 
 
-async def change_session(call: Call) -> m.SessionDetail:
+async def change_session(call: Call[m.SessionBody]) -> m.SessionDetail:
     body, session_id = call.body, call.path["session_id"]
     values, day = validate_session(body), vietnamese_day(body.starts_at)
 
@@ -121,7 +121,7 @@ async def download_document(call: Call) -> Response:
     return await papers.file_response(call)
 
 
-async def mark_read(call: Call) -> Done:
+async def mark_read(call: Call[m.ReadBody]) -> Done:
     document, member_id = await papers.find_attachment(call), call.principal.member_id
     if not 1 <= call.body.page <= document["pages"]:
         raise BadInput("page_unknown", pages=document["pages"])
@@ -168,7 +168,7 @@ async def convene(call: Call) -> m.SessionDetail:
 _ANSWERED = (*GATHERING, Stage.OPEN, Stage.ROLL_CALL)  # whose end marks absence by the answers
 
 
-async def reply(call: Call) -> Done:
+async def reply(call: Call[m.ReplyBody]) -> Done:
     """Whether the member comes; staying away takes a reason."""
     reason = one_line(call.body.reason)
     if len(reason) > 500 or (not call.body.coming and len(reason) < 3):

@@ -11,7 +11,7 @@ from server.base.user_text import one_line
 from server.http.call import Call
 from server.meeting.convening import attachments as papers
 from server.meeting.convening.agenda import YEARS
-from server.meeting.convening.models import SessionDetail
+from server.meeting.convening.models import ReasonBody, RescheduleBody, SessionDetail
 from server.meeting.convening.notifications import (
     SessionNotice,
     notify_committees,
@@ -40,7 +40,7 @@ from server.store.meeting import convening as store
 from voting.electorate import barred_from_attending
 
 
-async def reschedule(call: Call) -> SessionDetail:
+async def reschedule(call: Call[RescheduleBody]) -> SessionDetail:
     """Another time or place, with a reason: everybody is summoned anew and told."""
     body, place, reason = call.body, one_line(call.body.place), validate_reason(call.body.reason)
     if not 2 <= len(place) <= 200:
@@ -125,7 +125,7 @@ def _called_otherwise(prepared: Preparation, state: State) -> list[str]:
     ]
 
 
-async def cancel(call: Call) -> SessionDetail:
+async def cancel(call: Call[ReasonBody]) -> SessionDetail:
     """The session is not held. Everybody summoned is told why."""
     reason = validate_reason(call.body.reason)
 
@@ -136,7 +136,7 @@ async def cancel(call: Call) -> SessionDetail:
     return await _change(call, lambda state, actor: law.cancel(state, actor, reason), beside)
 
 
-async def withdraw_document(call: Call) -> SessionDetail:
+async def withdraw_document(call: Call[ReasonBody]) -> SessionDetail:
     """Destroys a paper that was a mistake; its name, hash and the reason stay in the log."""
     session_id, document_id = call.path["session_id"], call.path["document_id"]
     reason = validate_reason(call.body.reason)

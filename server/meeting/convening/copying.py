@@ -21,7 +21,7 @@ from server.store.meeting import convening as store
 from voting.rules import RuleSet
 
 
-async def copy_session(call: Call) -> SessionDetail:
+async def copy_session(call: Call[CopyBody]) -> SessionDetail:
     """Who is summoned follows from the roster when the draft is convened, as for any other."""
     services, old_id, body = call.services, call.path["session_id"], call.body
     old, agenda, documents = await services.database.read(_called_off, old_id)

@@ -9,6 +9,7 @@ from server.meeting.live import hall
 from server.meeting.live import socket as live_socket
 from server.meeting.live.media import device_id_of, member_token
 from server.meeting.live.service import session_service
+from server.session.law.bodies import Command
 from server.session.law.case import CommandContext, RequiredRole, check_role, member_of
 from server.session.law.opening import waiting_opens_at
 from server.session.law.refusal import Unlawful
@@ -42,7 +43,7 @@ async def show_chain(call: Call) -> m.ChainView:
     )
 
 
-async def certify_device(call: Call) -> m.DeviceCertificate:
+async def certify_device(call: Call[m.DeviceKeyBody]) -> m.DeviceCertificate:
     session_id = call.path["session_id"]
     return await session_service(call.services).certify_device_key(
         session_id, call.body, call.principal, call.now
@@ -52,7 +53,7 @@ async def certify_device(call: Call) -> m.DeviceCertificate:
 def command_handler(command: str) -> Handler:
     """The handler of that command's route."""
 
-    async def give_command(call: Call) -> m.Ack:
+    async def give_command(call: Call[Command]) -> m.Ack:
         session, session_id = session_service(call.services), call.path["session_id"]
         return await session.execute_command(
             session_id, command, call.body, call.principal, call.now
@@ -80,9 +81,9 @@ def _media(call: Call, session_id: str, identity: str) -> m.MediaToken:
     return m.MediaToken(url=config.livekit_url, token=token, ice_servers=[])
 
 
-async def remind(call: Call) -> Done:
+async def remind(call: Call[m.ReminderBody]) -> Done:
     """Asks one member's devices to tell their owner that the vote waits for them."""
-    body: m.ReminderBody = call.body
+    body = call.body
     services, session_id = call.services, call.path["session_id"]
     me = await services.session.person(session_id, call.principal)
     state = await services.session.state(session_id)
@@ -108,9 +109,9 @@ async def end_room(call: Call) -> Done:
     return await hall.unpair_hall_device(call)
 
 
-async def join_as_room(call: Call) -> m.RoomDevice:
+async def join_as_room(call: Call[m.PairBody]) -> m.RoomDevice:
     return await hall.pair_hall_device(call)
 
 
-async def show_room(call: Call) -> m.RoomDevice:
+async def show_room(call: Call[m.RoomKeyBody]) -> m.RoomDevice:
     return await hall.hall_device_view(call)

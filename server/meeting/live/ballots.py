@@ -18,8 +18,8 @@ async def list_matters(call: Call) -> MatterOffers:
     return MatterOffers(offers=list(matter_offers(state)))
 
 
-async def propose_kind(call: Call) -> KindProposed:
-    body: MotionWords = call.body
+async def propose_kind(call: Call[MotionWords]) -> KindProposed:
+    body = call.body
     found = read(body.text)
     return KindProposed(decision=found.kind, words=found.words)
 

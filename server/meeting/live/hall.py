@@ -96,7 +96,7 @@ async def unpair_hall_device(call: Call) -> Done:
     return Done()
 
 
-async def pair_hall_device(call: Call) -> m.RoomDevice:
+async def pair_hall_device(call: Call[m.PairBody]) -> m.RoomDevice:
     """Pairs the device that enters a valid code, and consumes the code. Rate limited."""
     services = call.services
     tries = [slow.key(services.keys, slow.LINK, "pairing", client_address(call.request))]
@@ -109,7 +109,7 @@ async def pair_hall_device(call: Call) -> m.RoomDevice:
     return await _screen(call, row)
 
 
-async def hall_device_view(call: Call) -> m.RoomDevice:
+async def hall_device_view(call: Call[m.RoomKeyBody]) -> m.RoomDevice:
     """What a paired device shows now, with a fresh token for its camera and microphone."""
     device, _, mac = call.body.key.partition(".")
     keys = call.services.keys

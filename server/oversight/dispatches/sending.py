@@ -81,9 +81,9 @@ async def upload_enclosure(call: Call) -> m.Enclosure:
     return m.Enclosure(sha256=sha256)
 
 
-async def send(call: Call) -> Done:
+async def send(call: Call[m.SendBody]) -> Done:
     """To all of those cells, or to none."""
-    body: m.SendBody = call.body
+    body = call.body
     await _require_whole(call, body)
     cells = {(one.peer_id, one.cell_id) for one in body.cells}
     said = body.model_dump(exclude={"cells"})
@@ -116,9 +116,9 @@ async def _require_whole(call: Call, body: m.SendBody) -> None:
             raise BadInput("dispatch_file") from None
 
 
-async def send_remark(call: Call) -> m.Threads:
+async def send_remark(call: Call[m.RemarkBody]) -> m.Threads:
     """A finding, the answer to a petition, or the conclusion; each names the report it is about."""
-    body: m.RemarkBody = call.body
+    body = call.body
     row = await dossiers.access_dossier(call)
     session_id = row["session_id"]
     if not body.text:

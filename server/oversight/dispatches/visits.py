@@ -61,7 +61,7 @@ def _require_allowed(conn: Connection, call: Call) -> None:
         raise Forbidden("guests_not_allowed")
 
 
-async def announce_visit(call: Call) -> VisitLink:
+async def announce_visit(call: Call[VisitBody]) -> VisitLink:
     session_id = call.body.session_id
     key = call.services.keys.mac("guest", f"{call.principal.account_id} {session_id}".encode())
 
@@ -83,7 +83,7 @@ async def announce_visit(call: Call) -> VisitLink:
     return await call.services.database.write(write)
 
 
-async def attend(call: Call) -> GuestScreen:
+async def attend(call: Call[GuestBody]) -> GuestScreen:
     """Return the guest's screen. The first poll asks the chair for admission.
 
     A guest who was turned away must ask again explicitly.

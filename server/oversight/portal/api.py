@@ -15,6 +15,7 @@ from server.federation.protocol.models import (
     Dossier,
     RecordingCopy,
     RecordingsWanted,
+    ReviewBody,
     WantedFiles,
 )
 from server.http.call import Call
@@ -66,7 +67,7 @@ async def read_version(call: Call) -> Response:
     return file_response(call.path["name"], data)
 
 
-async def review(call: Call) -> Dossier:
+async def review(call: Call[ReviewBody]) -> Dossier:
     """Accepts the report that the officer has read, or returns it with a note that the cell's
     leaders will read. What is accepted stays so, whatever others press at the same time."""
     row, note = await dossiers.access_dossier(call), paragraphs(call.body.note)

@@ -25,7 +25,7 @@ async def show_retention(call: Call) -> m.Keeping:
     return await call.services.database.read(retention_status.describe_retention, *asked)
 
 
-async def change_retention(call: Call, admin: bool = False) -> m.Keeping:
+async def change_retention(call: Call[m.KeepingBody], admin: bool = False) -> m.Keeping:
     """Holds a recording or lets it go; asks for, approves or calls off its destruction."""
     asked = call.path["session_id"], call.body, call.actor, admin
     return await call.services.database.write(retention_status.apply_retention_action, *asked)
@@ -36,7 +36,7 @@ async def show_replica_retention(call: Call) -> m.Keeping:
     return await show_retention(call)
 
 
-async def change_replica_retention(call: Call) -> m.Keeping:
+async def change_replica_retention(call: Call[m.KeepingBody]) -> m.Keeping:
     """The same for the committee's copy. Its hold also keeps the cell from destroying its own."""
     await dossiers.access_dossier(call)
     return await change_retention(call)
@@ -46,7 +46,7 @@ async def list_retentions(call: Call) -> m.Keepings:
     return await call.services.database.read(retention_status.list_pending_and_due, call.actor)
 
 
-async def decide_destruction(call: Call) -> m.Keeping:
+async def decide_destruction(call: Call[m.KeepingBody]) -> m.Keeping:
     """An administrator as the second person."""
     return await change_retention(call, admin=True)
 
@@ -67,13 +67,15 @@ async def show_audit_key(call: Call) -> m.AuditKey:
     return key_escrow.audit_key(call.services, call.request.query_params.get("nonce", "")[:64])
 
 
-async def receive_key_deposit(call: Call) -> m.Deposited:
+async def receive_key_deposit(call: Call[m.Deposit]) -> m.Deposited:
     return await key_escrow.store_deposit(
         call.services, (await _theirs(call))["session_id"], call.body
     )
 
 
-async def approve_cell_destruction(call: Call) -> m.DestructionCertificate:
+async def approve_cell_destruction(
+    call: Call[m.DestructionCertificate],
+) -> m.DestructionCertificate:
     whole = await countersign_destruction(
         call.services, await _theirs(call), call.body.model_dump(), call.now
     )

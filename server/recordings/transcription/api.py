@@ -33,14 +33,15 @@ from server.store.accounts.people import Line
 from server.store.recordings import transcripts as store
 
 T = TypeVar("T")
-Handler = Callable[[Call], Awaitable[T]]
+B = TypeVar("B")
+Handler = Callable[[Call[B]], Awaitable[T]]
 
 
-def for_chair_or_secretary(handler: Handler[T]) -> Handler[T]:
+def for_chair_or_secretary(handler: Handler[B, T]) -> Handler[B, T]:
     """Restrict a handler to the session's current chair and secretary, by its log."""
 
     @wraps(handler)
-    async def checked(call: Call) -> T:
+    async def checked(call: Call[B]) -> T:
         state = await call.services.session.state(call.path["session_id"])
         person = await call.services.session.person(state.session, call.principal)
         if state.stage in ENDED or person not in (state.chair, state.secretary):
@@ -94,9 +95,9 @@ async def show_received_transcript(call: Call) -> m.SessionWords | Response:
     return await show_transcript(call)
 
 
-async def correct_utterance(call: Call) -> m.SessionWords | Response:
+async def correct_utterance(call: Call[m.MendBody]) -> m.SessionWords | Response:
     """Corrects one utterance. What the machine heard stays beside it, and who changed it."""
-    body: m.MendBody = call.body
+    body = call.body
     by = await call.services.database.read(name_of, call.principal.account_id or "")
 
     def correct(_row: Line, text: m.Transcript) -> tuple[m.Transcript, Line]:
@@ -110,7 +111,7 @@ async def correct_utterance(call: Call) -> m.SessionWords | Response:
     return await show_transcript(call)
 
 
-async def ask_advice(call: Call) -> m.SessionWords | Response:
+async def ask_advice(call: Call[m.AdviceBody]) -> m.SessionWords | Response:
     """Asks the body's language model; its answer comes with a later version of the text."""
     await language_model.request_suggestions(
         call.services, call.path["session_id"], call.body, call.now

@@ -38,11 +38,11 @@ _feeds = WeakValueDictionary[
 ]()  # each lives as long as a socket holds it
 
 
-async def receive_captions(call: Call) -> Done:
+async def receive_captions(call: Call[HeardLines]) -> Done:
     """Replace the session's stored captions with the transcription service's latest."""
     services = call.services
     state = await services.session.state(call.path["session_id"])
-    told: HeardLines = call.body
+    told = call.body
     named = [
         CaptionLine(id=one.id, name=speaker(state, one.participant)[1], text=one.text)
         for one in told.lines

@@ -22,6 +22,7 @@ from server.recordings.transcription.protocol import (
     START,
     ScribeJob,
     ScribeJobs,
+    ScribeTroubles,
     SegmentAsked,
     TrackText,
 )
@@ -47,7 +48,7 @@ async def start_transcription(services: Services, session_id: str, now: datetime
         await services.database.write(store.begin, session_id, "", state.convened.cell_id, now)
 
 
-async def list_jobs(call: Call) -> ScribeJobs:
+async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
     """List the transcription jobs, and enter finished transcripts in their sessions' logs."""
     services, jobs = call.services, []
     await transcription_health.record_heartbeat(services.database, call.body, call.now)
@@ -79,20 +80,20 @@ def _job(row: Line, state: State, captions: bool, now: datetime) -> ScribeJob:
     )
 
 
-async def read_audio_segment(call: Call) -> Response:
+async def read_audio_segment(call: Call[SegmentAsked]) -> Response:
     """Return a segment's plaintext, only while its session is being transcribed."""
     services, session_id = call.services, (await _open(call))["session_id"]
-    asked: SegmentAsked = call.body
+    asked = call.body
     data = await segments.read_raw_by_path(services, session_id, asked.file)
     openers = await session_keys.decryption_identities(services, session_id)
     clear = await asyncio.to_thread(verify_and_decrypt, dict(asked), data, openers)
     return Response(clear, headers={"Cache-Control": "no-store"}, media_type="audio/webm")
 
 
-async def receive_track_text(call: Call) -> Done:
+async def receive_track_text(call: Call[TrackText]) -> Done:
     """Append a track's new utterances to the transcript. Idempotent."""
     services, known = call.services, await _open(call)
-    told: TrackText = call.body
+    told = call.body
     state = await services.session.state(known["session_id"])
     names = {} if known["places"] else await _names_so_far(services, known["cell_id"])
 

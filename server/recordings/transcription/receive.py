@@ -8,7 +8,7 @@ from server.base.model import Done
 from server.http.call import Call
 from server.recordings.keys.session_keys import require_not_destroyed
 from server.recordings.transcription import storage as transcription_storage
-from server.recordings.transcription.models import Transcript
+from server.recordings.transcription.models import HandedTranscript, Transcript
 from server.recordings.transcription.transcript import transcript_digest
 from server.store.accounts import assignments
 from server.store.accounts.people import Line
@@ -18,7 +18,7 @@ from server.store.recordings import transcripts as store
 MAX_TRANSCRIPT_BYTES = 8 * 1024 * 1024  # bytes; a day of talk is a quarter of it
 
 
-async def receive_transcript(call: Call) -> Done:
+async def receive_transcript(call: Call[HandedTranscript]) -> Done:
     """From the cell that reported the session. Corrections may follow; what the machine heard
     stays as it first came."""
     services, session_id = call.services, call.path["session_id"]

@@ -28,10 +28,10 @@ MAX_SEARCHED, MAX_SHOWN = 30, 5  # sessions, at most, for one answer
 MAX_HITS_PER_SESSION = 5  # hits; the rest is found in that session's own transcript
 
 
-async def search_speech(call: Call) -> SpeechHits:
+async def search_speech(call: Call[SpeechSearch]) -> SpeechHits:
     """In the sessions whose recording the caller may play, the newest first. Nothing is shown
     before the search stands in the record of each session that it shows."""
-    body: SpeechSearch = call.body
+    body = call.body
     phrases = parse_query(body.text)
     if not phrases:
         raise BadInput("search_empty")
