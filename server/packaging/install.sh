@@ -70,10 +70,15 @@ install -m 755 "$packaged/chibo.sh" /usr/local/bin/chibo
 echo net.core.rmem_max=4194304 > /etc/sysctl.d/60-chibo.conf
 sysctl -q -p /etc/sysctl.d/60-chibo.conf 2> /dev/null || true
 ln -sfn "$new" $base/current
+doc=/usr/local/share/doc
+mkdir -p $doc
+ln -sfn $base/current/share/doc/chibo $doc/chibo
 # The one before stays, so that the way back needs no network.
 find $base -mindepth 1 -maxdepth 1 -type d ! -path "$new" ! -path "$old" -exec rm -rf {} +
 
 systemctl daemon-reload
+manual=$doc/chibo/docs/operating/vi/README.md # releases before 0.3.0 have none
+[ ! -f $manual ] || echo "Sổ tay quản trị: $manual"
 if [ ! -f /etc/chibo/chibo.env ]; then
 	echo 'Đã cài xong. Bước tiếp theo: sudo chibo setup'
 elif systemctl --quiet is-enabled chibo; then

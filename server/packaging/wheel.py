@@ -1,7 +1,7 @@
-"""What a wheel has beside the source: web pages, pinned libraries, compiled media path if it can.
+"""The build hook that adds web pages, pinned libraries, documentation and native code to the wheel.
 
 Called by hatchling, on the machine where the wheel is built. In the wheel, everything lies as in a
-checkout, so that the program finds it in the same way.
+checkout, so that the program finds it in the same way and the documentation's links work.
 """
 
 import os
@@ -16,6 +16,8 @@ from typing import Any
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 NODE = 20  # as in web/package.json
+DOCUMENTATION = ("README.md", "README.vi.md", "docs")
+DOCUMENTATION_FOLDER = "share/doc/chibo"  # under the environment's prefix; install.sh links to it
 
 
 class Wheel(BuildHookInterface[Any]):
@@ -25,6 +27,8 @@ class Wheel(BuildHookInterface[Any]):
         root = Path(self.root)
         build_data["force_include"][make_pages(root / "web")] = "web/dist"
         build_data["force_include"][root / "requirements.txt"] = "server/packaging/requirements.txt"
+        for name in DOCUMENTATION:
+            build_data["shared_data"][name] = f"{DOCUMENTATION_FOLDER}/{name}"
         if library := make_native(root):
             build_data["force_include"][library] = library.relative_to(root)
             platform = re.sub(r"\W", "_", sysconfig.get_platform())

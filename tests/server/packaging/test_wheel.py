@@ -19,7 +19,7 @@ VISIT = """
 import asyncio, httpx
 from server.app import create_app
 from server.config import Config
-from server.launch import prepare, with_secrets
+from server.ops.launch import prepare_database, with_secrets
 from signaling.sfu import media_path
 
 async def visit(app):
@@ -27,7 +27,7 @@ async def visit(app):
         print((await http.get("/")).text)
 
 config = Config.load(with_secrets({"CHIBO_DATA": "data"}))
-print(prepare(config))
+print(prepare_database(config))
 asyncio.run(visit(create_app(config)))
 print("Python" if media_path.media() is None else "native code")
 """
@@ -44,7 +44,8 @@ def python(tmp_path: Path) -> Path:
     for package in ("server", "signaling", "recording", "voting"):
         left_out = shutil.ignore_patterns("__pycache__", "_media-*")
         shutil.copytree(ROOT / package, source / package, ignore=left_out)
-    for file in ("pyproject.toml", "requirements.txt"):
+    shutil.copytree(ROOT / "docs", source / "docs")
+    for file in ("pyproject.toml", "requirements.txt", "README.md", "README.vi.md"):
         shutil.copy(ROOT / file, source)
     pages_built(source / "web")
     pip("wheel", "--no-deps", "--no-build-isolation", "--wheel-dir", tmp_path, source)
@@ -66,12 +67,17 @@ def pages_built(web: Path) -> None:
     (web / "dist/index.html").write_text(PAGE)
 
 
-def test_an_installed_wheel_has_all_that_it_reads(python: Path, tmp_path: Path) -> None:
+def test_an_installed_wheel_has_its_files_and_the_manual(python: Path, tmp_path: Path) -> None:
     visit = [python, "-P", "-c", VISIT]
     said = subprocess.run(visit, cwd=tmp_path, check=True, capture_output=True, text=True).stdout
     assert "/mot-lan?dau-tien#" in said  # the database was made, by migrations and texts
     assert PAGE in said
     assert said.split("\n")[-2] == ("Python" if build.missing() else "native code")
+    installed = python.parents[1] / "share/doc/chibo"
+    manual = [page.relative_to(ROOT) for page in ROOT.glob("docs/operating/**/*.md")]
+    assert Path("docs/operating/vi/install.md") in manual
+    for page in manual:
+        assert (installed / page).read_bytes() == (ROOT / page).read_bytes()
 
 
 def test_without_node_a_sentence_says_what_to_do(
