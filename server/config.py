@@ -20,7 +20,7 @@ from signaling.shared.settings import PORTS, SettingsReader
 
 MIN_SECRET = 32  # characters; an HS256 key shorter than its hash is weaker than the hash
 KINDS = ("cell", "committee")
-# Sessions of fifteen members, recorded, with all processes on one machine: docs/scaling.md
+# Recorded sessions of fifteen members, with all processes on one machine: docs/operating/scaling.md
 SESSIONS_PER_CORE, ON_TWO_CORES = 8, 25
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parent.parent
-PAGES = [*ROOT.glob("docs/*.md"), ROOT / "README.md", ROOT / "web/README.md"]
+PAGES = [*ROOT.glob("docs/*.md"), *ROOT.glob("README*.md"), ROOT / "web/README.md"]
 ELSEWHERE = {"web/dist", "recording/manifest.jsonl"}  # built, and in an export
 PLACE = re.compile(r"`((?:server|signaling|recording|voting|web|tests)/[\w./-]+)`")
 LINK = re.compile(r"\]\((?!https?:|mailto:)([^)#]*)(?:#([^)]*))?\)")

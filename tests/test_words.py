@@ -98,9 +98,9 @@ def texts() -> tuple[tuple[str, str], ...]:
             name = path.relative_to(ROOT).as_posix()
             if not name.startswith(OTHERS):
                 found += [(f"{name}: {key}", text) for key, text in read(path)]
-    manual = ROOT / "docs/handbook.md"
-    lines = enumerate(manual.read_text("utf-8").splitlines(), 1)
-    found += [(f"{manual.name}: line {number}", line) for number, line in lines]
+    for page in (ROOT / "README.vi.md", *sorted(ROOT.glob("docs/operating/**/*.md"))):
+        lines = enumerate(page.read_text("utf-8").splitlines(), 1)
+        found += [(f"{page.relative_to(ROOT)}: line {number}", line) for number, line in lines]
     return tuple(one for one in found if VIETNAMESE.search(one[1]))
 
 

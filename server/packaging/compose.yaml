@@ -1,4 +1,4 @@
-# One installation for many sessions at once. docs/install.md says how to start it.
+# One installation for many sessions at once. docs/operating/install.md says how to start it.
 name: chibo
 
 # All share the machine's network: translating addresses costs media time and hides who calls. What is
@@ -20,9 +20,9 @@ services:
       minio: { condition: service_started }
       livekit: { condition: service_started }
     environment:
-      CHIBO_PUBLIC_URL: https://${DOMAIN:?xem docs/install.md}
+      CHIBO_PUBLIC_URL: https://${DOMAIN:?xem docs/operating/vi/install.md}
       CHIBO_TRUSTED_PROXIES: 127.0.0.1
-      CHIBO_DATABASE_URL: postgresql://chibo:${SECRET:?xem docs/install.md}@127.0.0.1/chibo
+      CHIBO_DATABASE_URL: postgresql://chibo:${SECRET:?xem docs/operating/vi/install.md}@127.0.0.1/chibo
       CHIBO_BLOB_URL: s3://chibo
       AWS_ENDPOINT_URL: http://127.0.0.1:9000
       AWS_REGION: us-east-1
@@ -74,7 +74,7 @@ services:
         port: 7880
         bind_addresses: [127.0.0.1]
         rtc:
-          node_ip: ${ADDRESS:?xem docs/install.md}
+          node_ip: ${ADDRESS:?xem docs/operating/vi/install.md}
           tcp_port: 7881
           udp_port: 7882
           turn_servers:

@@ -1,4 +1,4 @@
-"""README's section on real use, typed as it stands: two people meet over TLS, and the report comes
+"""The manual's installation commands, as written: two people meet over TLS, and the report comes
 to the upper committee's installation."""
 
 import asyncio
@@ -18,24 +18,23 @@ from tests.authority import Authority, pinned
 from tests.e2e.meeting import CHAIR, SEN, other_act
 from tests.e2e.screens import DESKTOP, PHONE, Screen, chromium
 from tests.e2e.stack import ROOT, START_SECONDS, Stack
+from tests.manual import install_commands
 
 pytestmark = [pytest.mark.browser, pytest.mark.timeout(400)]
 KINDS = ("cell", "committee")
 
 
-def readme(step: str) -> list[str]:
+def documented(step: str) -> list[str]:
     """What stands after `chibo` in the line of this step; nothing for what the service does."""
-    section = (ROOT / "README.md").read_text("utf-8").partition("\n## Run it for real\n")[2]
-    for line in section.split("```")[1].splitlines():
-        before, _, after = line.partition("chibo ")
-        if before.startswith("sudo ") and after.startswith(step):
-            return shlex.split(after, comments=True)
-    assert step == "serve", f"README says nothing of chibo {step}"
+    for command in install_commands():
+        if command.startswith(f"chibo {step}"):
+            return shlex.split(command, comments=True)[1:]
+    assert step == "serve", f"the manual says nothing of chibo {step}"
     return []
 
 
 class Installed(Stack):
-    """The two installations, each by the commands of README. In them are the demo's people."""
+    """The two installations, each by the manual's commands. In them are the demo's people."""
 
     def __init__(self, data: Path) -> None:
         super().__init__(data)
@@ -57,7 +56,7 @@ class Installed(Stack):
 
     def command(self, kind: str, step: str, *more: str) -> list[str]:
         own = self.files | {"hop.example.vn": f"localhost:{self.ports[kind]}"}
-        words = [own.get(word, word) for word in readme(step)] or [step]
+        words = [own.get(word, word) for word in documented(step)] or [step]
         file = str(self.data / f"{kind}.env")
         return [sys.executable, "-m", "server.cli", *words, *more, "--settings", file]
 
@@ -96,7 +95,7 @@ class Installed(Stack):
         await seed_over_http(configs[0], configs[1])
 
 
-async def test_what_readme_says_leads_to_a_session_and_its_report(
+async def test_what_the_manual_says_leads_to_a_session_and_its_report(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "root.pem"))

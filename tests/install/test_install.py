@@ -1,5 +1,5 @@
-"""README's section on real use, typed on a machine that has nothing; then a newer version, and the
-way back."""
+"""The manual's installation commands, typed on a machine that has nothing; then a newer version,
+and the way back."""
 
 import shutil
 import zipfile
@@ -12,6 +12,7 @@ from server.store.database import Database
 from server.store.schema import head, upgrade
 from tests.authority import Authority
 from tests.install.machine import BUILD, Machine, bare_machine
+from tests.manual import install_commands
 
 pytestmark = pytest.mark.timeout(1200)
 ROOT = BUILD.parent
@@ -35,13 +36,6 @@ with sqlite3.connect("/var/lib/chibo/chibo.db") as db:
     db.execute("INSERT INTO session (id, cell_id, title, mode, stage, starts_at, created_at) "
                "VALUES ('s', 'c', 'Họp tháng 3', 'online', 'open', '2027-01-01', '2027-01-01')")
 """
-
-
-def readme() -> list[str]:
-    """The commands for the server itself, as they stand."""
-    section = (ROOT / "README.md").read_text("utf-8").partition("\n## Run it for real\n")[2]
-    lines = section.split("```")[1].splitlines()
-    return [line.removeprefix("sudo ") for line in lines if line.startswith("sudo ")]
 
 
 def well(said: str) -> bool:
@@ -80,20 +74,25 @@ def machine(files: Path) -> Iterator[Machine]:
 
 @pytest.fixture(scope="module")
 def served(machine: Machine) -> Machine:
-    """After README's commands, the last of which finds nothing to mend."""
-    for command in readme():
+    """After the manual's commands, the last of which finds nothing to mend."""
+    for command in install_commands():
         if "chibo check" in command:
             machine.until("journalctl -u chibo", lambda log: "Sẵn sàng" in log)
         machine.run(command)
     return machine
 
 
-def test_what_readme_says_makes_a_server(served: Machine) -> None:
+def test_what_the_manual_says_makes_a_server(served: Machine) -> None:
     log = served.run("journalctl -u chibo -o cat")
     assert "/mot-lan?dau-tien#" in log
     assert "native code" in log
     assert f"trước là {OLD}" in log
     assert served.run(f"stat -c %U /proc/$({MAIN})") == "chibo\n"
+
+
+def test_the_manual_is_where_it_says(served: Machine) -> None:
+    folder = "/usr/local/share/doc/chibo/docs/operating"
+    assert f"`{folder}`" in served.run(f"runuser -u nobody -- cat {folder}/vi/README.md")
 
 
 def test_a_wheel_that_was_copied_by_half_changes_nothing(served: Machine) -> None:

@@ -35,7 +35,7 @@ from server.session.law.recording import MIN_DISK_FREE
 from signaling.client.localhost import local_address
 from signaling.config import SOCKET_BUFFER
 
-CAMERAS = 25  # of the session that the handbook and DISK_LOW reckon with
+CAMERAS = 25  # of the session that the operating manual and DISK_LOW reckon with
 # Alarms of the running server about what `of_machine` has looked at itself.
 MACHINE_ALARMS = ("disk_full", "disk_low", "certificate_")
 

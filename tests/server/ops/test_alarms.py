@@ -40,6 +40,7 @@ from server.store.tables import federation
 from server.store.tables import main as main_store
 from signaling.shared import overload
 from tests.authority import Authority
+from tests.manual import LANGUAGES, page
 from tests.server.accounts.messages import post_office
 from tests.server.accounts.messages.post_office import PostOffice
 from tests.server.ops.answering import answering
@@ -84,8 +85,9 @@ def test_each_trouble_has_its_alarm_and_its_words() -> None:
     assert codes | {"test"} == {
         name.split(".")[1] for name in catalogue() if name.startswith("alarm.")
     }
-    handbook = (Path(__file__).parents[3] / "docs/handbook.md").read_text("utf-8")
-    assert [code for code in codes if f"| `{code}` |" not in handbook] == []
+    for language in LANGUAGES:
+        table = page(language, "monitoring.md")
+        assert [code for code in codes if f"| `{code}` |" not in table] == []
     for alarm in found:
         assert "{" not in describe_alarm(alarm).title + describe_alarm(alarm).todo
 
