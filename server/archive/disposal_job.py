@@ -5,7 +5,7 @@ leaves behind is no longer served, and the next run deletes it.
 """
 
 from contextlib import suppress
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from server.archive.disposal import load_disposal_state, subject_of
@@ -30,9 +30,12 @@ from server.store.federation import attachments, peers
 from server.store.meeting import convening
 from server.store.recordings import retention
 
+RETRY_DELAY = timedelta(seconds=30)
 
-async def dispose_due(services: CoreServices, client: PeerClient) -> None:
-    database = services.database
+
+async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | None:
+    """Carries out the approved disposals. Returns when to retry those that have to wait."""
+    database, retry_at = services.database, None
     for row in await database.read(store.pending):
         if not row["approved"]:
             continue
@@ -45,8 +48,10 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> None:
         except (Refused, PeerUnavailable) as error:
             why = error.message if isinstance(error, Refused) else say("vault.waits.away")
             await database.write(store.change, *of, {"waits": why})
+            retry_at = services.clock() + RETRY_DELAY
         else:
             await database.write(store.change, *of, {"wiped_at": services.clock()})
+    return retry_at
 
 
 async def _require_no_hold_above(

@@ -13,18 +13,22 @@ from server.store.documents import issuing as store
 RETRY_DELAY = timedelta(days=1)
 
 
-async def recheck_next_document(services: CoreServices) -> None:
-    """Handles one document per call, because each takes a second of CPU time."""
+async def recheck_next_document(services: CoreServices) -> datetime | None:
+    """Handles one document per call, because each takes a second of CPU time.
+
+    After a document it is due again at once, since there may be more.
+    """
     now = services.clock()
     row = await services.database.read(store.next_due_for_check, now)
     if row is None:
-        return
+        return None
     # Postponed first, so that one that fails holds up no others.
     await services.database.write(store.put, row, {"look_at": now + RETRY_DELAY})
     if row["peer_id"] != store.OURS:
         await verify_received_document(services, row)
     elif not await renew_timestamp(services, row):
         await services.database.write(_notify_administrators, services.clock())
+    return now
 
 
 def _notify_administrators(conn: Connection, now: datetime) -> None:

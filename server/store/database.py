@@ -8,6 +8,7 @@ import sqlite3
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from contextvars import copy_context
 from pathlib import Path
 from typing import Any, Concatenate, ParamSpec, TypeVar
 
@@ -20,6 +21,7 @@ from sqlalchemy.exc import DataError, InterfaceError, InternalError, Operational
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
 from server.base.errors import BadInput, Unavailable
+from server.store import changes
 
 AWAY, FULL = "database_away", "disk_full"  # codes of refusals
 READ_ONLY = "25006"  # PostgreSQL's state for a write where none is taken
@@ -33,7 +35,8 @@ class Database:
     """Runs store functions `f(conn, ...)`, each in a transaction of its own.
 
     On SQLite all writes go through one thread, so that writers queue here and not on file locks;
-    every commit is synced to disk before `write` returns.
+    every commit is synced to disk before `write` returns. Every commit that changed rows is
+    published (`server.store.changes`).
     """
 
     def __init__(self, url: str) -> None:
@@ -41,6 +44,7 @@ class Database:
         self.sqlite = self.url.get_backend_name() == "sqlite"
         self.engine = sqlite_engine(url) if self.sqlite else postgres_engine(url)
         self._writing = self.engine.execution_options(immediate=True)
+        changes.track_statements(self._writing)
         self._writers = ThreadPoolExecutor(1 if self.sqlite else 8, "db-write")
         self._readers = ThreadPoolExecutor(4 if self.sqlite else 8, "db-read")
         self._turns = asyncio.Semaphore(MAX_QUEUED_READS)
@@ -79,14 +83,23 @@ class Database:
         def run() -> T:
             return self.write_blocking(f, *args, **kwargs)
 
-        return await asyncio.get_running_loop().run_in_executor(self._writers, run)
+        return await asyncio.get_running_loop().run_in_executor(
+            self._writers, copy_context().run, run
+        )
 
     def write_blocking(
         self, f: Callable[Concatenate[Connection, P], T], *args: P.args, **kwargs: P.kwargs
     ) -> T:
         """Like `write`, but blocks the calling thread."""
         with self.translate_errors(writing=True), self._writing.begin() as conn:
-            return f(conn, *args, **kwargs)
+            changes.begin(conn)
+            result = f(conn, *args, **kwargs)
+            change = changes.collect(conn)
+            if change.topics and not self.sqlite:
+                changes.notify(conn, change)
+        if change.topics and self.sqlite:
+            changes.write_to_pipe(self.url, change)
+        return result
 
     @contextmanager
     def translate_errors(self, writing: bool) -> Iterator[None]:

@@ -6,6 +6,7 @@ from typing import Any
 from sqlalchemy import Connection, delete, func, insert, select, update
 
 from server.session.log.stages import ENDED
+from server.store import changes
 from server.store.tables.federation import outbox
 from server.store.tables.main import session, upkeep
 
@@ -18,6 +19,8 @@ from server.store.tables.main import session, upkeep
 
 
 def put(conn: Connection, name: str, value: Any, now: datetime) -> None:
+    """Stores the value. A job can name the key as a topic that wakes it."""
+    changes.note(conn, name)
     values = {"value": value, "at": now}
     if conn.execute(update(upkeep).where(upkeep.c.name == name).values(**values)).rowcount == 0:
         conn.execute(insert(upkeep).values(name=name, **values))

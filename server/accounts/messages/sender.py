@@ -32,8 +32,8 @@ USUAL = 120  # minutes, of a session whose agenda gives none
 log = structlog.get_logger()
 
 
-async def send_due(services: CoreServices, way: str) -> None:
-    """One after the other, until the server cannot be used. Only the leading worker calls it."""
+async def send_due(services: CoreServices, way: str) -> datetime | None:
+    """Sends the due messages until the server cannot be used. Returns when the next is due."""
     config, database, clock = services.config, services.database, services.clock
     due = await database.read(store.due, way, clock(), BATCH_SIZE)
     with SmtpConnection(config.mail) if due and config.mail else nullcontext() as line:
@@ -52,6 +52,7 @@ async def send_due(services: CoreServices, way: str) -> None:
             else:
                 values = {"state": "sent", "sent_at": clock(), "error": ""}
                 await database.write(store.change, message_id, values)
+    return await database.read(store.next_due_at, way)
 
 
 async def _hand_over(config: Config, line: SmtpConnection | None, message: Line) -> None:

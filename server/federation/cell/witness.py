@@ -1,5 +1,6 @@
 """Sends a running session's log head to the upper committee for countersigning."""
 
+import asyncio
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
@@ -7,22 +8,25 @@ from typing import Any
 import structlog
 
 from server.base.times import to_text
-from server.federation.cell.app_client import AppClient
+from server.federation.cell.app_client import AppClient, AppUnavailable
 from server.federation.cell.progress import build_live_status, event_payloads, header_of
 from server.federation.protocol import statements
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.models import Countersignature, KeyPayload
 from server.session.log.events import HeadWitnessed, RecordingFinished
 from server.session.log.fold import apply, initial_state
 from server.session.log.stages import ENDED
 from server.session.log.state import State
+from server.store import key_values
 from server.store.core import CoreServices
+from server.store.documents import reports as report_store
 from server.store.federation import peers as store
 from server.store.meeting import events as event_store
 from voting.signing import PublicKey, from_base64url
 
 SEND_INTERVAL = timedelta(seconds=10)
 FIRST_RETRY_DELAY = timedelta(seconds=1)  # after a failure; twice as long after each further one
+ENDED_LATELY = timedelta(days=7)  # the end of an older session is no longer sent
 log = structlog.get_logger()
 
 
@@ -89,6 +93,58 @@ class LogHeadSender:
     def __init__(self, services: CoreServices, app: AppClient, client: PeerClient) -> None:
         self.services, self.app, self.client = services, app, client
         self.followers: dict[str, WitnessProgress] = {}
+        self._flags: dict[str, bool] = {}  # as last stored by this worker
+
+    async def send_due(self) -> datetime | None:
+        """Sends the head of every session whose interval is over. Returns when the next is due."""
+        database, now = self.services.database, self.services.clock()
+        running = await database.read(report_store.running)
+        ended = await database.read(report_store.unwitnessed, now - ENDED_LATELY)
+        for gone in set(self.followers) - {*running, *ended}:
+            del self.followers[gone]
+        for session_id in ended:
+            await self.expedite_recording_end(session_id)
+        due = [session_id for session_id in (*running, *ended) if self._is_due(session_id)]
+        unpaired = bool(due) and await database.read(store.committee) is None
+        if unpaired or not (running or ended):
+            await self._set_flag("committee_away", False)
+        else:
+            await asyncio.gather(*map(self._send_and_reschedule, due))
+        followers = self.followers.values()
+        await self._set_flag("history_differs", any(one.differs for one in followers))
+        if unpaired:
+            return None
+        return min((one.due_at or now for one in followers if not one.finished), default=None)
+
+    def _is_due(self, session_id: str) -> bool:
+        follower = self.followers.get(session_id)
+        if follower is None:
+            return True
+        if follower.finished:
+            return False
+        return follower.due_at is None or self.services.clock() >= follower.due_at
+
+    async def _send_and_reschedule(self, session_id: str) -> None:
+        problem: Exception | None = None
+        try:
+            await self.send(session_id)
+        except (PeerUnavailable, PeerRefused, BadCountersignature, AppUnavailable) as error:
+            log.warning("not_witnessed", session=session_id, reason=str(error))
+            problem = error
+        differs = isinstance(problem, PeerRefused) and problem.code == "history_differs"
+        if follower := self.followers.get(session_id):
+            follower.schedule_next(self.services.clock(), problem is not None)
+            follower.differs = differs or (follower.differs and problem is not None)
+        if not isinstance(problem, AppUnavailable):
+            await self._set_flag("committee_away", problem is not None and not differs)
+
+    async def _set_flag(self, name: str, value: bool) -> None:
+        """Stores a flag for the monitors: the one that alerts may be in another process."""
+        if value != self._flags.get(name):
+            await self.services.database.write(
+                key_values.set_flag, name, value, self.services.clock()
+            )
+            self._flags[name] = value
 
     async def send(self, session_id: str) -> None:
         """Tells the committee what is new, in as many messages as it takes.

@@ -78,6 +78,8 @@ async def back_up_when_due(services: CoreServices) -> None:
 
     The child can be stopped at any time, and its memory is freed when it exits.
     """
+    if services.config.upkeep.backup_dir is None:
+        return
     now, at = services.clock(), services.config.upkeep.backup_at
     last = await services.database.read(backup_status)
     if not due(now, at, last):
@@ -96,6 +98,7 @@ async def back_up_when_due(services: CoreServices) -> None:
     finally:
         if process.returncode is None:
             process.terminate()
+            await process.wait()
     if process.returncode:
         log.error("backup_failed", reason=said)
         if (await services.database.read(backup_status)).tried_at == last.tried_at:

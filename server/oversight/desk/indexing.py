@@ -6,7 +6,7 @@ It also backfills older sessions.
 import json
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 import structlog
@@ -31,6 +31,7 @@ from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
 from server.store.database import Connection, RowMapping
 from server.store.documents import issuing, search_index
+from server.store.documents import reports as report_store
 from server.store.federation import peers
 from server.store.meeting import events
 from server.store.oversight import summaries
@@ -38,6 +39,7 @@ from server.store.oversight import summaries
 INDEX_VERSION = 3  # raised when figures or passages are made otherwise: all are then made again
 BATCH_SIZE = 20  # sessions, before the worker's other jobs have it to themselves again
 RETRY_DELAY = timedelta(minutes=10)  # until a report whose file was away is looked for again
+RECEIPT_PRIORITY = timedelta(seconds=10)  # after a session's end
 log = structlog.get_logger()
 
 
@@ -54,11 +56,20 @@ class Indexer:
         self.services = services
         self._after, self._since = 0, services.clock()  # receipts up to that one were looked at
 
-    async def index(self) -> None:
+    async def run(self) -> datetime | None:
+        """Indexes a batch, and is due again at once while there may be more.
+
+        It waits while a chair waits for a receipt: both would fold the log on one processor.
+        """
+        now = self.services.clock()
+        awaited = await self.services.database.read(report_store.unreported, now - RECEIPT_PRIORITY)
+        return now if awaited or await self.index() else None
+
+    async def index(self) -> bool:
+        """Indexes a batch of sessions. Returns whether it found any."""
         database = self.services.database
-        for row in await database.read(
-            summaries.own_sessions_without_summary, INDEX_VERSION, BATCH_SIZE
-        ):
+        own = await database.read(summaries.own_sessions_without_summary, INDEX_VERSION, BATCH_SIZE)
+        for row in own:
             await self._keep(row, await database.read(events.entries_after, row["session_id"], 0))
         if self.services.clock() - self._since > RETRY_DELAY:
             self._after, self._since = 0, self.services.clock()
@@ -79,6 +90,7 @@ class Indexer:
             await self._keep(row, (Entry(**json.loads(line)) for line in lines))
         if not rows:
             self._after = last
+        return bool(own or rows)
 
     async def _keep(self, row: RowMapping, entries: Iterable[Entry]) -> None:
         session_id = row["session_id"]

@@ -2,6 +2,7 @@
 
 import asyncio
 import shutil
+from datetime import datetime
 
 from server.store.core import CoreServices
 from server.store.database import RowMapping
@@ -11,16 +12,16 @@ POLL_INTERVAL = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped
 FOLDER = "film-work"  # the one place where a sealed recording is in the clear, while ffmpeg works
 
 
-async def render_next_film(services: CoreServices) -> None:
+async def render_next_film(services: CoreServices) -> datetime | None:
     """Render the first queued film until it is done or stopped.
 
-    Files left by a killed worker are deleted first.
+    Files left by a killed worker are deleted first. After a film it is due again at once.
     """
     folder = services.config.data_dir / FOLDER
     await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
     row = await services.database.read(store.next_queued)
     if row is None:
-        return
+        return None
     from server.recordings.films.assembly import (
         FilmRenderJob,  # which a worker need not wait for as it starts
     )
@@ -33,6 +34,7 @@ async def render_next_film(services: CoreServices) -> None:
         work.cancel()
         await asyncio.gather(work, return_exceptions=True)
         await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
+    return services.clock()
 
 
 async def _wanted(services: CoreServices, row: RowMapping) -> bool:

@@ -66,8 +66,10 @@ class RecordingDestroyer:
         self.services, self.escort = services, escort
         self._tried: dict[tuple[str, str], tuple[float, float]] = {}  # when, and the pause after
 
-    async def step(self) -> None:
-        for row in await self.services.database.read(retention.to_destroy):
+    async def step(self) -> bool:
+        """Destroys what is approved and not backing off. Returns whether any was approved."""
+        approved = await self.services.database.read(retention.to_destroy)
+        for row in approved:
             session_id = row["session_id"]
             approval = session_id, row["approved"]["time"]
             then, pause = self._tried.get(approval, (0.0, 0.0))
@@ -86,6 +88,7 @@ class RecordingDestroyer:
                 await self.services.database.write(
                     retention.set_wait_reason, session_id, _why(error)
                 )
+        return bool(approved)
 
     async def _certify(self, session_id: str) -> None:
         services, cell = self.services, session_keys.is_cell(self.services)

@@ -44,20 +44,24 @@ class SegmentUploader:
         self.services = services
         self._listed_at: dict[str, float] = {}
 
-    async def step(self) -> None:
+    async def step(self) -> bool:
+        """Uploads for one time slice. Returns whether any recording was not yet in the store."""
         database, until = self.services.database, time.monotonic() + TIME_SLICE
+        found = False
         try:
             if store := segments.recording_store(self.services):
                 for row in await database.read(retention.unmoved):
+                    found = True
                     if row["finished_at"] and time.monotonic() > until:
                         break
                     await self._turn(store, row)
         except Unavailable as refusal:
             log.warning("upload_waits", reason=refusal.code)
             await database.write(self._note_trouble)
-        else:
-            if await database.read(key_values.get, "upload_waits"):
-                await database.write(key_values.forget, "upload_waits")
+            return True
+        if await database.read(key_values.get, "upload_waits"):
+            await database.write(key_values.forget, "upload_waits")
+        return found
 
     def _note_trouble(self, conn: Connection) -> None:
         if key_values.get(conn, "upload_waits") is None:

@@ -48,6 +48,13 @@ def due(conn: Connection, way: str, now: datetime, most: int) -> Sequence[str]:
     return conn.execute(query.order_by(message.c.next_try_at).limit(most)).scalars().all()
 
 
+def next_due_at(conn: Connection, way: str) -> datetime | None:
+    """When the next unsent message of this channel is due."""
+    pending = message.c.state.in_(("waiting", "sending"))
+    query = select(func.min(message.c.next_try_at)).where(pending, message.c.way == way)
+    return conn.execute(query).scalar()
+
+
 def postpone_channel(
     conn: Connection, way: str, now: datetime, until: datetime, error: str
 ) -> None:

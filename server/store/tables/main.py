@@ -446,6 +446,17 @@ job_lease = Table(  # which worker does a thing; expires in database time
     at("expires_at"),
 )
 
+job = Table(  # the status of each background job
+    "job",
+    metadata,
+    Column("name", BoundedString(60), primary_key=True),
+    at("due_at"),
+    at("last_success_at", nullable=True),
+    at("last_error_at", nullable=True),
+    text("last_error"),
+    Column("failures", Integer, nullable=False),
+)
+
 upkeep = Table(  # of the installation itself: one line a matter, written over
     "upkeep",
     metadata,

@@ -125,6 +125,7 @@ async def test_a_committee_that_lost_lines_gets_them_again(pair: Pair):
         assert (refused.status_code, refused.json()["code"]) == (409, "headers_missing")
         assert refused.json()["params"]["seq"] == 0
         worker.witness.followers["s1"].due_at = None
+        worker.scheduler.wake("witness")
 
         async def all_known() -> bool:
             row = await committee.services.database.read(store.followed_row, "installation1", "s1")

@@ -1,0 +1,1 @@
+"""Background job machinery: the scheduler and leader election. `server.worker` lists the jobs."""

@@ -1,0 +1,169 @@
+"""Job scheduler: runs each named job when a change wakes it or when it is due."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Sequence
+from contextlib import aclosing, suppress
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+
+import structlog
+
+from server.base.errors import Refused
+from server.store import changes, notifications
+from server.store.changes import Change
+from server.store.core import CoreServices
+from server.store.ops import jobs as store
+from server.store.ops.jobs import JobStatus
+
+FIRST_BACKOFF, MAX_BACKOFF = 0.5, 30.0  # seconds; doubled by each failure in a row
+SAVE_INTERVAL = 60.0  # seconds; a failure or a recovery is saved at once
+SAVE_DELAY = 1.0  # seconds, so that jobs that end together are saved together
+FALLBACK_POLL_INTERVAL = 0.5  # seconds, while change notifications do not work
+LISTEN_RETRY = 10.0  # seconds
+log = structlog.get_logger()
+
+
+@dataclass(frozen=True, slots=True)
+class Job:
+    """A named background job.
+
+    `run` does the work that is due. It may return when it is next due, by the services' clock.
+    It must be idempotent, and may be cancelled at any await.
+    """
+
+    name: str
+    run: Callable[[], Awaitable[datetime | None]]
+    woken_by: Sequence[str] = ()  # tables; the job's own writes do not wake it
+    max_interval: float = 300.0  # seconds from one run to the next when nothing wakes it
+    min_interval: float = 1.0  # seconds; wake-ups within this time become one run
+
+
+def retry_backoff(failures: int) -> float:
+    """Seconds until the next attempt after this many failures in a row."""
+    return min(MAX_BACKOFF, FIRST_BACKOFF * 2.0 ** min(failures - 1, 16))
+
+
+class Scheduler:
+    """Runs every job in a task of its own, so that a slow or failing job delays no other."""
+
+    def __init__(self, services: CoreServices, jobs: Sequence[Job]) -> None:
+        self.jobs = {job.name: job for job in jobs}
+        self._database, self._clock = services.database, services.clock
+        self._woken = {name: asyncio.Event() for name in self.jobs}
+        self._statuses: dict[str, JobStatus] = {}
+        self._save_now = asyncio.Event()
+        self._listening = False
+
+    async def run(self) -> None:
+        """Runs the jobs until it is cancelled, and returns only when all have stopped.
+
+        Every job runs once at the start, because nobody may have listened until now.
+        """
+        stored = {one.name: one for one in await self._database.read(store.all_statuses)}
+        now = self._clock()
+        self._statuses = {name: stored.get(name) or JobStatus(name, now) for name in self.jobs}
+        self._listening = False
+        self._save_now.set()
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(self._listen())
+            tasks.create_task(self._save_statuses())
+            for job in self.jobs.values():
+                tasks.create_task(self._repeat(job), name=f"job {job.name}")
+
+    def wake(self, *names: str) -> None:
+        """Makes these jobs due now; without names, all."""
+        for name in names or self.jobs:
+            self._woken[name].set()
+
+    async def _repeat(self, job: Job) -> None:
+        changes.current_writer.set(job.name)
+        woken, loop = self._woken[job.name], asyncio.get_running_loop()
+        while True:
+            woken.clear()
+            started = loop.time()
+            await _wait(woken, await self._run_once(job))
+            await asyncio.sleep(started + job.min_interval - loop.time())
+
+    async def _run_once(self, job: Job) -> float:
+        """Runs the job and records the outcome. Returns the seconds until it is due again."""
+        before, delay = self._statuses[job.name], job.max_interval
+        try:
+            due = await job.run()
+        except Exception as error:
+            log.exception("job_failed", job=job.name)
+            now, failures = self._clock(), before.failures + 1
+            after = replace(before, last_error_at=now, last_error=_name(error), failures=failures)
+            delay = retry_backoff(failures)
+        else:
+            now = self._clock()
+            after = replace(before, last_success_at=now, failures=0)
+            if due is not None:
+                delay = min(delay, max(0.0, (due - now).total_seconds()))
+        self._statuses[job.name] = replace(after, due_at=now + timedelta(seconds=delay))
+        if _outcome(after) != _outcome(before):
+            self._save_now.set()
+        return delay
+
+    async def _save_statuses(self) -> None:
+        while True:
+            await _wait(self._save_now, SAVE_INTERVAL)
+            await asyncio.sleep(SAVE_DELAY)
+            self._save_now.clear()
+            try:
+                await self._database.write(store.replace_all, list(self._statuses.values()))
+            except Exception as error:
+                log.warning("job_status_not_saved", reason=_name(error))
+
+    async def _listen(self) -> None:
+        """Wakes jobs by change notifications, and by polling while those do not work."""
+        polling = asyncio.create_task(self._poll_until_listening())
+        try:
+            while True:
+                try:
+                    listener = notifications.listen_for_changes(self._database, self._on_listening)
+                    async with aclosing(listener):
+                        async for change in listener:
+                            self._on_change(change)
+                except Exception as error:
+                    log.warning("not_listening", reason=_name(error))
+                self._listening = False
+                if polling.done():
+                    polling = asyncio.create_task(self._poll_until_listening())
+                await asyncio.sleep(LISTEN_RETRY)
+        finally:
+            polling.cancel()
+
+    async def _poll_until_listening(self) -> None:
+        while not self._listening:
+            self._wake_listeners()
+            await asyncio.sleep(FALLBACK_POLL_INTERVAL)
+
+    async def _on_listening(self) -> None:
+        if not self._listening:
+            self._listening = True
+            self._wake_listeners()
+
+    def _wake_listeners(self) -> None:
+        for job in self.jobs.values():
+            if job.woken_by:
+                self.wake(job.name)
+
+    def _on_change(self, change: Change) -> None:
+        for job in self.jobs.values():
+            if job.name != change.writer and not change.topics.isdisjoint(job.woken_by):
+                self.wake(job.name)
+
+
+async def _wait(event: asyncio.Event, seconds: float) -> None:
+    with suppress(TimeoutError):
+        async with asyncio.timeout(seconds):
+            await event.wait()
+
+
+def _outcome(status: JobStatus) -> tuple[bool, bool, str]:
+    return status.last_success_at is None, status.failures > 0, status.last_error
+
+
+def _name(error: Exception) -> str:
+    """The refusal's code or the exception's class. Its message might quote a session."""
+    return error.code if isinstance(error, Refused) else type(error).__name__
