@@ -211,10 +211,13 @@ def _in_order(members: Iterable[MemberStanding]) -> list[MemberStanding]:
     return ordered
 
 
-def official_members(members: Iterable[MemberStanding], rules: RuleSet) -> int:
+def official_members(members: Iterable[MemberStanding], rules: RuleSet | None = None) -> int:
     """How many official members the cell has to decide with: no guests on temporary activities,
-    and nobody who may not take part unless the rule set says so."""
-    barred_too = rules.flag("cell.min_counts_barred")
+    and nobody who may not take part unless the rule set says so.
+
+    Without `rules`, those who may not take part are counted, as in release 0.1.0.
+    """
+    barred_too = rules is None or rules.flag("cell.min_counts_barred")
     return sum(
         m.official and not m.temporary_here and (barred_too or not (m.suspended or m.prosecuted))
         for m in _in_order(members)

@@ -92,9 +92,12 @@ class Eligibility:
         )
 
 
-def eligibility(members: Iterable[MemberCircumstance], rules: RuleSet, day: date) -> Eligibility:
+def eligibility(
+    members: Iterable[MemberCircumstance], rules: RuleSet, day: date | None = None
+) -> Eligibility:
     """Compute the test from the roster, for a session on that day; exactly one half is not enough.
 
+    Without `day`, a student's summer break counts in any month, as in release 0.1.0.
     Raises ValueError when a member is named twice.
     """
     roster = sorted(members, key=lambda entry: entry.standing.member)
@@ -104,7 +107,7 @@ def eligibility(members: Iterable[MemberCircumstance], rules: RuleSet, day: date
         *rules.names("eligibility.special_nature"),
         *rules.names("eligibility.special_circumstances"),
     }
-    if str(day.month) not in rules.names("eligibility.student_break_months"):
+    if day and str(day.month) not in rules.names("eligibility.student_break_months"):
         accepted.discard(Circumstance.STUDENT_SUMMER_BREAK)
     excluded: list[tuple[str, NotCounted]] = []
     cannot_meet: list[str] = []

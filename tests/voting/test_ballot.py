@@ -14,6 +14,7 @@ from voting.ballot import (
     Choice,
     DeviceKey,
     Refusal,
+    Refused,
     Rejected,
     SignedBallot,
 )
@@ -263,3 +264,9 @@ def test_a_statement_without_a_field_is_malformed_and_a_whole_one_reads_back(roo
     del statement["previous"]
     with pytest.raises(MalformedStatement):
         Ballot.from_statement(statement)
+
+
+def test_a_rejection_is_matched_by_its_first_name_too(room: Room) -> None:
+    verdict = room.send(room.ballot("stranger"))
+    assert isinstance(verdict, Refused)
+    assert verdict == Refused(Refusal.NOT_IN_BASE)

@@ -12,6 +12,7 @@ from voting.electorate import (
     MemberStanding,
     can_decide,
     may_vote,
+    official_members,
     quorum,
     voting_base,
 )
@@ -226,3 +227,9 @@ def test_an_exempt_member_who_is_here_and_silent_stays_in_the_base_unless_a_body
     assert (counted.base, counted.not_voted, left.base, left.not_voted) == (5, 3, 4, 2)
     votes.append(Vote("old", Choice.APPROVE, Origin.DEVICE, 1))
     assert tally(voting_base(cell, ["old"], local), votes, Threshold.MORE_THAN_HALF).base == 5
+
+
+def test_without_rules_a_suspended_member_counts_as_official(rules: RuleSet) -> None:
+    others = [MemberStanding("s", suspended=True), MemberStanding("g", temporary_here=True)]
+    members = [*officials(3), *others]
+    assert (official_members(members), official_members(members, rules)) == (4, 3)

@@ -83,3 +83,10 @@ def eligible_in(month: int, member: MemberCircumstance, rules: RuleSet) -> bool:
 
 def test_an_empty_roster_may_not_meet_online(rules: RuleSet) -> None:
     assert not eligibility([], rules, JULY).eligible
+
+
+def test_without_a_day_the_summer_break_counts_in_any_month(rules: RuleSet) -> None:
+    roster = [MemberCircumstance(MemberStanding("student"), Circumstance.STUDENT_SUMMER_BREAK)]
+    assert eligibility(roster, rules) == eligibility(roster, rules, JULY)
+    assert eligibility(roster, rules).eligible
+    assert not eligibility(roster, rules, date(2026, 12, 3)).eligible
