@@ -11,6 +11,7 @@ import sys
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
+from server.base.release import VERSION
 from server.config import Config, ConfigError
 
 PROGRAM = "Sinh hoạt chi bộ trực tuyến"
@@ -47,6 +48,9 @@ def parser(argv: Sequence[str] = ()) -> argparse.ArgumentParser:
     common = argparse.ArgumentParser(add_help=False, argument_default=argparse.SUPPRESS)
     common.add_argument("--settings", metavar="TỆP", help="tệp thiết đặt, mỗi dòng TÊN=giá trị")
     top = argparse.ArgumentParser(prog="chibo", description=PROGRAM, parents=[common])
+    top.add_argument(
+        "--version", action="version", version=f"chibo {VERSION}", help="in số phiên bản"
+    )
     commands = top.add_subparsers(required=True, metavar="LỆNH")
 
     def add(

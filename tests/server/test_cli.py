@@ -3,6 +3,7 @@ from pathlib import Path
 
 import pytest
 
+from server.base.release import VERSION
 from server.cli import main
 
 
@@ -56,3 +57,9 @@ def test_media_alone_asks_for_its_two_settings(
 def test_openapi_goes_to_the_output_alone(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["openapi"]) == 0
     assert json.loads(capsys.readouterr().out)["openapi"] == "3.1.0"
+
+
+def test_version_prints_the_release_number(capsys: pytest.CaptureFixture[str]) -> None:
+    with pytest.raises(SystemExit) as ended:
+        main(["--version"])
+    assert (ended.value.code, capsys.readouterr().out) == (0, f"chibo {VERSION}\n")

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from server.base.release import VERSION
 from server.packaging.wheel import make_pages
 from signaling.native import build
 
@@ -50,7 +51,7 @@ def python(tmp_path: Path) -> Path:
     pages_built(source / "web")
     pip("wheel", "--no-deps", "--no-build-isolation", "--wheel-dir", tmp_path, source)
     shutil.rmtree(source)
-    (wheel,) = tmp_path.glob("*.whl")
+    (wheel,) = tmp_path.glob(f"chibo-{VERSION}-*.whl")
     folder = tmp_path / "venv"
     venv.create(folder, symlinks=True)
     place = {"base": str(folder), "platbase": str(folder)}
