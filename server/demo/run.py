@@ -3,14 +3,13 @@
 import asyncio
 import os
 import shutil
-import sys
 from collections.abc import Mapping
 from pathlib import Path
 from typing import BinaryIO
 
 from server.base.logs import configure
 from server.base.texts import say
-from server.demo import seed
+from server.demo import log_file, seed
 from server.demo.lan import LanAddress, prepare_lan
 from server.demo.people import PEOPLE, address
 from server.ops.launch import (
@@ -66,22 +65,18 @@ def run_demo(*, fresh: bool, members: int, lan: bool, history: bool = False) -> 
         wipe(root)
     root.mkdir(parents=True, exist_ok=True)
     (root / MARK).touch()
-    with (root / "chibo.log").open("ab") as file:
-        # People at a terminal want addresses; whoever redirects the output wants all of it.
-        output: BinaryIO | None = file if sys.stdout.isatty() else None
-        configure("supervisor", None if output is None else os.fdopen(os.dup(file.fileno()), "w"))
+    print(say("demo.starting", file=root / log_file.NAME), flush=True)
+    with log_file.logging_to(root / log_file.NAME) as pipe:
+        configure("supervisor", pipe)
         try:
             network = prepare_lan(root) if lan else None
-            return asyncio.run(_run(root, output, members, network, history))
-        except CannotStart as error:
-            if output is None:
-                raise
-            print(f"Chưa chạy được: {error} ({root / 'chibo.log'})", file=sys.stderr)
-            return 1
+            return asyncio.run(_run(root, pipe.buffer, members, network, history))
+        finally:
+            configure("supervisor")
 
 
 async def _run(
-    root: Path, output: BinaryIO | None, members: int, network: LanAddress | None, history: bool
+    root: Path, output: BinaryIO, members: int, network: LanAddress | None, history: bool
 ) -> int:
     plans = make_plans(root, os.environ, network)
     for plan in plans:
@@ -186,6 +181,6 @@ def wipe(root: Path) -> None:
     check_ports(make_plans(root, os.environ, None))  # never under a demo that is running
     for kind in NAMES:
         shutil.rmtree(root / kind, ignore_errors=True)
-    for name in ("lan", "chibo.log"):
+    for name in ("lan", log_file.NAME, f"{log_file.NAME}.1"):
         path = root / name
         shutil.rmtree(path) if path.is_dir() else path.unlink(missing_ok=True)

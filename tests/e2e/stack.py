@@ -60,7 +60,8 @@ class Stack:
             "PYTHONDONTWRITEBYTECODE": "",
             **env,
         }
-        self.log = data / "supervisor.log"
+        self.log = data / "supervisor.log"  # what it prints: addresses, warnings, errors
+        self.full_log = data / "chibo.log"
         self.program: tuple[str, ...] = ("-m", "server.cli", "demo")
         self._process: subprocess.Popen[bytes] | None = None
         self._second: subprocess.Popen[bytes] | None = None  # a further `chibo app`

@@ -41,7 +41,7 @@ def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     running = Stack(tmp_path_factory.mktemp("preparing"))
     running.start()
     yield running
-    shutil.copy(running.log, ARTEFACTS / "supervisor-preparing.log")
+    shutil.copy(running.full_log, ARTEFACTS / "supervisor-preparing.log")
     running.stop()
 
 

@@ -67,7 +67,7 @@ def stack(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stack]:
     running = Stack(tmp_path_factory.mktemp("trouble"))
     running.start()
     yield running
-    shutil.copy(running.log, ARTEFACTS / "supervisor-trouble.log")
+    shutil.copy(running.full_log, ARTEFACTS / "supervisor-trouble.log")
     running.stop()
 
 

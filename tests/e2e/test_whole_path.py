@@ -75,7 +75,7 @@ def stack(tmp_path_factory: pytest.TempPathFactory, site: dict[str, str]) -> Ite
     if site:
         running.add_application()
     yield running
-    shutil.copy(running.log, ARTEFACTS / "supervisor.log")
+    shutil.copy(running.full_log, ARTEFACTS / "supervisor.log")
     running.stop()
 
 

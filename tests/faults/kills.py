@@ -44,7 +44,7 @@ async def kill_and_watch(meeting: Meeting, role: str, during: str) -> Outcome:
         await asyncio.sleep(meeting.chance.uniform(0.3, 1.5))
         outcome = Outcome(role, during, int(meeting.view["head"]["seq"]))
         acknowledged, witnessed = _acknowledged(meeting), meeting.view["witnessed_seq"]
-        holder, logged = _leader(meeting.stack), meeting.stack.log.stat().st_size
+        holder, logged = _leader(meeting.stack), meeting.stack.full_log.stat().st_size
         meeting.watcher.begin()
         begun = time.monotonic()
         meeting.stack.kill("app" if role == UPPER_APP else role, _installation(role))
@@ -116,8 +116,8 @@ async def _healthy(url: str, path: str = "/healthz") -> bool:
 
 
 def _written(stack: Stack, since: int) -> bytes:
-    with stack.log.open("rb") as log:
-        log.seek(since)
+    with stack.full_log.open("rb") as log:
+        log.seek(since if since <= stack.full_log.stat().st_size else 0)  # it may have rotated
         return log.read()
 
 
