@@ -28,9 +28,9 @@ const firstNeeded = [
     'src/routes/pages\\.ts',
     'src/lib/(api|i18n)/(?!files|health|routes|written)',
     'src/lib/(action|me|router)\\.svelte\\.ts',
-    'src/lib/part\\.ts',
-    'src/lib/session/ticking',
-    'src/lib/ui/(Banner|Button|CodeInput|Field|Header|Later|Reload)\\.svelte',
+    'src/lib/lazy-load\\.ts',
+    'src/lib/clock',
+    'src/lib/ui/(Banner|Button|CodeInput|Field|Header|Lazy|Reload)\\.svelte',
     'src/routes/sign-in/(CodeStep|EntryPage|Helper|PasswordStep|SignIn)\\.svelte',
     'src/texts/vi/(errors|sign-in|ui)\\.ts',
     icons('chevron-left|clock|eye|eye-off|lock|phone|server|user-round'),
@@ -41,9 +41,9 @@ const firstNeeded = [
     'src/routes/member/room/(Foot|RoomHead|moment)',
     'src/routes/member/vote/',
     // What checks signatures may come while the first picture of the room is drawn.
-    'src/lib/session/(?!acceptance|chain|fault|NewKey|pins|succession|verifier|watch)',
+    'src/lib/session/(?!chain|fault|key-|log-verifier|NewKey|pins|verifier)',
     'src/lib/wake-lock',
-    'src/lib/media/joining',
+    'src/lib/media/join-options',
     'src/lib/ui/(Chip|Digits|RecordingChip|Sheet|digits)',
     'src/texts/vi/(room|stages|vote)\\.ts',
     icons(
@@ -59,7 +59,7 @@ export default defineConfig({
     ...(process.env.VITEST ? { conditions: ['browser'] } : {}),
   },
   build: {
-    // Read by iOS 15 and the last Chrome of Android 7; functions they lack are in src/lib/older.ts.
+    // Read by iOS 15 and the last Chrome of Android 7; functions they lack are in src/lib/polyfills.ts.
     target: 'es2022',
     manifest: true,
     // A font or picture inlined as data: would be refused by the content security policy.

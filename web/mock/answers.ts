@@ -6,7 +6,7 @@ import { demo, installation, me, notices, signIns } from './me.ts';
 import { issued } from './issued.ts';
 import { archive, checks, films } from './archive.ts';
 import * as desk from './desk.ts';
-import { keeping, keepings } from './keeping.ts';
+import { keeping, keepings } from './retention.ts';
 import { board, brokenVerdict, copy, dossier, openVerdict, rules, verdict } from './officer.ts';
 import { recording } from './recording.ts';
 import { baseView } from './session.ts';
@@ -20,7 +20,7 @@ import {
   waitingView,
 } from './stages.ts';
 import { calendar, calendars, scoringView } from './course.ts';
-import { words } from './words.ts';
+import { words } from './transcription.ts';
 
 /** As a member without office sees it. */
 const member = (view: SessionView): SessionView => ({

@@ -45,7 +45,7 @@ const vote = [...signIn, 'room'];
 const sheets = ['People', 'Documents', 'Chat', 'Result', 'Minutes', 'Leave'];
 const room = [
   ...vote,
-  ...['Home', 'Session', 'Check', 'room/Stage'].map((name) => page(`member/${name}`)),
+  ...['Home', 'Session', 'DeviceTest', 'room/Stage'].map((name) => page(`member/${name}`)),
   ...sheets.map((name) => page(`member/room/${name}Sheet`)),
   'src/fonts/more.css',
 ];

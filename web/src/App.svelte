@@ -1,19 +1,19 @@
-<!-- Finds the page for the address; whoever is not signed in gets there after signing in. -->
+<!-- The root component: shows the page for the address, after sign-in where the page needs it. -->
 <script lang="ts">
   import type { Component } from 'svelte';
-  import Later from '$lib/ui/Later.svelte';
-  import { part } from '$lib/part';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import { loadWithRetry } from '$lib/lazy-load';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
-  import { go, match, place } from '$lib/router.svelte';
+  import { go, match, router } from '$lib/router.svelte';
   import { ui } from '$texts/vi/ui';
   import { allPages, pages } from './routes';
 
   const t = texts(ui);
   let table = $state.raw(pages);
-  const found = $derived(match(table, place.path));
+  const found = $derived(match(table, router.path));
   // Not `self.me`, which a fresh proof renews: the page would get its parameters anew, and open
   // again all that it had opened by them.
   const signedIn = $derived(!!self.me);
@@ -26,11 +26,11 @@
 
   // Each of these is tried until it is there, and says so when that takes long.
   $effect(() => {
-    if (!self.known) void part(() => self.load());
+    if (!self.known) void loadWithRetry(() => self.load());
   });
 
   $effect(() => {
-    if (!found && table === pages) void part(allPages).then((all) => (table = all));
+    if (!found && table === pages) void loadWithRetry(allPages).then((all) => (table = all));
   });
 
   $effect(() => {
@@ -39,14 +39,15 @@
     if (!page.open && !signedIn) {
       // At the demo's own address there is nobody to be: choose a person first.
       const nobody = self.installation?.demo && !location.hostname.endsWith('.localhost');
-      if (nobody && place.path === '/') return go('/trinh-dien', { replace: true });
-      const back = place.path === '/' ? '' : `?ve=${encodeURIComponent(place.path + place.search)}`;
+      if (nobody && router.path === '/') return go('/trinh-dien', { replace: true });
+      const back =
+        router.path === '/' ? '' : `?ve=${encodeURIComponent(router.path + router.search)}`;
       go(`/dang-nhap${back}`, { replace: true });
       return;
     }
     let current = true;
-    const path = place.path;
-    void part(page.load).then((module) => {
+    const path = router.path;
+    void loadWithRetry(page.load).then((module) => {
       if (current) shown = { page: module.default, params, path };
     });
     return () => (current = false);
@@ -54,7 +55,7 @@
 </script>
 
 {#if self.installation?.demo}
-  <Later of={() => import('$lib/ui/DemoMark.svelte')} given={{}} />
+  <Lazy of={() => import('$lib/ui/DemoBadge.svelte')} given={{}} />
 {/if}
 {#if !found && table !== pages}
   <main class="page">

@@ -1,24 +1,25 @@
+/** The entry point: loads polyfills where needed and mounts the application. */
 import { mount } from 'svelte';
 import './app.css';
 import App from './App.svelte';
-import { keepOwnWords } from '$lib/own-words';
+import { guardPageText } from '$lib/text-guard';
 import { texts } from '$lib/i18n';
-import { part, whenLate } from '$lib/part';
+import { loadWithRetry, onSlowLoad } from '$lib/lazy-load';
 import { followLinks } from '$lib/router.svelte';
 import { ui } from '$texts/vi/ui';
 
 const page = document.getElementById('app')!;
 addEventListener('click', followLinks);
 const t = texts(ui);
-whenLate((why) => (page.previousElementSibling!.textContent = why && t(why)));
+onSlowLoad((why) => (page.previousElementSibling!.textContent = why && t(why)));
 const begin = () => mount(App, { target: page });
 if ('toSorted' in []) begin();
-else void part(() => import('$lib/older')).then(begin);
+else void loadWithRetry(() => import('$lib/polyfills')).then(begin);
 
-keepOwnWords(page, () => {
+guardPageText(page, () => {
   // Also what stands above the page, as the sheet of a vote does.
   page.style.display = 'none';
-  void part(() => import('$lib/ui/Rewritten.svelte')).then(({ default: Rewritten }) =>
+  void loadWithRetry(() => import('$lib/ui/Rewritten.svelte')).then(({ default: Rewritten }) =>
     mount(Rewritten, { target: document.body }),
   );
 });

@@ -1,4 +1,4 @@
-/** Every page of the site. The first that fits is shown. */
+/** The route table, joined from routes/pages.ts and routes/leaders.ts. The first match is shown. */
 import type { Page } from '$lib/router.svelte';
 import { memberPages } from './routes/pages';
 

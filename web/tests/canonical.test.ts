@@ -9,7 +9,7 @@ import {
   type Json,
 } from '../src/lib/session/canonical';
 import { sign, type DeviceKey } from '../src/lib/session/keys';
-import { beginning, fingerprint, inGroups } from '../src/lib/ui/fingerprint';
+import { shortHash, fingerprint, inGroups } from '../src/lib/ui/fingerprint';
 
 interface Vectors {
   canonical: { value: Json; bytes: string; sha256: string }[];
@@ -85,5 +85,5 @@ test('writes base64url without padding', () => {
 test('a key is read out as the server and the verifier write it', async () => {
   expect(await fingerprint(vectors.key.spki)).toBe(vectors.key.fingerprint);
   expect(vectors.key.fingerprint.startsWith(inGroups(vectors.key.key_id))).toBe(true);
-  expect(beginning('9f0c'.repeat(16))).toBe('9F0C 9F0C 9F0C');
+  expect(shortHash('9f0c'.repeat(16))).toBe('9F0C 9F0C 9F0C');
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { EventHeader } from '../src/lib/api/types';
 import { statementHash } from '../src/lib/session/canonical';
-import { follow } from '../src/lib/session/chain';
+import { verifyChain } from '../src/lib/session/chain';
 
 const SESSION = 's1';
 const GENESIS = '0'.repeat(64);
@@ -32,13 +32,13 @@ const end = (headers: EventHeader[]) => {
 
 test('follows a whole log to its end', async () => {
   const headers = await log(5);
-  expect(await follow(SESSION, null, headers)).toEqual({ intact: true, seen: end(headers) });
+  expect(await verifyChain(SESSION, null, headers)).toEqual({ intact: true, seen: end(headers) });
 });
 
 test('goes on from what was seen, and lets lines be repeated', async () => {
   const headers = await log(6);
   const seen = end(headers.slice(0, 4));
-  expect(await follow(SESSION, seen, headers.slice(2))).toEqual({
+  expect(await verifyChain(SESSION, seen, headers.slice(2))).toEqual({
     intact: true,
     seen: end(headers),
   });
@@ -47,7 +47,7 @@ test('goes on from what was seen, and lets lines be repeated', async () => {
 test('notices that a line already seen has become another', async () => {
   const before = await log(4);
   const after = await log(6, (seq) => (seq === 2 ? 'left' : 'joined'));
-  expect(await follow(SESSION, end(before), after)).toEqual({
+  expect(await verifyChain(SESSION, end(before), after)).toEqual({
     intact: false,
     at: 4,
     why: 'changed',
@@ -56,17 +56,17 @@ test('notices that a line already seen has become another', async () => {
 
 test('notices a line that does not follow the one before', async () => {
   const headers = await log(4);
-  const verdict = await follow(SESSION, end(headers.slice(0, 2)), headers.slice(3));
+  const verdict = await verifyChain(SESSION, end(headers.slice(0, 2)), headers.slice(3));
   expect(verdict).toEqual({ intact: false, at: 4, why: 'unlinked' });
 });
 
 test('notices a header whose hash is not its own', async () => {
   const headers = await log(3);
   const forged = headers.map((header) => (header.seq === 3 ? { ...header, actor: 'p09' } : header));
-  expect(await follow(SESSION, null, forged)).toEqual({ intact: false, at: 3, why: 'hash' });
+  expect(await verifyChain(SESSION, null, forged)).toEqual({ intact: false, at: 3, why: 'hash' });
 });
 
 test('does not take the log of another session', async () => {
-  const verdict = await follow('s2', null, await log(2));
+  const verdict = await verifyChain('s2', null, await log(2));
   expect(verdict).toEqual({ intact: false, at: 1, why: 'hash' });
 });

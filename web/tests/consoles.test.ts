@@ -4,16 +4,16 @@ import { recording } from '../mock/recording';
 import { baseView } from '../mock/session';
 import { closedView, rollCallView, votingView } from '../mock/stages';
 import type { SessionView } from '../src/lib/api/types';
-import type { Seat } from '../src/lib/media/room.svelte';
-import { asks, elsewhere } from '../src/routes/chair/acts';
+import type { MediaParticipant } from '../src/lib/media/room.svelte';
+import { promptFor, elsewhere } from '../src/routes/chair/acts';
 import { expectedEnd, inOrder } from '../src/routes/chair/clock';
 import { groupPeople } from '../src/routes/chair/groups';
 import { everybody, layout, standing } from '../src/routes/member/room/stage';
 import { decisionsOf } from '../src/routes/chair/thresholds.svelte';
-import { pathOf, timeLeft } from '../src/routes/after/path';
-import { bodyOf, missing, moved, newLine, total, usualAgenda } from '../src/routes/convene/agenda';
+import { deliverySteps, timeLeft } from '../src/routes/after/delivery';
+import { bodyOf, missing, moved, newItem, total, usualAgenda } from '../src/routes/convene/agenda';
 import { countOf, search } from '../src/routes/officer/board';
-import { papersOf } from '../src/routes/dossier/papers';
+import { groupDocuments } from '../src/routes/dossier/documents';
 import { pointsOf } from '../src/routes/dossier/points';
 import { sectionsOf } from '../src/routes/secretary/notes';
 import {
@@ -26,7 +26,7 @@ import {
   ticks,
 } from '../src/routes/dossier/timeline';
 
-const seat = (person: string | null, more: Partial<Seat> = {}): Seat => ({
+const seat = (person: string | null, more: Partial<MediaParticipant> = {}): MediaParticipant => ({
   identity: `${person ?? 'room'}.x`,
   person,
   room: person === null,
@@ -76,29 +76,29 @@ describe('the next step', () => {
 
 describe('an act', () => {
   it('asks for the person it does not name, and goes through when it does', () => {
-    expect(asks({ command: 'name-secretary', body: {} })).toBe('person');
-    expect(asks({ command: 'name-secretary', body: { person: 'p07' } })).toBe('nothing');
+    expect(promptFor({ command: 'name-secretary', body: {} })).toBe('person');
+    expect(promptFor({ command: 'name-secretary', body: { person: 'p07' } })).toBe('nothing');
   });
 
   it('always shows the text to be voted on before it is proposed', () => {
-    expect(asks({ command: 'propose-motion', body: { text: 'Thông qua', item: 'm5' } })).toBe(
+    expect(promptFor({ command: 'propose-motion', body: { text: 'Thông qua', item: 'm5' } })).toBe(
       'motion',
     );
   });
 
   it('asks for a reason only of an absence that has one', () => {
-    expect(asks({ command: 'mark-absent', body: { person: 'p1', with_reason: true } })).toBe(
+    expect(promptFor({ command: 'mark-absent', body: { person: 'p1', with_reason: true } })).toBe(
       'reason',
     );
     expect(
-      asks({ command: 'mark-absent', body: { person: 'p1', with_reason: false, reason: '' } }),
+      promptFor({ command: 'mark-absent', body: { person: 'p1', with_reason: false, reason: '' } }),
     ).toBe('nothing');
   });
 
   it('asks once more before what cannot be taken back', () => {
-    expect(asks({ command: 'close', body: {} })).toBe('confirm');
-    expect(asks({ command: 'close-vote', body: { motion: 'b' } })).toBe('confirm');
-    expect(asks({ command: 'abandon', body: {} })).toBe('reason');
+    expect(promptFor({ command: 'close', body: {} })).toBe('confirm');
+    expect(promptFor({ command: 'close-vote', body: { motion: 'b' } })).toBe('confirm');
+    expect(promptFor({ command: 'abandon', body: {} })).toBe('reason');
   });
 });
 
@@ -151,7 +151,7 @@ describe('the stage', () => {
   });
 
   it('shows one person once, however many devices they have', () => {
-    const picture = {} as Seat['camera'];
+    const picture = {} as MediaParticipant['camera'];
     const seats = [seat('p03'), seat('p02'), seat('p02', { identity: 'p02.y', camera: picture })];
     const { large, strip } = layout(baseView(), seats);
     expect(large?.seat?.camera).toBe(picture);
@@ -159,7 +159,7 @@ describe('the stage', () => {
   });
 
   it('gives a shared screen the large place, and keeps who speaks beside it', () => {
-    const screen = {} as Seat['screen'];
+    const screen = {} as MediaParticipant['screen'];
     const seats = [seat('p02'), seat('p07', { screen })];
     const { large, strip } = layout(baseView(), seats, 3);
     expect(large?.screen).toBe(true);
@@ -216,7 +216,7 @@ describe("the secretary's notes", () => {
 describe('after the close', () => {
   it('tells how far the dossier has come, and where it is stuck', () => {
     const view = closedView();
-    expect(pathOf(view).map((step) => step.state)).toEqual(['done', 'done', 'done', 'done']);
+    expect(deliverySteps(view).map((step) => step.state)).toEqual(['done', 'done', 'done', 'done']);
     const sending = {
       ...view,
       delivery: {
@@ -226,8 +226,13 @@ describe('after the close', () => {
         error: 'không nối được',
       },
     };
-    expect(pathOf(sending).map((step) => step.state)).toEqual(['done', 'done', 'failed', 'ahead']);
-    expect(pathOf(baseView()).map((step) => step.state)[0]).toBe('now');
+    expect(deliverySteps(sending).map((step) => step.state)).toEqual([
+      'done',
+      'done',
+      'failed',
+      'ahead',
+    ]);
+    expect(deliverySteps(baseView()).map((step) => step.state)[0]).toBe('now');
   });
 
   it('counts down to the deadline and past it', () => {
@@ -262,12 +267,12 @@ describe('the agenda of a draft', () => {
     expect(total(draft.lines)).toBeGreaterThanOrEqual(90);
     expect(missing({ ...draft, place: ' ' })).toBe('place');
     expect(missing({ ...draft, lines: [] })).toBe('items');
-    expect(missing({ ...draft, lines: [newLine({ title: 'Bầu', kind: 'vote' })] })).toBe('motion');
-    expect(missing({ ...draft, lines: [newLine({ title: 'Việc', minutes: '0' })] })).toBe('items');
+    expect(missing({ ...draft, lines: [newItem({ title: 'Bầu', kind: 'vote' })] })).toBe('motion');
+    expect(missing({ ...draft, lines: [newItem({ title: 'Việc', minutes: '0' })] })).toBe('items');
   });
 
   it('sends a motion only of items that are voted on', () => {
-    const lines = [newLine({ title: 'Bàn việc', motion: 'còn sót', decision: 'resolution' })];
+    const lines = [newItem({ title: 'Bàn việc', motion: 'còn sót', decision: 'resolution' })];
     const body = bodyOf({
       title: 'Sinh hoạt',
       starts: '2026-12-03T19:30',
@@ -297,7 +302,7 @@ describe('the board', () => {
 
 describe('the papers of a dossier', () => {
   it('are one row each, whatever forms they have', () => {
-    const papers = papersOf(dossier().documents);
+    const papers = groupDocuments(dossier().documents);
     expect(papers.map((paper) => paper.kind)).toEqual(['minutes', 'report', 'log']);
     expect(papers[0]?.page?.name).toBe('minutes.html');
     expect(papers[0]?.files.map((file) => file.name)).toEqual(['minutes.pdf', 'minutes.json']);

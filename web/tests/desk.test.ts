@@ -1,13 +1,13 @@
 /** What a leader presses while an earlier act is still on its way. */
 import { expect, test } from 'vitest';
 import { votingView } from '../mock/stages';
-import { Desk } from '../src/routes/chair/desk.svelte';
-import { wordsOf } from '../src/routes/chair/words';
+import { ConsoleController } from '../src/routes/chair/controller.svelte';
+import { labelsOf } from '../src/routes/chair/labels';
 
 function slow() {
   const given: string[] = [];
   const answers: (() => void)[] = [];
-  const desk = new Desk({
+  const desk = new ConsoleController({
     view: null,
     now: () => 0,
     give: (command: string) => {
@@ -62,17 +62,17 @@ test('what is being asked stays open when an earlier act is answered', async () 
 
 test('before a vote that hangs on the meeting room, the bar asks to look who still sits there', () => {
   const view = votingView();
-  const desk = new Desk({ view, now: () => 0, give: () => Promise.resolve() });
+  const desk = new ConsoleController({ view, now: () => 0, give: () => Promise.resolve() });
   const act = { code: 'open_vote', command: 'open-vote', body: { motion: view.motion!.id } };
-  expect(wordsOf(desk, { ...act, params: {} }).line).toBe(view.motion!.rule);
-  const line = wordsOf(desk, { ...act, params: { recount: 'Tòng Thị Xuân' } }).line;
+  expect(labelsOf(desk, { ...act, params: {} }).line).toBe(view.motion!.rule);
+  const line = labelsOf(desk, { ...act, params: { recount: 'Tòng Thị Xuân' } }).line;
   expect(line).toContain('chỉ đủ người nếu Tòng Thị Xuân còn ở đó');
 });
 
 /** A chair's desk whose view can change, as it does when the server tells something new. */
 function presiding(view = votingView(), give: () => Promise<unknown> = () => Promise.resolve()) {
   const source = { view, now: () => 0, give };
-  return { source, desk: new Desk(source) };
+  return { source, desk: new ConsoleController(source) };
 }
 
 test('a chair who closes the vote reads first that the own ballot is missing, then whose else', () => {
@@ -81,7 +81,7 @@ test('a chair who closes the vote reads first that the own ballot is missing, th
     const ballots = view.motion!.ballots.filter((one) => !missing.includes(one.person));
     const { desk } = presiding({ ...view, motion: null, motions: [{ ...view.motion!, ballots }] });
     const body = { motion: view.motion!.id };
-    return wordsOf(desk, { code: 'close_vote', command: 'close-vote', body }).line;
+    return labelsOf(desk, { code: 'close_vote', command: 'close-vote', body }).line;
   };
   const others = without();
   expect(others).not.toContain('Đồng chí chưa biểu quyết');
@@ -94,7 +94,7 @@ test('a chair who closes the vote reads first that the own ballot is missing, th
 test('before the conclusion the bar names what was put off', () => {
   const { desk } = presiding();
   const act = { code: 'conclude', command: 'conclude', body: {} };
-  expect(wordsOf(desk, { ...act, params: { postponed: '3' } }).line).toMatch(
+  expect(labelsOf(desk, { ...act, params: { postponed: '3' } }).line).toMatch(
     /^Đã chuyển xuống sau: mục 3\./,
   );
 });

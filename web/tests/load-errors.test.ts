@@ -3,9 +3,9 @@
 import { mount, unmount, type Component } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Action } from '../src/lib/action.svelte';
-import Checks from '../src/routes/archive/Checks.svelte';
+import FixityChecks from '../src/routes/archive/FixityChecks.svelte';
 import RoomDevices from '../src/routes/chair/RoomDevices.svelte';
-import Copy from '../src/routes/dossier/Copy.svelte';
+import RecordingCopy from '../src/routes/dossier/RecordingCopy.svelte';
 import Films from '../src/routes/dossier/Films.svelte';
 import { HallDevice } from '../src/routes/hall/device.svelte';
 import { settle, stubServer } from './server';
@@ -13,8 +13,8 @@ import { settle, stubServer } from './server';
 const base = '/api/officer/sessions/s';
 const components: [string, Component<any>, object][] = [
   ['films', Films, { base, onplay() {} }],
-  ["the committee's copy", Copy, { base, recording: null }],
-  ['fixity checks', Checks, {}],
+  ["the committee's copy", RecordingCopy, { base, recording: null }],
+  ['fixity checks', FixityChecks, {}],
   ['room devices', RoomDevices, { session: 's', action: new Action() }],
 ];
 

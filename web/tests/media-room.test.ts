@@ -66,7 +66,7 @@ test('whoever waits for sound is told whose fault it is, and it comes by itself'
   expect([room.state, told()]).toEqual(['on', '']);
 });
 
-test('a line that was gone altogether is not blamed on the network', async () => {
+test('a connection that was gone altogether is not blamed on the network', async () => {
   const seen = engine();
   seen.open = false;
   vi.useFakeTimers();
@@ -222,7 +222,7 @@ test('the chosen microphone is remembered by id or name, and used whenever it is
   const plug = async (...list: (typeof usb)[]) => {
     seen.devices.enumerateDevices = async () => list as never;
     seen.devices.dispatchEvent(new Event('devicechange'));
-    await devices.look();
+    await devices.refresh();
   };
   const asked: unknown[] = [];
   const { getUserMedia } = seen.devices;

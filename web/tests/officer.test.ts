@@ -1,12 +1,12 @@
 /** What the officer's pages make of an address and of a time. */
 import { expect, test } from 'vitest';
-import { momentOf, toHear } from '../src/routes/dossier/link';
+import { momentOf, listenLink } from '../src/routes/dossier/link';
 import { worstFirst } from '../src/routes/dossier/verdict';
 import { hourOrDay } from '../src/routes/officer/board';
 
 test('a link to listen plays its moment, and a search hit only names it', () => {
   const at = 1798161298224;
-  expect(momentOf(toHear('', new Date(at).toISOString()))).toEqual({ at, hear: true });
+  expect(momentOf(listenLink('', new Date(at).toISOString()))).toEqual({ at, hear: true });
   expect(momentOf(`?luc=${at}`)).toEqual({ at, hear: false });
   for (const search of ['', '?luc=', '?luc=mai', '?luc=Infinity'])
     expect(momentOf(search)).toBeNull();

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { ApiError } from '../src/lib/api/client';
 import type { Ack } from '../src/lib/api/types';
-import * as disk from '../src/lib/session/disk';
+import * as storage from '../src/lib/session/storage';
 import { Outbox, type Item } from '../src/lib/session/outbox.svelte';
 
 const ack = (item: Item): Ack => ({
@@ -26,10 +26,10 @@ class Line {
 }
 
 const lost = () => new ApiError('network', 'mất mạng');
-const kept = () => disk.readAll<Item>('outbox');
+const kept = () => storage.readAll<Item>('outbox');
 
 beforeEach(async () => {
-  for (const item of await kept()) await disk.remove('outbox', item.command_id);
+  for (const item of await kept()) await storage.remove('outbox', item.command_id);
 });
 
 test('forgets a command only when the server has confirmed it', async () => {
@@ -68,7 +68,7 @@ test('sends again after a drop, with the same id', async () => {
   expect(line.sent.length).toBe(3);
 });
 
-test('keeps the order of commands while the line is down', async () => {
+test('keeps the order of commands while the connection is down', async () => {
   const line = new Line([lost()]);
   const outbox = new Outbox('s1', 'a1', line);
   const answers = [outbox.give('check-in'), outbox.give('ask-floor')];

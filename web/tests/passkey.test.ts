@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { unlock } from '../src/lib/passkey';
+import { getCredential } from '../src/lib/passkey';
 import { base64url, fromBase64url } from '../src/lib/session/canonical';
 
 afterEach(() => vi.unstubAllGlobals());
@@ -21,7 +21,7 @@ test('a phone is asked in bytes, and its answer goes to the server in base64url'
     rpId: 'hop.example.vn',
     allowCredentials: [{ id: 'AQI', type: 'public-key' }],
   };
-  expect(await unlock({ options })).toEqual({
+  expect(await getCredential({ options })).toEqual({
     id: 'AQI',
     rawId: 'AQI',
     type: 'public-key',

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { statementHash, type Json } from '../src/lib/session/canonical';
-import { patched } from '../src/lib/session/patch';
+import { applyPatch } from '../src/lib/session/patch';
 
 interface Vectors {
   cases: { name: string; old: Json; patch: Json; new: Json }[];
@@ -14,14 +14,14 @@ const vectors = JSON.parse(readFileSync(file, 'utf-8')) as Vectors;
 
 test.each(vectors.cases)('$name', ({ old, patch, new: expected }) => {
   const before = JSON.stringify(old);
-  expect(patched(old, patch)).toEqual(expected);
+  expect(applyPatch(old, patch)).toEqual(expected);
   expect(JSON.stringify(old)).toBe(before);
 });
 
 test('a recorded session gives the view that the server had after every step', async () => {
   let view = vectors.session.view;
   for (const { patch, sha256 } of vectors.session.steps) {
-    view = patched(view, patch);
+    view = applyPatch(view, patch);
     expect(await statementHash(view)).toBe(sha256);
   }
   expect(vectors.session.steps.length).toBeGreaterThan(15);
@@ -32,7 +32,7 @@ test('what did not change stays the same object, so that screens draw only what 
     { id: 'a', x: { y: 1 } },
     { id: 'b', x: { y: 1 } },
   ];
-  const found = patched(old, { by: 'id', set: { b: { x: { y: 2 } } } }) as typeof old;
+  const found = applyPatch(old, { by: 'id', set: { b: { x: { y: 2 } } } }) as typeof old;
   expect(found[0]).toBe(old[0]);
   expect(found[1]).toEqual({ id: 'b', x: { y: 2 } });
 });

@@ -3,7 +3,7 @@ import { ApiError } from '../src/lib/api/client';
 import { checkFile } from '../src/lib/api/files';
 import type { Recording, TrackListed } from '../src/lib/api/types';
 import { Player } from '../src/routes/dossier/player.svelte';
-import { Reel } from '../src/routes/dossier/reel';
+import { TrackPlayer } from '../src/routes/dossier/track-player';
 
 let formats = 'probably';
 vi.stubGlobal('document', { createElement: () => ({ canPlayType: () => formats }) });
@@ -40,7 +40,7 @@ class Element {
 vi.stubGlobal('HTMLMediaElement', { HAVE_METADATA: 1, HAVE_CURRENT_DATA: 2 });
 
 const reelOn = (...pair: [Element, Element]) =>
-  new Reel(track, pair as unknown as [HTMLMediaElement, HTMLMediaElement]);
+  new TrackPlayer(track, pair as unknown as [HTMLMediaElement, HTMLMediaElement]);
 
 test('a file that failed is named, is silent, and is fetched anew when asked', () => {
   const front = new Element();

@@ -1,16 +1,22 @@
 import { expect, test } from 'vitest';
 import type { SessionListed, SessionView } from '../src/lib/api/types';
-import { say, texts } from '../src/lib/i18n';
+import { interpolate, texts } from '../src/lib/i18n';
 import { duration } from '../src/lib/i18n/format';
-import { dials, phone } from '../src/lib/i18n/phone';
-import { finds } from '../src/lib/i18n/plain';
+import { matchesPhone, phone } from '../src/lib/i18n/phone';
+import { matchesText } from '../src/lib/i18n/search';
 import { bytes, givenName, groups, initials } from '../src/lib/i18n/written';
 import { barsOf } from '../src/lib/media/check.svelte';
 import { isRoomDevice, personOf } from '../src/lib/media/identity';
 import { chromeIntent, inApp } from '../src/lib/media/in-app';
-import { judge, megabytesPerHour, pictures, step, type Pictures } from '../src/lib/media/line';
-import { namesOf } from '../src/lib/media/names';
-import { verdict } from '../src/lib/media/probe';
+import {
+  rateConnection,
+  megabytesPerHour,
+  initialVideoPause,
+  nextVideoPause,
+  type VideoPause,
+} from '../src/lib/media/connection-quality';
+import { deviceNames } from '../src/lib/media/device-names';
+import { rateProbe } from '../src/lib/media/probe';
 import { digitCells } from '../src/lib/ui/digits';
 import { tickLeft, voteRuns } from '../src/lib/ui/meters';
 import { moment } from '../src/routes/member/room/moment';
@@ -30,11 +36,11 @@ test('each digit gets a cell of its own, words do not', () => {
 test('sentences take their parameters, and show one that is missing', () => {
   const t = texts({ place: 'đồng chí chờ thứ {place}' });
   expect(t('place', { place: 2 })).toBe('đồng chí chờ thứ 2');
-  expect(say('còn {time}')).toBe('còn {time}');
+  expect(interpolate('còn {time}')).toBe('còn {time}');
 });
 
 test('what somebody typed with a stop of its own gets no second one', () => {
-  const reason = (typed: string) => say('Lý do: {reason}. Mời trả lời.', { reason: typed });
+  const reason = (typed: string) => interpolate('Lý do: {reason}. Mời trả lời.', { reason: typed });
   expect(reason('Mưa')).toBe('Lý do: Mưa. Mời trả lời.');
   expect(reason('Mưa.')).toBe('Lý do: Mưa. Mời trả lời.');
   expect(reason('Mưa!')).toBe('Lý do: Mưa! Mời trả lời.');
@@ -66,27 +72,27 @@ test('the way out of such an app keeps the address', () => {
 });
 
 test('a line is judged by loss and by round trip', () => {
-  expect(judge({ loss: 0, rtt: 80 })).toBe('good');
-  expect(judge({ loss: 0.05, rtt: 80 })).toBe('fair');
-  expect(judge({ loss: 0, rtt: 1200 })).toBe('poor');
-  expect(judge({ loss: 0.3, rtt: null })).toBe('poor');
-  expect(verdict({ rtt: 60, kbps: 4000 })).toBe('good');
-  expect(verdict({ rtt: 400, kbps: 200 })).toBe('fair');
-  expect(verdict({ rtt: 300, kbps: 64 })).toBe('poor');
+  expect(rateConnection({ loss: 0, rtt: 80 })).toBe('good');
+  expect(rateConnection({ loss: 0.05, rtt: 80 })).toBe('fair');
+  expect(rateConnection({ loss: 0, rtt: 1200 })).toBe('poor');
+  expect(rateConnection({ loss: 0.3, rtt: null })).toBe('poor');
+  expect(rateProbe({ rtt: 60, kbps: 4000 })).toBe('good');
+  expect(rateProbe({ rtt: 400, kbps: 200 })).toBe('fair');
+  expect(rateProbe({ rtt: 300, kbps: 64 })).toBe('poor');
 });
 
-const after = (state: Pictures, ...lines: Parameters<typeof step>[1][]) =>
-  lines.reduce((one, line) => step(one, line), state);
+const after = (state: VideoPause, ...lines: Parameters<typeof nextVideoPause>[1][]) =>
+  lines.reduce((one, line) => nextVideoPause(one, line), state);
 const times = <T>(count: number, value: T) => Array<T>(count).fill(value);
 
 test('one poor moment does not stop pictures, two do', () => {
-  expect(after(pictures, 'poor').paused).toBe(false);
-  expect(after(pictures, 'poor', 'good', 'poor').paused).toBe(false);
-  expect(after(pictures, 'poor', 'poor').paused).toBe(true);
+  expect(after(initialVideoPause, 'poor').paused).toBe(false);
+  expect(after(initialVideoPause, 'poor', 'good', 'poor').paused).toBe(false);
+  expect(after(initialVideoPause, 'poor', 'poor').paused).toBe(true);
 });
 
 test('pictures come back by themselves, and wait longer each time they fail again', () => {
-  const paused = after(pictures, 'poor', 'poor');
+  const paused = after(initialVideoPause, 'poor', 'poor');
   expect(after(paused, ...times(3, 'good' as const)).paused).toBe(true);
   const back = after(paused, ...times(4, 'good' as const));
   expect(back.paused).toBe(false);
@@ -96,8 +102,8 @@ test('pictures come back by themselves, and wait longer each time they fail agai
 });
 
 test('a long calm makes the next return quick again', () => {
-  const nervous = { ...pictures, patience: 32 };
-  expect(after(nervous, ...times(40, 'good' as const)).patience).toBe(pictures.patience);
+  const nervous = { ...initialVideoPause, patience: 32 };
+  expect(after(nervous, ...times(40, 'good' as const)).patience).toBe(initialVideoPause.patience);
 });
 
 test('what an hour costs is told in megabytes', () => {
@@ -184,13 +190,13 @@ test('a chair who came in as members do is led to the console, not told to wait'
 });
 
 test('people are found however their name is spaced and their number is written', () => {
-  expect(finds('Lường Thị Sen', ' luong  thi sen ')).toBe(true);
-  expect(finds('Lường Thị Sen', '')).toBe(true);
-  expect(finds('Lường Thị Sen', 'lo')).toBe(false);
+  expect(matchesText('Lường Thị Sen', ' luong  thi sen ')).toBe(true);
+  expect(matchesText('Lường Thị Sen', '')).toBe(true);
+  expect(matchesText('Lường Thị Sen', 'lo')).toBe(false);
   for (const typed of ['+84 912 000 0', '0084912', '0912.000', '912']) {
-    expect(dials('0912000002', typed), typed).toBe(true);
+    expect(matchesPhone('0912000002', typed), typed).toBe(true);
   }
-  expect(dials('0912000002', 'sen 2')).toBe(false);
+  expect(matchesPhone('0912000002', 'sen 2')).toBe(false);
 });
 
 test('who is not in the base is told to wait while the others vote', () => {
@@ -203,6 +209,6 @@ test('who is not in the base is told to wait while the others vote', () => {
 
 test('what phones call their parts is told in words that people know', () => {
   expect(
-    namesOf(['camera2 1, facing front', 'camera2 0, facing back', 'camera2 2, facing back']),
+    deviceNames(['camera2 1, facing front', 'camera2 0, facing back', 'camera2 2, facing back']),
   ).toEqual(['Máy ảnh trước', 'Máy ảnh sau', 'Máy ảnh sau 2']);
 });

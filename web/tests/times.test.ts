@@ -1,7 +1,7 @@
 /** Times are those of Việt Nam on every device, and a device abroad is told its own beside. */
 import { afterEach, expect, test } from 'vitest';
 import { clock, day, deviceClock, weekday } from '../src/lib/i18n/format';
-import { dayInWords, inWords, localTime, meant, retitled } from '../src/routes/convene/agenda';
+import { dayInWords, inWords, localTime, toIso, retitled } from '../src/routes/convene/agenda';
 
 const EVENING = '2026-12-03T23:30:00+07:00';
 const before = process.env.TZ;
@@ -19,7 +19,7 @@ for (const zone of ['Asia/Ho_Chi_Minh', 'Europe/Amsterdam', 'America/Los_Angeles
       'thứ Năm',
     ]);
     expect(localTime(new Date(EVENING))).toBe('2026-12-03T23:30');
-    expect(Date.parse(meant('2026-12-03T23:30'))).toBe(Date.parse(EVENING));
+    expect(Date.parse(toIso('2026-12-03T23:30'))).toBe(Date.parse(EVENING));
     expect(inWords('2026-12-03T23:30')).toBe('23:30, thứ Năm 03/12/2026');
     expect(dayInWords('2026-12-03')).toBe('thứ Năm 03/12/2026');
   });

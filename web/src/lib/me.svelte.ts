@@ -1,4 +1,4 @@
-/** Who is signed in here, and which installation this is. */
+/** The signed-in user and the installation, shared by all pages. */
 import { get, post, ApiError, useCsrf, whenSignedOut } from './api/client';
 import type { Installation, Me, RoleHeld } from './api/types';
 

@@ -1,4 +1,4 @@
-/** This device's own lock as a second factor, by the browser's Web Authentication. */
+/** Passkeys as a second factor, by the browser's Web Authentication API. */
 import type { PasskeyQuestion } from '$lib/api/types';
 import { base64url, fromBase64url } from '$lib/session/canonical';
 
@@ -6,7 +6,9 @@ import { base64url, fromBase64url } from '$lib/session/canonical';
 type Options = Record<string, any>;
 
 /** `navigator.credentials.create` in JSON. */
-export async function make({ options }: PasskeyQuestion): Promise<Record<string, unknown>> {
+export async function createCredential({
+  options,
+}: PasskeyQuestion): Promise<Record<string, unknown>> {
   const { challenge, user, excludeCredentials }: Options = options;
   const publicKey: Options = {
     ...options,
@@ -22,7 +24,9 @@ export async function make({ options }: PasskeyQuestion): Promise<Record<string,
 }
 
 /** `navigator.credentials.get` in JSON. */
-export async function unlock({ options }: PasskeyQuestion): Promise<Record<string, unknown>> {
+export async function getCredential({
+  options,
+}: PasskeyQuestion): Promise<Record<string, unknown>> {
   const { challenge, allowCredentials }: Options = options;
   const publicKey: Options = {
     ...options,

@@ -40,7 +40,7 @@ function closeTopmost(): boolean {
   return over !== undefined;
 }
 
-class Place {
+class Router {
   path = $state(location.pathname);
   search = $state(location.search);
   #held: (() => void) | null = null;
@@ -79,8 +79,8 @@ class Place {
   }
 }
 
-export const place = new Place();
-export const go = (to: string, how?: { replace?: boolean }) => place.go(to, how);
+export const router = new Router();
+export const go = (to: string, how?: { replace?: boolean }) => router.go(to, how);
 
 /** Put on `document`: plain links stay inside the page, unless opened in a new tab. */
 export function followLinks(event: MouseEvent) {

@@ -1,4 +1,4 @@
-/** What an installation, and then its cell, still lacks before a first session, in this order. */
+/** The checklists that lead a new installation, and then its cell, to a first session. */
 import type {
   Authorisation,
   Cell,
@@ -10,7 +10,7 @@ import type {
 import { texts } from '$lib/i18n';
 import type { Step } from '$lib/ui/steps';
 import { firstSteps } from '$texts/vi/first-steps';
-import { holds } from './convene/agenda';
+import { isValidToday } from './convene/agenda';
 
 const t = texts(firstSteps);
 
@@ -82,7 +82,7 @@ export function leadersSteps(
   return [
     {
       label: t('permit'),
-      done: permits.some(holds),
+      done: permits.some(isValidToday),
       act: { label: t('permit.do'), href: `/chi-bo/${cell}?phan=permit` },
     },
     {

@@ -1,4 +1,4 @@
-/** Pages of chairs, secretaries, officers and administrators. */
+/** The route table of chairs, secretaries, officers and administrators. */
 import type { Page } from '$lib/router.svelte';
 
 export const leaderPages: readonly Page[] = [
@@ -8,7 +8,7 @@ export const leaderPages: readonly Page[] = [
   { path: '/phien/:id/van-ban', load: () => import('./issuing/Issued.svelte') },
   { path: '/phien/:id/van-ban/:name', load: () => import('./issuing/Issued.svelte') },
   { path: '/phien/:id/ban-ghi', load: () => import('./after/RecordingPage.svelte') },
-  { path: '/phien/:id/truy-cap', load: () => import('./after/Readers.svelte') },
+  { path: '/phien/:id/truy-cap', load: () => import('./after/AccessLogPage.svelte') },
   { path: '/phien/:id/chuan-bi', load: () => import('./convene/Draft.svelte') },
   { path: '/chi-bo/:cell', load: () => import('./convene/Cell.svelte') },
   { path: '/chi-bo/:cell/nhap', load: () => import('./convene/Import.svelte') },

@@ -1,4 +1,4 @@
-/** Pages of members, and those before sign-in. */
+/** The route table of members, and of the pages before sign-in. */
 import type { Page } from '$lib/router.svelte';
 
 export const memberPages: readonly Page[] = [
@@ -8,7 +8,7 @@ export const memberPages: readonly Page[] = [
   { path: '/trinh-dien', load: () => import('./sign-in/Demo.svelte'), open: true },
   { path: '/tai-khoan', load: () => import('./member/Account.svelte') },
   { path: '/phien/:id', load: () => import('./member/Session.svelte') },
-  { path: '/phien/:id/vao', load: () => import('./member/Check.svelte') },
+  { path: '/phien/:id/vao', load: () => import('./member/DeviceTest.svelte') },
   { path: '/phien/:id/phong', load: () => import('./member/Room.svelte') },
   { path: '/phien/:id/tai-lieu/:document', load: () => import('./member/DocumentPage.svelte') },
 ];

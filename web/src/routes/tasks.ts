@@ -1,4 +1,4 @@
-/** What people with a role find under "Việc khác của tôi". */
+/** The links that people with a role find under "Việc khác của tôi". */
 import type { Me } from '$lib/api/types';
 
 export interface Task {

@@ -50,7 +50,7 @@ async function verdictOf(file: File): Promise<Verdict> {
   const { worker, parts } = await (started ??= start());
   return new Promise((resolve, reject) => {
     worker.onmessage = ({ data }) =>
-      data.told ? resolve(JSON.parse(data.told)) : reject(data.error);
+      data.result ? resolve(JSON.parse(data.result)) : reject(data.error);
     worker.onerror = (event) => reject(event.message);
     worker.postMessage({ parts, file, trust, known: find<HTMLTextAreaElement>('known').value });
   });
@@ -62,8 +62,8 @@ function failed(error: unknown): Verdict {
     () => {},
   );
   started = undefined;
-  const told = { headline: words.unknown, reasons: [words.failed], checks: [String(error)] };
-  return { word: 'unknown', about: '', skipped: [], caveats: [], ...told };
+  const result = { headline: words.unknown, reasons: [words.failed], checks: [String(error)] };
+  return { word: 'unknown', about: '', skipped: [], caveats: [], ...result };
 }
 
 function show(verdict: Verdict, card: HTMLElement) {

@@ -1,4 +1,7 @@
-/** Whether a signature holds, for Python, which cannot wait for an answer. All bytes are in hex. */
+/**
+ * Signature verification for the Python verifier, which cannot await Web Crypto. All bytes are in
+ * hex.
+ */
 import { p256, p384, p521 } from '@noble/curves/nist.js';
 import { hexToBytes } from '@noble/curves/utils.js';
 

@@ -60,6 +60,6 @@ async function answer({ parts, file, known, trust }: Question): Promise<string> 
 
 self.onmessage = ({ data }: MessageEvent<Question>) =>
   answer(data).then(
-    (told) => self.postMessage({ told }),
+    (result) => self.postMessage({ result }),
     (error: unknown) => self.postMessage({ error: String(error) }),
   );

@@ -20,7 +20,7 @@ export type Texts<C extends Catalogue> = <K extends keyof C & string>(
  * `say('chờ thứ {place}', { place: 2 })`. A parameter that is missing stays visible in braces; one
  * that ends a sentence itself, as what somebody typed may, gets no second stop.
  */
-export function say(sentence: string, params: Record<string, Value> = {}): string {
+export function interpolate(sentence: string, params: Record<string, Value> = {}): string {
   return sentence.replace(/\{(\w+)\}(\.?)/g, (whole, name: string, stop: string) => {
     if (!(name in params)) return whole;
     const words = String(params[name]);
@@ -37,11 +37,11 @@ export function translate<C extends Catalogue>(from: C, to: Partial<Record<keyof
 
 export function texts<const C extends Catalogue>(catalogue: C): Texts<C> {
   return (key, ...params) =>
-    say(translations.get(catalogue)?.[key] ?? catalogue[key] ?? key, params[0]);
+    interpolate(translations.get(catalogue)?.[key] ?? catalogue[key] ?? key, params[0]);
 }
 
 /** For codes that come from the server and may be newer than this page. */
 export function lookUp(catalogue: Catalogue, key: string, params?: Record<string, Value>) {
   const sentence = translations.get(catalogue)?.[key] ?? catalogue[key];
-  return sentence === undefined ? undefined : say(sentence, params);
+  return sentence === undefined ? undefined : interpolate(sentence, params);
 }

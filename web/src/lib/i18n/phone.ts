@@ -5,10 +5,10 @@ export const phone = (digits: string) =>
   digits.replace(/\D/g, '').replace(/^(\d{4})(\d{3})(\d{3,4})$/, '$1\u00a0$2\u00a0$3') || digits;
 
 /** Whether what was typed is part of that number: `+84 912…` is `0912…`. */
-export function dials(number: string, typed: string): boolean {
+export function matchesPhone(number: string, typed: string): boolean {
   const digits = typed.replace(/[\s.()-]/g, '').replace(/^(\+|00)84/, '0');
   return /^\d+$/.test(digits) && number.includes(digits);
 }
 
 /** Given to whoever has no telephone of their own, to sign in with: nobody can be called there. */
-export const isMadeNumber = (number: string) => /^[1-9]\d{5}$/.test(number);
+export const isGeneratedNumber = (number: string) => /^[1-9]\d{5}$/.test(number);

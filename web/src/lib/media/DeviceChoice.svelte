@@ -1,4 +1,4 @@
-<!-- A button where there is something to choose, and behind it one list for each kind of device. -->
+<!-- The picker of camera, microphone and loudspeaker. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { texts } from '$lib/i18n';
@@ -7,7 +7,7 @@
   import Select from '$lib/ui/Select.svelte';
   import { devices as catalogue } from '$texts/vi/devices';
   import { devices, KINDS, type Kind } from './devices.svelte';
-  import { namesOf } from './names';
+  import { deviceNames } from './device-names';
 
   interface Props {
     onchoose: (kind: Kind, id: string) => void;
@@ -22,7 +22,7 @@
 
   function listed(kind: Kind) {
     const list = devices.of(kind);
-    const names = namesOf(list.map((one) => one.label));
+    const names = deviceNames(list.map((one) => one.label));
     return list.map((one, i) => ({ value: one.deviceId, label: names[i]! }));
   }
 </script>

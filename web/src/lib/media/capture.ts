@@ -1,4 +1,4 @@
-/** What camera, microphone and screen are asked for, and in which sizes it is sent. */
+/** Capture constraints and simulcast layers for camera, microphone and screen. */
 import {
   DefaultReconnectPolicy,
   VideoPreset,
@@ -11,7 +11,7 @@ import { devices } from './devices.svelte';
 const RESUME_MS = [50, 150, 400, 1200, 2700, 4800, 7000];
 
 // Three layers of VP8: enough for a face, and the smallest still shows who it is. Browsers send no
-// more than two of a picture below 960×540, so the camera is asked for that, and `trim` sends less.
+// more than two of a picture below 960×540, so the camera is asked for that, and `limitCameraLayers` sends less.
 const CAMERA = new VideoPreset(960, 540, 450_000, 24);
 const LARGEST = 360;
 const LAYERS = [new VideoPreset(160, 90, 60_000, 12), new VideoPreset(320, 180, 160_000, 20)];
@@ -29,7 +29,7 @@ export function smallCapture(): boolean {
   }
 }
 
-export function options(small: boolean): RoomOptions {
+export function roomOptions(small: boolean): RoomOptions {
   const camera = small ? SMALL : CAMERA;
   return {
     adaptiveStream: true,
@@ -52,7 +52,7 @@ export function options(small: boolean): RoomOptions {
       videoSimulcastLayers: small ? SMALL_LAYERS : LAYERS,
       screenShareEncoding: SCREEN.encoding,
       screenShareSimulcastLayers: [],
-      // Each packet of sound repeats the one before it; on a narrow line there is no room for that.
+      // Each packet of sound repeats the one before it; on a narrow connection there is no room for that.
       red: !small,
       dtx: true,
       audioPreset: { maxBitrate: 24_000, priority: 'high' },
@@ -71,7 +71,7 @@ interface Inside {
  * Each layer is sent in its size, the largest at 640×360, whatever the camera gives. After a change
  * of camera the library sets the largest to the camera's own size, and leaves out paused layers.
  */
-export async function trim(camera: LocalTrack) {
+export async function limitCameraLayers(camera: LocalTrack) {
   const inside = camera as unknown as Inside;
   await new Promise((go) => setTimeout(go)); // so that the library has its turn first
   const unlock = await inside.senderLock.lock();

@@ -1,7 +1,7 @@
-/** Own camera and microphone before the room: a picture, and a level that moves with the voice. */
+/** The device test before joining: camera preview and microphone level. */
 import type { Picture } from '$lib/ui/Tile.svelte';
 import { devices } from './devices.svelte';
-import { troubleOf, type Trouble } from './trouble';
+import { captureErrorOf, type CaptureError } from './capture-errors';
 
 /** Root mean square of speech close to a phone is about 0.05 to 0.3; silence stays below 0.01. */
 const HEARD = 0.02;
@@ -18,7 +18,7 @@ export class DeviceCheck {
   microphone = $state(false);
   /** The browser has asked, and nobody has answered yet. */
   asking = $state(false);
-  trouble = $state<Exclude<Trouble, 'screen'>>('');
+  trouble = $state<Exclude<CaptureError, 'screen'>>('');
 
   #stream: MediaStream | null = null;
   #context: AudioContext | null = null;
@@ -38,7 +38,7 @@ export class DeviceCheck {
       await this.#open({ audio, video: { width: 640, height: 360, ...devices.camera() } });
     } catch (error) {
       this.camera = false;
-      this.trouble = troubleOf(error);
+      this.trouble = captureErrorOf(error);
       if (this.trouble !== 'missing') return;
       // No camera: sound alone will do.
       await this.#open({ audio }).then(
@@ -61,7 +61,7 @@ export class DeviceCheck {
       return;
     }
     this.#stream = stream;
-    void devices.look(); // now they have names
+    void devices.refresh(); // now they have names
     this.camera = stream.getVideoTracks().length > 0;
     if (stream.getVideoTracks().length) {
       this.picture = {

@@ -1,4 +1,4 @@
-/** Which camera, microphone and loudspeaker this device uses: chosen once, and remembered. */
+/** The chosen camera, microphone and loudspeaker, remembered on this device. */
 
 export type Kind = 'videoinput' | 'audioinput' | 'audiooutput';
 export const KINDS: readonly Kind[] = ['videoinput', 'audioinput', 'audiooutput'];
@@ -16,7 +16,10 @@ const PLACE = 'devices';
 const ALIASES = ['', 'default', 'communications'];
 
 /** The chosen device if it is plugged in. */
-export function found(list: readonly Device[], chosen: Chosen | undefined): Device | undefined {
+export function findDevice(
+  list: readonly Device[],
+  chosen: Chosen | undefined,
+): Device | undefined {
   if (!chosen) return undefined;
   return (
     list.find((one) => one.deviceId === chosen.id) ??
@@ -56,7 +59,7 @@ class Devices {
 
   /** The id of the chosen one, '' for whatever the system takes. */
   chosen(kind: Kind): string {
-    return found(this.of(kind), this.#chosen[kind])?.deviceId ?? '';
+    return findDevice(this.of(kind), this.#chosen[kind])?.deviceId ?? '';
   }
 
   /** The chosen camera, else the one that looks at whoever holds the phone. */
@@ -75,7 +78,7 @@ class Devices {
     }
   }
 
-  look = async () => {
+  refresh = async () => {
     const all = (await navigator.mediaDevices?.enumerateDevices?.().catch(() => [])) ?? [];
     const speakers = 'setSinkId' in HTMLMediaElement.prototype;
     this.list = all.filter((one) => speakers || one.kind !== 'audiooutput');
@@ -83,9 +86,9 @@ class Devices {
 
   /** Keeps the list as it is until the answer is called. */
   watch(): () => void {
-    void this.look();
-    navigator.mediaDevices?.addEventListener?.('devicechange', this.look);
-    return () => navigator.mediaDevices?.removeEventListener?.('devicechange', this.look);
+    void this.refresh();
+    navigator.mediaDevices?.addEventListener?.('devicechange', this.refresh);
+    return () => navigator.mediaDevices?.removeEventListener?.('devicechange', this.refresh);
   }
 }
 

@@ -1,4 +1,4 @@
-/** Media participants are one per device; people are one per person. */
+/** Maps media identities, one per device, to people. */
 
 /** `p03` of `p03.1f9c02ab`; null for the room's shared device and for whatever is not a person. */
 export const personOf = (identity: string): string | null =>

@@ -1,5 +1,5 @@
-/** A short test of the line before the room: round trip, and how fast bytes come. */
-import type { Line } from '$lib/ui/LineBars.svelte';
+/** A short connection test before joining: round trip and throughput. */
+import type { Quality } from '$lib/ui/ConnectionBars.svelte';
 import bold from '../../fonts/latin-700.woff2?url';
 import medium from '../../fonts/latin-500.woff2?url';
 import plain from '../../fonts/vietnamese-500.woff2?url';
@@ -18,7 +18,7 @@ async function fetched(path: string): Promise<number> {
   return (await response.arrayBuffer()).byteLength;
 }
 
-/** Some 20 KB in all: enough to tell a good line from a poor one, cheap on any. */
+/** Some 20 KB in all: enough to tell a good connection from a poor one, cheap on any. */
 export async function probe(now: () => number = () => performance.now()): Promise<Probe> {
   let rtt = Infinity;
   for (let i = 0; i < TRIPS; i++) {
@@ -33,8 +33,8 @@ export async function probe(now: () => number = () => performance.now()): Promis
   return { rtt, kbps: bits / 1000 / seconds };
 }
 
-/** What that line can carry: pictures need some 500 kbit/s, sound some 60. */
-export function verdict({ rtt, kbps }: Probe): Exclude<Line, 'none'> {
+/** What that connection can carry: pictures need some 500 kbit/s, sound some 60. */
+export function rateProbe({ rtt, kbps }: Probe): Exclude<Quality, 'none'> {
   if (kbps < 150 || rtt > 1500) return 'poor';
   if (kbps < 700 || rtt > 400) return 'fair';
   return 'good';

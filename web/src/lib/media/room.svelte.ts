@@ -1,4 +1,4 @@
-/** Joins the media room, publishes, subscribes, and lets sound go before pictures. */
+/** The media room: connects, publishes, subscribes, and gives audio priority over video. */
 import {
   ConnectionState,
   DisconnectReason,
@@ -12,22 +12,27 @@ import {
 } from 'livekit-client';
 import { ApiError, errorMessage } from '$lib/api/client';
 import type { MediaToken } from '$lib/api/types';
-import type { Line } from '$lib/ui/LineBars.svelte';
-import { options, smallCapture } from './capture';
+import type { Quality } from '$lib/ui/ConnectionBars.svelte';
+import { roomOptions, smallCapture } from './capture';
 import { personOf } from './identity';
 import { devices, KINDS, type Kind } from './devices.svelte';
-import { judge, pictures, step, type Pictures } from './line';
-import { enter, failureOf, type Ending } from './entering';
-import { missing, type Failure, type Missing } from './missing';
-import { OwnTracks } from './own';
-import { Meter } from './quality';
-import { shareScreen } from './screen';
-import { seatOf, type Seat } from './seat';
-import { Sounds } from './sounds';
-import { Turn } from './turn';
-import { screenTroubleOf, troubleOf, type Trouble } from './trouble';
+import {
+  rateConnection,
+  initialVideoPause,
+  nextVideoPause,
+  type VideoPause,
+} from './connection-quality';
+import { connect, failureOf, type Disconnection } from './connect';
+import { diagnoseOutage, type Failure, type OutageCause } from './outage';
+import { LocalTracks } from './local-tracks';
+import { StatsMeter } from './stats';
+import { shareScreen } from './screen-share';
+import { toMediaParticipant, type MediaParticipant } from './participant';
+import { RemoteAudio } from './remote-audio';
+import { TabLock } from './tab-lock';
+import { screenCaptureErrorOf, captureErrorOf, type CaptureError } from './capture-errors';
 
-export type { Seat } from './seat';
+export type { MediaParticipant } from './participant';
 
 export type MediaState =
   | 'off'
@@ -57,14 +62,14 @@ const CHANGES = [
 
 export class MediaRoom {
   state = $state<MediaState>('off');
-  seats = $state.raw<Seat[]>([]);
+  seats = $state.raw<MediaParticipant[]>([]);
   microphone = $state(false);
   camera = $state(false);
   sharing = $state(false);
-  line = $state<Line>('good');
+  quality = $state<Quality>('good');
   /** Why there is no sound and picture, while there should be. */
-  missing = $state<Missing | null>(null);
-  /** Pictures have given way to sound, because the line is weak. */
+  missing = $state<OutageCause | null>(null);
+  /** Pictures have given way to sound, because the connection is weak. */
   paused = $state(false);
   /** The browser wants a press before it plays sound. */
   silent = $state(false);
@@ -75,13 +80,13 @@ export class MediaRoom {
   /** Another device of the same person is here, and a microphone is open: it will echo. */
   doubled = $state(false);
   /** Why the own camera, microphone or screen cannot be had. */
-  refusedDevice = $state<Trouble>('');
+  refusedDevice = $state<CaptureError>('');
   trouble = $state('');
 
   #room: Room | null = null;
   #wanted = { camera: false, microphone: false, pictures: true };
-  #meter = new Meter();
-  #pictures: Pictures = pictures;
+  #meter = new StatsMeter();
+  #pictures: VideoPause = initialVideoPause;
   #timer = 0;
   #retry = 0;
   #failures = 0;
@@ -92,24 +97,24 @@ export class MediaRoom {
   #signalled = true;
   /** Own camera and microphone on their way from a lost room to the next. */
   #kept: LocalTrack[] = [];
-  #sounds = new Sounds();
-  #own = new OwnTracks(
+  #sounds = new RemoteAudio();
+  #own = new LocalTracks(
     () => this.#draw(),
     (source) => {
-      // Switched off by the chair: it stays off when the line comes back.
+      // Switched off by the chair: it stays off when the connection comes back.
       if (source === Track.Source.Microphone) this.#wanted.microphone = false;
       else if (!this.paused) this.#wanted.camera = false;
     },
   );
 
-  readonly #turn: Turn;
+  readonly #turn: TabLock;
 
   /** `token` gives a fresh one, for joining and for coming back. */
   constructor(
     readonly token: () => Promise<MediaToken>,
     session = '',
   ) {
-    this.#turn = new Turn(session, () => void this.here());
+    this.#turn = new TabLock(session, () => void this.here());
   }
 
   /** `pictures: false` is "listen only": no camera, no pictures from others. */
@@ -166,7 +171,7 @@ export class MediaRoom {
     const me = this.#room?.localParticipant;
     await this.#device(
       () => (on ? me && shareScreen(me) : me?.setScreenShareEnabled(false)),
-      screenTroubleOf,
+      screenCaptureErrorOf,
     );
   }
 
@@ -189,7 +194,7 @@ export class MediaRoom {
   }
 
   /**
-   * Whether the application is heard. Without it the whole line is gone; once it is back, only what
+   * Whether the application is heard. Without it the whole connection is gone; once it is back, only what
    * fails from then on says anything about this network.
    */
   signalled(open: boolean) {
@@ -200,7 +205,7 @@ export class MediaRoom {
     this.#failure = null;
     this.#failures = 0;
     this.#explain();
-    // An attempt begun on the dead line would wait for answers that cannot come.
+    // An attempt begun on the dead connection would wait for answers that cannot come.
     void this.#drop().then(() => this.#connect());
   }
 
@@ -217,12 +222,12 @@ export class MediaRoom {
     }
     this.state = this.state === 'on' || this.state === 'lost' ? 'lost' : 'joining';
     this.#turn.take();
-    const room = new Room(options(smallCapture()));
+    const room = new Room(roomOptions(smallCapture()));
     this.#room = room;
     this.#listen(room);
     const wanted = () => this.#room === room;
-    const over = (ending: Ending) => void this.#over(room, ending);
-    if (!(await enter(room, this.token, this.#failures, wanted, over))) return;
+    const over = (ending: Disconnection) => void this.#over(room, ending);
+    if (!(await connect(room, this.token, this.#failures, wanted, over))) return;
     this.#failures = 0;
     this.#failure = null;
     this.trouble = '';
@@ -246,14 +251,14 @@ export class MediaRoom {
 
   async #device(
     act: () => Promise<unknown> | undefined,
-    why: (error: unknown) => Trouble = troubleOf,
+    why: (error: unknown) => CaptureError = captureErrorOf,
   ) {
     const room = this.#room;
     this.refusedDevice = '';
     try {
       await act();
     } catch (error) {
-      // A line that broke meanwhile says nothing about the device, and it is tried again.
+      // A connection that broke meanwhile says nothing about the device, and it is tried again.
       if (this.#room === room) this.refusedDevice = why(error);
     }
     this.#draw();
@@ -263,7 +268,7 @@ export class MediaRoom {
    * The one place where it is decided what follows when a room has ended, or was never entered:
    * whoever comes here second finds another room, or none.
    */
-  async #over(room: Room, ending: Ending) {
+  async #over(room: Room, ending: Disconnection) {
     const { reason, error } = ending;
     if (this.#room !== room) return;
     await this.#drop();
@@ -296,16 +301,16 @@ export class MediaRoom {
 
   #back() {
     this.state = 'on';
-    if (this.line === 'none') this.line = 'good'; // until it is measured
+    if (this.quality === 'none') this.quality = 'good'; // until it is measured
     this.missing = null;
   }
 
   #explain() {
     const waited = this.#signalled ? Date.now() - this.#since : 0;
-    this.missing = missing(waited, navigator.onLine, this.#failure);
+    this.missing = diagnoseOutage(waited, navigator.onLine, this.#failure);
   }
 
-  /** Back from a phone call, another page, or a dead line. */
+  /** Back from a phone call, another page, or a dead connection. */
   #again = (event: Event) => {
     if (this.#left || document.visibilityState !== 'visible') return;
     // An attempt begun on another network would wait for answers that cannot come.
@@ -362,7 +367,7 @@ export class MediaRoom {
 
   /** Something was plugged in or taken away: the chosen one is used, and whoever spoke speaks on. */
   async #settle(room: Room) {
-    await devices.look();
+    await devices.refresh();
     const use = (kind: Kind, id: string) =>
       room.switchActiveDevice(kind, id, false).catch(() => false);
     for (const kind of KINDS) {
@@ -411,12 +416,14 @@ export class MediaRoom {
     this.unheard =
       this.#wanted.microphone && this.#own.withheld(this.#sent(Track.Source.Microphone));
     this.covered = this.#wanted.camera && this.#own.withheld(this.#sent(Track.Source.Camera));
-    this.seats = [me, ...room.remoteParticipants.values()].map((one) => seatOf(one, one === me));
+    this.seats = [me, ...room.remoteParticipants.values()].map((one) =>
+      toMediaParticipant(one, one === me),
+    );
     const others = this.seats.filter((seat) => !seat.own && this.#mine(seat.identity));
     this.doubled = others.some((seat) => seat.microphone || this.microphone);
   };
 
-  /** Pictures are asked for only when they are wanted and the line carries them. */
+  /** Pictures are asked for only when they are wanted and the connection carries them. */
   #allow() {
     for (const one of this.#room?.remoteParticipants.values() ?? []) {
       for (const publication of one.videoTrackPublications.values()) {
@@ -434,7 +441,7 @@ export class MediaRoom {
     const room = this.#room;
     if (!room || this.state === 'joining') return;
     if (this.state === 'lost') {
-      this.line = 'none';
+      this.quality = 'none';
       return;
     }
     const tracks = [...room.remoteParticipants.values(), room.localParticipant].flatMap((one) =>
@@ -445,8 +452,9 @@ export class MediaRoom {
     );
     if (this.#room !== room) return;
     const sample = this.#meter.sample(reports.filter((report) => report !== undefined));
-    this.line = sample.loss === null && sample.rtt === null ? this.line : judge(sample);
-    this.#pictures = step(this.#pictures, this.line);
+    this.quality =
+      sample.loss === null && sample.rtt === null ? this.quality : rateConnection(sample);
+    this.#pictures = nextVideoPause(this.#pictures, this.quality);
     if (this.#pictures.paused !== this.paused) await this.#pause(this.#pictures.paused);
   }
 

@@ -1,11 +1,11 @@
-<!-- Where a change of the upper committee's key is told; what tells it comes when there is one. -->
+<!-- Shows a pending change of the upper committee's key; loads NewKey.svelte when there is one. -->
 <script lang="ts">
-  import type { Live } from './live.svelte';
-  import Later from '$lib/ui/Later.svelte';
+  import type { LiveSession } from './live.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
 
-  let { live }: { live: Live } = $props();
+  let { live }: { live: LiveSession } = $props();
 </script>
 
 {#if live.keyChange}
-  <Later of={() => import('./NewKey.svelte')} given={{ live, change: live.keyChange! }} />
+  <Lazy of={() => import('./NewKey.svelte')} given={{ live, change: live.keyChange! }} />
 {/if}

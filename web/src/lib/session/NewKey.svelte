@@ -1,5 +1,5 @@
-<!-- The upper committee signs by a key that only the installation vouches for: ask, do not alarm.
-     While a session is held its secretary compares; members do so after it, with somebody's help. -->
+<!-- Asks to confirm a key of the upper committee that only the installation vouches for. While
+     a session is held its secretary compares; members do so after it, with somebody's help. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import Banner from '$lib/ui/Banner.svelte';
@@ -9,10 +9,10 @@
   import { day } from '$lib/i18n/format';
   import { keyChange } from '$texts/vi/key-change';
   import { fingerprint } from '$lib/ui/fingerprint';
-  import { confirm, type Awaiting } from './acceptance';
-  import type { Live } from './live.svelte';
+  import { confirmKeyChange, type PendingKeyChange } from './key-acceptance';
+  import type { LiveSession } from './live.svelte';
 
-  let { live, change }: { live: Live; change: Awaiting } = $props();
+  let { live, change }: { live: LiveSession; change: PendingKeyChange } = $props();
 
   const t = texts(keyChange);
   const confirming = new Action();
@@ -25,7 +25,7 @@
       view.me !== (view.secretary ?? view.chair),
   );
 
-  const take = () => confirming.run(async () => live.trustAnew(await confirm(change)));
+  const take = () => confirming.run(async () => live.trustAnew(await confirmKeyChange(change)));
 </script>
 
 {#if later}

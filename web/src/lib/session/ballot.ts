@@ -1,4 +1,6 @@
-/** What the device signs: ballots and check-ins, each naming the end of the log it has seen. */
+/**
+ * The statements that a device signs: ballots and check-ins, each naming the log head it has seen.
+ */
 import type {
   BallotStatement,
   CheckInStatement,
@@ -73,7 +75,10 @@ export function checkInStatement(
   };
 }
 
-export async function signed<S extends object>(key: DeviceKey, statement: S): Promise<Signed<S>> {
+export async function signStatement<S extends object>(
+  key: DeviceKey,
+  statement: S,
+): Promise<Signed<S>> {
   const json = statement as unknown as Json;
   const [signature, hash] = await Promise.all([sign(key, json), statementHash(json)]);
   return { statement, signature, hash };

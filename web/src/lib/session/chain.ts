@@ -1,4 +1,4 @@
-/** Checks that the log's headers follow each other and that history has not changed. */
+/** Verifies the log's hash chain, and that history has not changed. */
 import type { EventHeader } from '$lib/api/types';
 import { statementHash } from './canonical';
 
@@ -8,14 +8,14 @@ export interface Seen {
   hash: string;
 }
 
-/** What a line, a head or an answer can fail: `at` is the first line that does not fit. */
+/** What an entry, a head or an answer can fail: `at` is the first entry that does not fit. */
 export interface Fault {
   intact: false;
   at: number;
   why: 'changed' | 'unlinked' | 'hash' | 'key' | 'signature' | 'answer' | 'witness';
 }
 
-export type Verdict = { intact: true; seen: Seen } | Fault;
+export type ChainResult = { intact: true; seen: Seen } | Fault;
 
 /** `hash` covers these fields in canonical JSON. */
 async function recomputed(session: string, header: EventHeader): Promise<string> {
@@ -24,14 +24,14 @@ async function recomputed(session: string, header: EventHeader): Promise<string>
 }
 
 /**
- * Follows `headers` from what was seen before. Repeats of lines already passed are allowed, but
- * the line at `seen.seq` must still have the same hash.
+ * Follows `headers` from what was seen before. Repeats of entries already passed are allowed, but
+ * the entry at `seen.seq` must still have the same hash.
  */
-export async function follow(
+export async function verifyChain(
   session: string,
   seen: Seen | null,
   headers: readonly EventHeader[],
-): Promise<Verdict> {
+): Promise<ChainResult> {
   let last = seen;
   for (const header of headers) {
     if (last && header.seq < last.seq) continue;

@@ -1,4 +1,4 @@
-/** The sentences that tell what is wrong with the log; they come with the code that finds it. */
+/** Messages for a log that fails verification. */
 import { texts } from '$lib/i18n';
 import { history } from '$texts/vi/history';
 import type { Fault } from './chain';

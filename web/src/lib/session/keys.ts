@@ -1,8 +1,11 @@
-/** The device's key for one session: made here, never leaves, certified by the second factor. */
+/**
+ * The device's signing key for one session: made here, never exported, certified by the second
+ * factor.
+ */
 import { post } from '$lib/api/client';
 import type { SessionView } from '$lib/api/types';
 import { base64url, canonicalBytes, sha256, type Json } from './canonical';
-import * as disk from './disk';
+import * as storage from './storage';
 
 export interface DeviceKey {
   session: string;
@@ -38,10 +41,10 @@ export async function makeKey(session: string, account: string): Promise<DeviceK
 }
 
 export const storedKey = (session: string, account: string): Promise<DeviceKey | undefined> =>
-  disk.read<DeviceKey>('keys', place(session, account));
+  storage.read<DeviceKey>('keys', place(session, account));
 
-export const keepKey = (key: DeviceKey): Promise<void> =>
-  disk.write('keys', place(key.session, key.account), key);
+export const saveKey = (key: DeviceKey): Promise<void> =>
+  storage.write('keys', place(key.session, key.account), key);
 
 /**
  * The certified key of this device, made anew when the browser has lost it. Refused by the server
@@ -56,14 +59,14 @@ export async function certifiedKey(
   const ended = known.some((one) => one.key_id === kept?.keyId && one.revoked_at);
   const key = kept && !ended ? kept : await makeKey(session, account);
   if (key.certified) return key;
-  await keepKey(key);
+  await saveKey(key);
   const certificate = await post(`/api/sessions/${session}/device-keys`, {
     spki: key.spki,
     label: deviceLabel(navigator.userAgent),
   });
   if (certificate.key_id !== key.keyId) throw new Error('certificate for another key');
   const certified = { ...key, certified: true };
-  await keepKey(certified);
+  await saveKey(certified);
   return certified;
 }
 

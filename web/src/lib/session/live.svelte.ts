@@ -1,19 +1,19 @@
-/** The room's state as the server tells it: one socket, one view, checked against the log. */
+/** The live session: one WebSocket that keeps the view current, verified against the log. */
 import { get, ApiError } from '$lib/api/client';
 import type { Ack, EventHeader, Installation, SessionView } from '$lib/api/types';
 import { texts } from '$lib/i18n';
 import { self } from '$lib/me.svelte';
-import { part } from '$lib/part';
-import type { Line } from '$lib/ui/LineBars.svelte';
+import { loadWithRetry } from '$lib/lazy-load';
+import type { Quality } from '$lib/ui/ConnectionBars.svelte';
 import { errors } from '$texts/vi/errors';
-import type { Awaiting } from './acceptance';
+import type { PendingKeyChange } from './key-acceptance';
 import { statementHash, type Json } from './canonical';
 import type { Fault, Seen } from './chain';
-import * as disk from './disk';
+import * as storage from './storage';
 import type { Alarm } from './fault';
 import { Outbox, overHttp, type Item } from './outbox.svelte';
-import { patched } from './patch';
-import type { Watch } from './watch';
+import { applyPatch } from './patch';
+import type { LogVerifier } from './log-verifier';
 
 type Incoming =
   | { kind: 'snapshot'; view: Json; headers: EventHeader[] }
@@ -22,7 +22,7 @@ type Incoming =
 
 interface Outgoing {
   kind: 'beat';
-  line: Exclude<Line, 'none'>;
+  line: Exclude<Quality, 'none'>;
   microphone: boolean;
   camera: boolean;
 }
@@ -30,11 +30,11 @@ interface Outgoing {
 const t = texts(errors);
 
 const BEAT_MS = 4000;
-/** Without a word for this long the line is dead, even if the browser has not noticed. */
+/** Without a word for this long the connection is dead, even if the browser has not noticed. */
 const SILENCE_MS = 15_000;
 const WAITS_MS = [300, 1000, 2000, 4000, 8000];
 
-export class Live {
+export class LiveSession {
   view = $state.raw<SessionView | null>(null);
   link = $state<'connecting' | 'open' | 'lost'>('connecting');
   /** Refused for good: a sentence. */
@@ -42,7 +42,7 @@ export class Live {
   /** The log no longer contains what this device has seen, or is not signed as it should be. */
   broken = $state.raw<Fault | null>(null);
   /** The upper committee signs by a key that this device's owner has not confirmed. */
-  keyChange = $state.raw<Awaiting | null>(null);
+  keyChange = $state.raw<PendingKeyChange | null>(null);
   /** What this device tells the room about itself. */
   reported = $state<Omit<Outgoing, 'kind'>>({ line: 'good', microphone: false, camera: false });
 
@@ -50,12 +50,12 @@ export class Live {
   seen: Seen | null = null;
   readonly outbox: Outbox;
 
-  #code: typeof import('./watch') | null = null;
-  #watch: Watch | null = null;
+  #code: typeof import('./log-verifier') | null = null;
+  #log: LogVerifier | null = null;
   #trusting: Promise<void> | null = null;
   #socket: WebSocket | null = null;
-  /** The view as this socket told it; `view` may come by HTTP, and no patch belongs to that one. */
-  #told: Json = null;
+  /** The view as this socket installation it; `view` may come by HTTP, and no patch belongs to that one. */
+  #received: Json = null;
   #offset = 0;
   #failures = 0;
   #retry = 0;
@@ -98,7 +98,7 @@ export class Live {
     document.addEventListener('visibilitychange', this.#hurry);
     this.#beat = window.setInterval(() => this.#tick(), BEAT_MS);
     try {
-      const kept = await disk.read<Seen>('heads', this.#place);
+      const kept = await storage.read<Seen>('heads', this.#place);
       this.seen ??= kept ?? null;
     } catch {
       // A private window may have no storage: then this visit starts without memory.
@@ -142,7 +142,7 @@ export class Live {
     }
     const socket = new WebSocket(address);
     this.#socket = socket;
-    this.#told = null;
+    this.#received = null;
     this.#heard = Date.now();
     socket.onopen = () => {
       this.#heard = Date.now();
@@ -173,7 +173,7 @@ export class Live {
   async #ask() {
     try {
       const view = await get(`/api/sessions/${this.session}/view`);
-      if (this.#told === null || !this.#socket) this.#show(view);
+      if (this.#received === null || !this.#socket) this.#show(view);
     } catch (error) {
       if (error instanceof ApiError && !error.retryable && error.status !== 401) {
         this.refused = error.message;
@@ -211,9 +211,10 @@ export class Live {
 
   async #take(socket: WebSocket, message: Incoming) {
     if (message.kind === 'beat' || this.#socket !== socket) return;
-    if (message.kind === 'update' && this.#told === null) return;
-    this.#told = message.kind === 'snapshot' ? message.view : patched(this.#told, message.patch);
-    const view = this.#told as unknown as SessionView;
+    if (message.kind === 'update' && this.#received === null) return;
+    this.#received =
+      message.kind === 'snapshot' ? message.view : applyPatch(this.#received, message.patch);
+    const view = this.#received as unknown as SessionView;
     await this.#witness(message.headers, view);
     this.#show(view);
     if (this.link !== 'open') this.outbox.wake();
@@ -221,9 +222,9 @@ export class Live {
     this.#failures = 0;
   }
 
-  /** Goes on by the keys that this device has pinned since `keyChange` was told. */
-  async trustAnew(told: Installation) {
-    this.#trusting = this.#trust(told);
+  /** Goes on by the keys that this device has pinned since `keyChange` was installation. */
+  async trustAnew(installation: Installation) {
+    this.#trusting = this.#trust(installation);
     await this.#witness([], this.view!);
   }
 
@@ -233,13 +234,13 @@ export class Live {
   }
 
   /** The keys pinned at sign-in; a private window without storage trusts this visit's. */
-  async #trust(told = self.installation) {
-    if (!told) return;
-    // Nothing is shown unchecked: on a line that drops, the page waits for its own code.
-    this.#code ??= await part(() => import('./watch'));
+  async #trust(installation = self.installation) {
+    if (!installation) return;
+    // Nothing is shown unchecked: on a connection that drops, the page waits for its own code.
+    this.#code ??= await loadWithRetry(() => import('./log-verifier'));
     if (this.#stopped) return;
     try {
-      this.#watch = await this.#code.watching(this.session, this.seen, told);
+      this.#log = await this.#code.createLogVerifier(this.session, this.seen, installation);
     } catch {
       this.broken = { intact: false, at: this.seen?.seq ?? 0, why: 'key' };
     }
@@ -247,7 +248,7 @@ export class Live {
 
   async #witness(headers: EventHeader[], view: SessionView) {
     await this.#trusting;
-    const watch = this.#watch;
+    const watch = this.#log;
     if (!watch || this.broken) return;
     const all = async () => (await get(`/api/sessions/${this.session}/chain`)).headers;
     await watch.headers(headers, all);
@@ -257,7 +258,7 @@ export class Live {
     this.keyChange = watch.awaiting;
     if (watch.broken || !watch.seen || watch.seen.seq === this.seen?.seq) return;
     this.seen = watch.seen;
-    await disk.write('heads', this.#place, watch.seen).catch(() => {});
+    await storage.write('heads', this.#place, watch.seen).catch(() => {});
   }
 
   /** An answer without the installation's signature is none: the act may not be in the log. */
@@ -266,8 +267,8 @@ export class Live {
     await this.#trusting;
     const { ballot } = item.body;
     const subject = ballot ? await statementHash(ballot as Json) : item.command_id;
-    if (this.#watch && !(await this.#watch.answered(ack, subject))) {
-      this.broken = this.#watch.broken;
+    if (this.#log && !(await this.#log.answered(ack, subject))) {
+      this.broken = this.#log.broken;
       throw new ApiError('answer_unsigned', t('answerUnsigned'), 400);
     }
     return ack;

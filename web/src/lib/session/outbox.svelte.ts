@@ -1,10 +1,10 @@
 /**
- * Commands on their way: each is on this device's disk before it is sent, sent again after a drop
- * with the same id, and forgotten only when the server has confirmed or refused it.
+ * The outbox of commands: each is stored on this device before it is sent, retried with the same id
+ * after a drop, and removed only when the server has confirmed or refused it.
  */
 import { ApiError, postCommand } from '$lib/api/client';
 import type { Ack } from '$lib/api/types';
-import * as disk from './disk';
+import * as storage from './storage';
 
 export interface Item {
   command_id: string;
@@ -36,7 +36,7 @@ interface Waiting {
 export class Outbox {
   /** What the server has not yet confirmed, oldest first. */
   pending = $state.raw<Item[]>([]);
-  /** The line failed at the last try. */
+  /** The connection failed at the last try. */
   held = $state(false);
   /** What an earlier page left behind is in `pending`. */
   resumed = $state(false);
@@ -56,7 +56,7 @@ export class Outbox {
 
   /** Sends what an earlier page or a dead battery left behind. */
   async resume(): Promise<void> {
-    const kept = await disk.readAll<Item>('outbox').catch(() => []);
+    const kept = await storage.readAll<Item>('outbox').catch(() => []);
     this.resumed = true;
     const mine = kept
       .filter((item) => item.session === this.session && item.account === this.account)
@@ -82,8 +82,8 @@ export class Outbox {
   }
 
   /** From now on it will be sent, by this page or the next. What tells of it is kept with it. */
-  keep(item: Item, ...more: disk.Entry[]): Promise<void> {
-    return disk.writeTogether({ store: 'outbox', key: item.command_id, value: item }, ...more);
+  keep(item: Item, ...more: storage.Entry[]): Promise<void> {
+    return storage.writeTogether({ store: 'outbox', key: item.command_id, value: item }, ...more);
   }
 
   /** What is kept. */
@@ -100,7 +100,7 @@ export class Outbox {
     return this.pending.find((item) => item.name === name);
   }
 
-  /** The line is back: try now, not when the pause ends. */
+  /** The connection is back: try now, not when the pause ends. */
   wake() {
     this.#wake?.();
   }
@@ -138,7 +138,7 @@ export class Outbox {
     this.#waiting.delete(item.command_id);
     await this.ended(item, ack, error instanceof ApiError ? error : undefined).catch(() => {});
     // What stays is sent again after a reload, and answered as it was now.
-    await disk.remove('outbox', item.command_id).catch(() => {});
+    await storage.remove('outbox', item.command_id).catch(() => {});
     this.pending = this.pending.filter((other) => other.command_id !== item.command_id);
     if (ack) waiting?.resolve(ack);
     else waiting?.reject(error);

@@ -16,14 +16,14 @@ interface TextPatch {
 }
 
 /** The new value. What did not change is shared with `old`, which is left as it was. */
-export function patched(old: Json, patch: Json): Json {
+export function applyPatch(old: Json, patch: Json): Json {
   if (!isObject(patch)) return patch;
   if ('=' in patch) return patch['='] ?? null;
   if (Array.isArray(old)) return patchedList(old, patch as unknown as ListPatch);
   if (typeof old === 'string') return patchedText(old, patch as unknown as TextPatch);
   const found: Record<string, Json> = isObject(old) ? { ...old } : {};
   for (const [name, part] of Object.entries(patch)) {
-    if (name !== '-') found[name] = patched(found[name] ?? null, part);
+    if (name !== '-') found[name] = applyPatch(found[name] ?? null, part);
   }
   for (const name of (patch['-'] ?? []) as string[]) delete found[name];
   return found;
@@ -36,7 +36,7 @@ function patchedList(old: Json[], { by, drop = [], set = {}, add = [] }: ListPat
     const name = nameOf(each, by, place);
     if (dropped.has(name)) return;
     const part = Object.hasOwn(set, name) ? set[name] : undefined;
-    found.push(part === undefined ? each : patched(each, part));
+    found.push(part === undefined ? each : applyPatch(each, part));
   });
   for (const [place, each] of add) found.splice(place, 0, each);
   return found;

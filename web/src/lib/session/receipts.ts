@@ -1,8 +1,8 @@
-/** What a member keeps of each ballot: shown after sending, and later under "Phiên họp của tôi". */
+/** Ballot receipts stored on this device. */
 import type { ApiError } from '$lib/api/client';
 import type { Ack, Choice, Motion } from '$lib/api/types';
-import * as disk from './disk';
-import { keepKey, storedKey } from './keys';
+import * as storage from './storage';
+import { saveKey, storedKey } from './keys';
 import type { Item } from './outbox.svelte';
 
 export interface Receipt {
@@ -25,27 +25,27 @@ export interface Receipt {
 const place = (of: Pick<Receipt, 'account' | 'session' | 'motion' | 'attempt'>) =>
   `${of.account}/${of.session}/${of.motion}/${of.attempt}`;
 
-export const entryOf = (receipt: Receipt): disk.Entry => ({
+export const entryOf = (receipt: Receipt): storage.Entry => ({
   store: 'receipts',
   key: place(receipt),
   value: receipt,
 });
 
-export const keepReceipt = (receipt: Receipt): Promise<void> =>
-  disk.writeTogether(entryOf(receipt));
+export const saveReceipt = (receipt: Receipt): Promise<void> =>
+  storage.writeTogether(entryOf(receipt));
 
 export const receiptOf = (
   account: string,
   session: string,
   motion: Pick<Motion, 'id' | 'attempt'>,
 ): Promise<Receipt | undefined> =>
-  disk.read<Receipt>(
+  storage.read<Receipt>(
     'receipts',
     place({ account, session, motion: motion.id, attempt: motion.attempt }),
   );
 
 export async function receiptsOf(account: string, session: string): Promise<Receipt[]> {
-  const all = await disk.readAll<Receipt>('receipts');
+  const all = await storage.readAll<Receipt>('receipts');
   return all
     .filter((one) => one.account === account && one.session === session)
     .sort((a, b) => a.kept - b.kept);
@@ -76,9 +76,9 @@ export async function settle(item: Item, ack: Ack | null, why?: ApiError): Promi
   const all = await receiptsOf(item.account, item.session);
   const receipt = all.find((one) => one.command_id === item.command_id);
   if (!receipt) return;
-  await keepReceipt({ ...receipt, ack, refused: ack ? '' : (why?.message ?? '') });
+  await saveReceipt({ ...receipt, ack, refused: ack ? '' : (why?.message ?? '') });
   const key = await storedKey(item.session, item.account);
   if (ack && key && ack.seq > (key.previous?.seq ?? 0)) {
-    await keepKey({ ...key, previous: { hash: receipt.hash, seq: ack.seq } });
+    await saveKey({ ...key, previous: { hash: receipt.hash, seq: ack.seq } });
   }
 }

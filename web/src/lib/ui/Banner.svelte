@@ -1,4 +1,4 @@
-<!-- What is wrong, what it means, what comes back by itself. Pushes content, never floats. -->
+<!-- A banner for a problem or a notice. Pushes content, never floats. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Reload from './Reload.svelte';

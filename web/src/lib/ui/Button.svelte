@@ -1,4 +1,4 @@
-<!-- One press target. `blocked` holds the reason why not: it stays focusable and repeats it. -->
+<!-- A button or link. `blocked` holds the reason why not: it stays focusable and repeats it. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Lock from '@lucide/svelte/icons/lock';

@@ -1,4 +1,4 @@
-<!-- A group of things that belong together: a line around it, no shadow. -->
+<!-- A bordered card that groups related content. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 

@@ -1,4 +1,4 @@
-<!-- A state in one word, always with its icon; never by colour alone. -->
+<!-- A status chip: one word with its icon, never colour alone. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 

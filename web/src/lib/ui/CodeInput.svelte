@@ -1,5 +1,5 @@
-<!-- Digits of a one-time code, big enough to check against the phone beside it. One real input lies
-     over drawn cells, so that pasting, autofill and screen readers see a plain field. -->
+<!-- The input for a one-time code, with large digits. One real input lies over drawn cells, so
+     that pasting, autofill and screen readers see a plain field. -->
 <script lang="ts">
   interface Props {
     label: string;

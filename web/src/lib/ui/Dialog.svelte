@@ -1,4 +1,4 @@
-<!-- A question in the middle of the screen; at phone size it rises from the bottom. -->
+<!-- A modal dialog; at phone size it rises from the bottom. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 

@@ -1,4 +1,4 @@
-<!-- Why something was not done, spoken at once by screen readers. -->
+<!-- An error message, announced at once by screen readers. -->
 <script lang="ts">
   let { text }: { text: string } = $props();
 </script>

@@ -1,4 +1,4 @@
-<!-- A dialog that asks for something and does one act with it. -->
+<!-- A dialog with a form that runs one action. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { Action } from '$lib/action.svelte';

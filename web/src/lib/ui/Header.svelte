@@ -1,4 +1,4 @@
-<!-- Brand line at the left, and what the screen needs at the right. -->
+<!-- The header of a member's page: the brand at the left, the page's own content at the right. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';

@@ -1,4 +1,4 @@
-<!-- The page stands inside another app, where cameras and locks often fail: the way out of it. -->
+<!-- Tells how to leave an in-app browser, where cameras and passkeys often fail. -->
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { texts } from '$lib/i18n';

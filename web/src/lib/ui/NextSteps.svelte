@@ -1,4 +1,4 @@
-<!-- A short way to go: what is done, what can be done now, what comes after. Gone when all is done. -->
+<!-- A checklist of first steps: done, possible now, later. Gone when all is done. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import { texts } from '$lib/i18n';

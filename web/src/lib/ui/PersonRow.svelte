@@ -1,4 +1,4 @@
-<!-- A line of the people list: full name and what is to be known about this person now. -->
+<!-- A row of the people list: full name and present status. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Medal from '@lucide/svelte/icons/medal';
@@ -9,7 +9,7 @@
     honour?: string;
     current?: boolean;
     lead?: Snippet;
-    /** At the far right: line quality, place, or one button. */
+    /** At the far right: connection quality, place, or one button. */
     end?: Snippet;
   }
   let { name, detail = '', honour = '', current = false, lead, end }: Props = $props();

@@ -1,4 +1,4 @@
-<!-- One pip per voter in the base; ticks stand after the pip that makes the number. -->
+<!-- The quorum meter: one pip per voter in the base, with a tick after each required number. -->
 <script lang="ts">
   import { MOST_PIPS, tickLeft, type Tick } from './meters';
 

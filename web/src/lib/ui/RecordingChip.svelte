@@ -1,4 +1,4 @@
-<!-- Always in the same place: is this being written, or not. The dot does not blink. -->
+<!-- The recording indicator, always in the same place. The dot does not blink. -->
 <script lang="ts">
   import CircleOff from '@lucide/svelte/icons/circle-off';
   import { texts } from '$lib/i18n';

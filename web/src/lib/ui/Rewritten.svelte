@@ -1,5 +1,5 @@
-<!-- Covers a page whose words another program keeps changing. It never changes, so that it may be
-     translated itself. -->
+<!-- Covers a page whose text another program keeps changing (see text-guard.ts). It never
+     changes, so that it may be translated itself. -->
 <script lang="ts">
   import { texts } from '$lib/i18n';
   import { rewritten } from '$texts/vi/rewritten';

@@ -1,4 +1,4 @@
-<!-- A leader's list: each row is what it is about, in a `div`, and what can be done with it. -->
+<!-- A list of rows: each has its subject in a `div`, and its buttons. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Card from './Card.svelte';

@@ -1,4 +1,4 @@
-<!-- A labelled choice from a list: the platform's own, because every phone knows how to draw it. -->
+<!-- A labelled native select, which every phone knows how to draw. -->
 <script lang="ts" generics="V extends string">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
 

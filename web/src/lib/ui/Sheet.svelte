@@ -1,4 +1,5 @@
-<!-- A sheet over the room. It leaves 72 px of stage in view; while a vote is due its sheet stays. -->
+<!-- A bottom sheet over the room. It leaves 72 px of stage in view; while a vote is due its
+     sheet stays. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import X from '@lucide/svelte/icons/x';

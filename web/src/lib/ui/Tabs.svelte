@@ -1,4 +1,4 @@
-<!-- Columns that do not fit become tabs. Arrow keys move, as in every tab list. -->
+<!-- A tab list, for columns that do not fit. Arrow keys move, as in every tab list. -->
 <script lang="ts" generics="V extends string">
   interface Props {
     label: string;

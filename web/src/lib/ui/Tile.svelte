@@ -1,4 +1,4 @@
-<!-- One person's picture on the dark stage, or initials until there is one; the plate is below it. -->
+<!-- A video tile: one person's picture, or initials until there is one, and a name plate. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Pause from '@lucide/svelte/icons/pause';

@@ -1,7 +1,7 @@
 <!-- Asks before something written is lost by a link, the back button, or closing what holds it. -->
 <script lang="ts">
   import { texts } from '$lib/i18n';
-  import { place } from '$lib/router.svelte';
+  import { router } from '$lib/router.svelte';
   import { later } from '$texts/vi/ui-later';
   import Button from './Button.svelte';
   import Dialog from './Dialog.svelte';
@@ -26,15 +26,15 @@
 
   // Put around the router from here, so that a first visit does not carry it.
   $effect(() => {
-    const go = place.go;
-    place.go = (to, how) => before(() => go.call(place, to, how));
-    return () => (place.go = go);
+    const go = router.go;
+    router.go = (to, how) => before(() => go.call(router, to, how));
+    return () => (router.go = go);
   });
 
   let release = () => {};
   $effect(() => {
     if (!when()) return;
-    release = place.hold(() => ask(() => history.back()));
+    release = router.hold(() => ask(() => history.back()));
     return release;
   });
 

@@ -11,4 +11,4 @@ export async function fingerprint(spki: string): Promise<string> {
 export const inGroups = (hex: string) => groups(hex.toUpperCase());
 
 /** The beginning of a hash, enough to tell documents apart. */
-export const beginning = (sha256: string) => inGroups(sha256.slice(0, 12));
+export const shortHash = (sha256: string) => inGroups(sha256.slice(0, 12));

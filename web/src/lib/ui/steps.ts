@@ -1,4 +1,4 @@
-/** One step of a way that is shown until it is gone. */
+/** The type of one step in NextSteps.svelte. */
 export interface Step {
   label: string;
   help?: string;

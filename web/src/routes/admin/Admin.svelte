@@ -5,14 +5,14 @@
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
-  import { go, place } from '$lib/router.svelte';
+  import { go, router } from '$lib/router.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Tabs from '$lib/ui/Tabs.svelte';
   import { admin } from '$texts/vi/admin';
-  import KeepingPart from '../keeping/KeepingPart.svelte';
+  import RetentionPart from '../retention/RetentionPart.svelte';
   import AlarmList from './AlarmList.svelte';
   import AuditPart from './AuditPart.svelte';
   import CellsPart from './CellsPart.svelte';
@@ -20,10 +20,10 @@
   import HealthPart from './HealthPart.svelte';
   import Notices from './Notices.svelte';
   import PeersPart from './PeersPart.svelte';
-  import ReadingsPart from './ReadingsPart.svelte';
+  import AccessAlertsPart from './AccessAlertsPart.svelte';
   import ResetsPart from './ResetsPart.svelte';
   import RulesPart from './RulesPart.svelte';
-  import ToAccount from './ToAccount.svelte';
+  import AccountLink from './AccountLink.svelte';
 
   const t = texts(admin);
   const PARTS = {
@@ -33,15 +33,15 @@
     resets: ResetsPart,
     rules: RulesPart,
     audit: AuditPart,
-    readings: ReadingsPart,
-    keeping: KeepingPart,
+    readings: AccessAlertsPart,
+    keeping: RetentionPart,
     health: HealthPart,
   };
   type Part = keyof typeof PARTS;
   const parts = Object.keys(PARTS) as Part[];
 
   /** Kept in the address, so that a reload stays and a link leads to it. */
-  const asked = $derived(new URLSearchParams(place.search).get('phan') as Part);
+  const asked = $derived(new URLSearchParams(router.search).get('phan') as Part);
   let part = $state<Part>('cells');
   $effect.pre(() => {
     if (parts.includes(asked)) part = asked;
@@ -49,7 +49,7 @@
   $effect(() => {
     const wanted = `?phan=${part}`;
     // While the next page is on its way this one still stands, under an address not its own.
-    const { path, search } = untrack(() => ({ path: place.path, search: place.search }));
+    const { path, search } = untrack(() => ({ path: router.path, search: router.search }));
     if (path === '/quan-tri' && search !== wanted) go(`/quan-tri${wanted}`, { replace: true });
   });
   const Shown = $derived(PARTS[part]);
@@ -60,15 +60,15 @@
 
 <svelte:head><title>{t('title')}</title></svelte:head>
 
-<DeskHeader
+<WorkHeader
   title={t('title')}
   detail={self.installation?.name ?? ''}
   who={self.me?.name ?? ''}
   role={t('role.administrator')}
   back="/"
 >
-  {#snippet end()}<ToAccount />{/snippet}
-</DeskHeader>
+  {#snippet end()}<AccountLink />{/snippet}
+</WorkHeader>
 <Notices />
 <main>
   <Tabs

@@ -1,4 +1,4 @@
-<!-- What is wrong with the server, and what to do about it; the urgent first. -->
+<!-- The server's alarms with their remedies, the urgent first. -->
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import type { AlarmShown } from '$lib/api/types';

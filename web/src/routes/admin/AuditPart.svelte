@@ -1,4 +1,4 @@
-<!-- Who did what on this server, newest first. -->
+<!-- The audit log, newest first. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { lookUp, texts } from '$lib/i18n';

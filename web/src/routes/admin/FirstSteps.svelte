@@ -1,4 +1,5 @@
-<!-- Leads a first administrator on, until the cell's secretary can enter and reports have an address. -->
+<!-- The first administrator's checklist, until the cell's secretary can sign in and reports
+     have an address. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import { get, post } from '$lib/api/client';

@@ -1,4 +1,4 @@
-<!-- Which officers follow which cell, and what others ask to see beside that. -->
+<!-- Assigns officers to cells, and lists requests for access beyond that. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import { get, put } from '$lib/api/client';
@@ -8,7 +8,7 @@
   import Button from '$lib/ui/Button.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Rows from '$lib/ui/Rows.svelte';
-  import Ticks from '$lib/ui/Ticks.svelte';
+  import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import { access } from '$texts/vi/access';
   import { admin } from '$texts/vi/admin';
   import StepUp from '../member/StepUp.svelte';
@@ -72,7 +72,7 @@
         onclose={() => (changing = null)}
       >
         {#if value.officers.length}
-          <Ticks
+          <Checkboxes
             label={t('follow.officers')}
             options={value.officers.map((one) => ({ value: one.account_id, label: one.name }))}
             bind:chosen

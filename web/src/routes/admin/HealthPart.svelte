@@ -1,4 +1,4 @@
-<!-- Whether a session could be held on this server now. -->
+<!-- The server's health checks, and the fixity checks below them. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
@@ -9,7 +9,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import { admin } from '$texts/vi/admin';
-  import Checks from '../archive/Checks.svelte';
+  import FixityChecks from '../archive/FixityChecks.svelte';
 
   const t = texts(admin);
   const readiness = resource(async () => ({ ...(await getReadiness()), at: new Date() }));
@@ -50,7 +50,7 @@
   <p class="second">{t('loading')}</p>
 {/if}
 <div><Button small kind="quiet" onclick={readiness.reload}>{t('health.again')}</Button></div>
-<Checks />
+<FixityChecks />
 
 <style>
   .word,

@@ -1,4 +1,4 @@
-<!-- Officers and administrators are led past the first page, so their own tells them what it would. -->
+<!-- Notices for officers and administrators, who skip the home page that shows them to members. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import { get, post } from '$lib/api/client';

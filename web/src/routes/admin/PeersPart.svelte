@@ -1,4 +1,4 @@
-<!-- Installations enrol each other: a one-time code, then fingerprints read out by both sides. -->
+<!-- Enrolment of peer installations: a one-time code, then fingerprints compared by both sides. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';

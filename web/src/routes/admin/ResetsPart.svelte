@@ -1,4 +1,4 @@
-<!-- A forgotten password or lost phone: the secretary asked, the administrator agrees, a link once. -->
+<!-- Account resets: the secretary asks, the administrator approves and gets a one-time link. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import { get, post } from '$lib/api/client';

@@ -1,4 +1,4 @@
-<!-- Who holds which role in a cell. -->
+<!-- The dialog that assigns roles in a cell. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import { get, put } from '$lib/api/client';
@@ -8,7 +8,7 @@
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
-  import Ticks from '$lib/ui/Ticks.svelte';
+  import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import { admin } from '$texts/vi/admin';
   import StepUp from '../member/StepUp.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
@@ -45,7 +45,7 @@
     onclose={() => (changing = null)}
   >
     <p class="second">{t('roles.help')}</p>
-    <Ticks
+    <Checkboxes
       label={t('cells.roles')}
       options={ROLES.map((value) => ({ value, label: t(`role.${value}`) }))}
       bind:chosen

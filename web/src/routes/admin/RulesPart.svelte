@@ -13,8 +13,8 @@
   import Field from '$lib/ui/Field.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import { admin } from '$texts/vi/admin';
-  import { finds } from '$lib/i18n/plain';
-  import { sure } from '../chair/thresholds.svelte';
+  import { matchesText } from '$lib/i18n/search';
+  import { isConfirmed } from '../chair/thresholds.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import RulingDialog, { type Paper } from './RulingDialog.svelte';
 
@@ -30,15 +30,15 @@
     lookUp(admin, `rules.of.${/^decision\..*\.(\w+)$/.exec(rule.key)?.[1]}`) ?? '';
   const shown = (all: RuleListed[]) =>
     all
-      .filter((rule) => finds(`${rule.note} ${rule.words} ${rule.source}`, wanted))
-      .toSorted((a, b) => Number(sure(a)) - Number(sure(b)));
+      .filter((rule) => matchesText(`${rule.note} ${rule.words} ${rule.source}`, wanted))
+      .toSorted((a, b) => Number(isConfirmed(a)) - Number(isConfirmed(b)));
 </script>
 
 <Loaded of={rules}>
   {#snippet children(value)}
     <p>
       <b>{t('rules.version', { version: value.version })}</b>.
-      {t('rules.to_confirm', { n: value.rules.filter((rule) => !sure(rule)).length })}.
+      {t('rules.to_confirm', { n: value.rules.filter((rule) => !isConfirmed(rule)).length })}.
     </p>
     <Field label={t('rules.filter')} type="search" bind:value={wanted} />
     <Rows>
@@ -67,8 +67,8 @@
             {#if aspect(rule)}<span class="meta">{aspect(rule)}</span>{/if}
             {rule.words}
           </span>
-          <Chip kind={sure(rule) ? 'quiet' : 'warn'}>
-            {#snippet icon()}{#if sure(rule)}<Check size={18} />{:else}<TriangleAlert
+          <Chip kind={isConfirmed(rule) ? 'quiet' : 'warn'}>
+            {#snippet icon()}{#if isConfirmed(rule)}<Check size={18} />{:else}<TriangleAlert
                   size={18}
                 />{/if}{/snippet}
             {lookUp(admin, `confidence.${rule.confidence}`)}
@@ -86,7 +86,7 @@
 {#if deciding}
   <RulingDialog
     rule={deciding}
-    unsure={(rules.value?.rules ?? []).filter((one) => !sure(one) && one !== deciding)}
+    unsure={(rules.value?.rules ?? []).filter((one) => !isConfirmed(one) && one !== deciding)}
     {aspect}
     bind:paper
     onruled={(answer) => {

@@ -1,4 +1,4 @@
-<!-- Writes down what a body decided about one rule, or takes back what was written by mistake. -->
+<!-- The dialog that records a ruling on one rule, or withdraws one recorded by mistake. -->
 <script lang="ts" module>
   /** The document a decision rests on, as it is typed; one often decides on several rules. */
   export interface Paper {
@@ -20,8 +20,8 @@
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import Ticks from '$lib/ui/Ticks.svelte';
-  import When from '$lib/ui/When.svelte';
+  import Checkboxes from '$lib/ui/Checkboxes.svelte';
+  import DateField from '$lib/ui/DateField.svelte';
   import { admin } from '$texts/vi/admin';
   import { dayInWords } from '../convene/agenda';
   import StepUp from '../member/StepUp.svelte';
@@ -132,7 +132,7 @@
     {:else if rule.open_to === 'one'}
       <Select label={t('ruling.choice')} options={choices} bind:value />
     {:else}
-      <Ticks label={t('ruling.choice')} options={choices} bind:chosen={ticked} />
+      <Checkboxes label={t('ruling.choice')} options={choices} bind:chosen={ticked} />
     {/if}
     <div class="paper">
       <Field
@@ -149,13 +149,13 @@
         maxlength={160}
         error={missing(paper.issuer)}
       />
-      <When
+      <DateField
         label={t('ruling.date')}
         hint={dayInWords(paper.date)}
         bind:value={paper.date}
         error={missing(paper.date)}
       />
-      <When
+      <DateField
         label={t('ruling.since')}
         hint={dayInWords(paper.since) || t('ruling.since.hint')}
         bind:value={paper.since}
@@ -164,7 +164,7 @@
     {#if others.length}
       <details>
         <summary>{t('ruling.also')}</summary>
-        <Ticks label={t('ruling.also.help')} options={others} bind:chosen={also} />
+        <Checkboxes label={t('ruling.also.help')} options={others} bind:chosen={also} />
       </details>
     {/if}
     <p class="second">{t('ruling.help')}</p>

@@ -1,4 +1,4 @@
-<!-- After the close: what was drafted, on paper; where the dossier is; the upper committee's receipt. -->
+<!-- The page of a closed session: its documents, the delivery of its dossier, and the receipt. -->
 <script lang="ts">
   import CalendarClock from '@lucide/svelte/icons/calendar-clock';
   import Check from '@lucide/svelte/icons/check';
@@ -15,19 +15,19 @@
   import { clock, clockSeconds, day, duration } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
   import KeyChange from '$lib/session/KeyChange.svelte';
-  import { enter } from '$lib/session/rooms.svelte';
-  import { ticking } from '$lib/session/ticking.svelte';
+  import { acquireSession } from '$lib/session/connections.svelte';
+  import { reactiveNow } from '$lib/clock.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
-  import { beginning } from '$lib/ui/fingerprint';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
+  import { shortHash } from '$lib/ui/fingerprint';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
-  import Paper from '$lib/ui/Paper.svelte';
+  import DocumentView from '$lib/ui/DocumentView.svelte';
   import { desk } from '$texts/vi/desk';
   import Archive from '../archive/Archive.svelte';
   import Correction from './Correction.svelte';
-  import { numbered, pathOf, symbols, timeLeft } from './path';
+  import { numbered, deliverySteps, symbols, timeLeft } from './delivery';
   import { t as course } from '$texts/vi/course';
 
   let { id }: { id: string } = $props();
@@ -35,7 +35,7 @@
   // The page is made anew for another session.
   // svelte-ignore state_referenced_locally
   const session = id;
-  const { live, leave } = enter(session, self.me?.account_id ?? '');
+  const { live, leave } = acquireSession(session, self.me?.account_id ?? '');
   $effect(() => leave);
 
   let chosen = $state('minutes');
@@ -47,7 +47,7 @@
   const receipt = $derived(delivery?.receipt ?? null);
   const left = $derived.by(() => {
     if (!delivery?.minutes_due_at || receipt) return null;
-    ticking();
+    reactiveNow();
     return timeLeft(Date.parse(delivery.minutes_due_at) - live.now());
   });
   const me = $derived(live.me);
@@ -74,7 +74,7 @@
   <main class="page" aria-busy="true"><p>{t('after.loading')}</p></main>
 {:else}
   <div class="desk">
-    <DeskHeader
+    <WorkHeader
       title={view.cell_name}
       detail="{view.title}, {day(view.starts_at)}"
       who={me?.name ?? self.me?.name ?? ''}
@@ -97,7 +97,7 @@
           <Chip kind="warn">{t('after.not_over')}</Chip>
         {/if}
       {/snippet}
-    </DeskHeader>
+    </WorkHeader>
     {#if live.alarm}<Banner urgent title={live.alarm.title}>{live.alarm.why}</Banner>{/if}
     <KeyChange {live} />
     <main>
@@ -193,13 +193,17 @@
               </Button>
             </div>
           </header>
-          <Paper url="/api/sessions/{id}/reports/{shown}.html" label={kindName(shown)} {large} />
+          <DocumentView
+            url="/api/sessions/{id}/reports/{shown}.html"
+            label={kindName(shown)}
+            {large}
+          />
         {/if}
       </section>
       <section class="side right" aria-labelledby="path-title">
         <h2 id="path-title">{t('after.path')}</h2>
         <ol class="path">
-          {#each pathOf(view) as step (step.key)}
+          {#each deliverySteps(view) as step (step.key)}
             <li class={step.state}>
               {#if step.state === 'done'}<Check size={22} />
               {:else if step.state === 'failed'}<TriangleAlert size={22} />
@@ -223,7 +227,7 @@
               <dt>{t('after.receipt.number')}</dt>
               <dd>{receipt.number}</dd>
               <dt>{t('after.receipt.seal')}</dt>
-              <dd>{beginning(receipt.sha256)}</dd>
+              <dd>{shortHash(receipt.sha256)}</dd>
             </dl>
           </div>
         {:else}

@@ -1,29 +1,29 @@
-<!-- A report that came back: why, and the addendum that the chair or the secretary writes to it. -->
+<!-- A returned report: the reason, and the form for the addendum. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
-  import type { Live } from '$lib/session/live.svelte';
+  import type { LiveSession } from '$lib/session/live.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import { correction } from '$texts/vi/correction';
   import { t as issuing } from '../issuing/issued';
-  import { joined, parted } from '../issuing/sections';
+  import { joinSections, splitSections } from '../issuing/sections';
 
-  let { live, delivery }: { live: Live; delivery: SessionView['delivery'] } = $props();
+  let { live, delivery }: { live: LiveSession; delivery: SessionView['delivery'] } = $props();
   const t = texts(correction);
   const version = $derived(delivery.corrections.length + 2);
   const review = $derived(delivery.review);
   let text = $state('');
-  const asked = $derived(parted(review?.note ?? ''));
+  const asked = $derived(splitSections(review?.note ?? ''));
   let answers = $state<string[]>([]);
   const answered = $derived(
     asked.sections.map(({ name }, i) => ({ name, text: answers[i] ?? '' })),
   );
-  const whole = $derived(joined(text, answered));
+  const whole = $derived(joinSections(text, answered));
   const open = $derived(answered.find((one) => !one.text.trim()));
   const action = new Action();
 

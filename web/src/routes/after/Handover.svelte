@@ -1,4 +1,4 @@
-<!-- The cell's leaders see that their recording was handed over, or why it waits. -->
+<!-- The state of a recording's handover to the upper committee. -->
 <script lang="ts">
   import type { Handover } from '$lib/api/types';
   import { texts } from '$lib/i18n';

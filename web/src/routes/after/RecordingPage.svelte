@@ -1,17 +1,17 @@
-<!-- The cell's leaders look at their own session's recording: the same player and verdict. -->
+<!-- The page on which a cell's leaders play their own session's recording. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { desk } from '$texts/vi/desk';
-  import Access from '../dossier/Access.svelte';
+  import AccessLog from '../dossier/AccessLog.svelte';
   import type { Player } from '../dossier/player.svelte';
   import Viewer from '../dossier/Viewer.svelte';
-  import Keeping from '../keeping/Keeping.svelte';
+  import Retention from '../retention/Retention.svelte';
   import Handover from './Handover.svelte';
 
   let { id }: { id: string } = $props();
@@ -37,7 +37,7 @@
 
 <svelte:head><title>{t('player.title')}</title></svelte:head>
 
-<DeskHeader
+<WorkHeader
   title={recording?.cell_name || t('player.title')}
   detail={when}
   who={self.me?.name ?? ''}
@@ -45,12 +45,12 @@
 />
 <main>
   <Viewer base="/api/sessions/{id}" bind:player />
-  <Keeping base="/api/sessions/{id}" />
+  <Retention base="/api/sessions/{id}" />
   <ErrorText text={accessLog.error} />
   {#if access}
     {#if access.handover}<Handover handover={access.handover} />{/if}
-    <Access title={t('access.title')} record={access.cell} />
-    <Access title={t('access.committee')} record={access.committee} />
+    <AccessLog title={t('access.title')} record={access.cell} />
+    <AccessLog title={t('access.committee')} record={access.committee} />
   {/if}
 </main>
 

@@ -1,4 +1,4 @@
-<!-- The way to a session's dossier for the archive, its terms, and where it was carried. -->
+<!-- The archive dialog of a session: downloads, retention periods and filings. -->
 <script lang="ts">
   import ArchiveIcon from '@lucide/svelte/icons/archive';
   import { Action } from '$lib/action.svelte';
@@ -13,9 +13,9 @@
   import Select from '$lib/ui/Select.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { archive } from '$texts/vi/archive';
-  import Standing from '../keeping/Standing.svelte';
+  import RetentionStatus from '../retention/RetentionStatus.svelte';
   import StepUp from '../member/StepUp.svelte';
-  import { save } from './save';
+  import { startDownload } from './download';
 
   interface Props {
     base: SessionUrl | DossierUrl;
@@ -37,7 +37,7 @@
   const whole = () =>
     action.run(async () => {
       await get(`${base}/archive?recording=1`);
-      save(`${base}/dossier?recording=1`);
+      startDownload(`${base}/dossier?recording=1`);
     });
   const note = () =>
     action.run(async () => {
@@ -76,7 +76,7 @@
           {#if !disposal && over(one.until)}{t('kept.over')}{/if}
         </p>
         {#if disposal}<div class="disposal">
-            <Standing kept={disposal} url="{base}/disposal" onchanged={open} />
+            <RetentionStatus kept={disposal} url="{base}/disposal" onchanged={open} />
           </div>{/if}
       {/each}
     </section>

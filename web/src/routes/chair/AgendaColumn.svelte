@@ -12,14 +12,14 @@
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/chair';
   import { expectedEnd, inOrder } from './clock';
-  import type { Desk } from './desk.svelte';
+  import type { ConsoleController } from './controller.svelte';
   import { thresholds } from './thresholds.svelte';
 
-  let { desk, tools }: { desk: Desk; tools?: Snippet } = $props();
+  let { controller, tools }: { controller: ConsoleController; tools?: Snippet } = $props();
   let unfolded = $state('');
-  const items = $derived(inOrder(desk.view.items));
-  const end = $derived(expectedEnd(desk.view, desk.now));
-  const over = $derived(['closed', 'adjourned', 'abandoned'].includes(desk.view.stage));
+  const items = $derived(inOrder(controller.view.items));
+  const end = $derived(expectedEnd(controller.view, controller.now));
+  const over = $derived(['closed', 'adjourned', 'abandoned'].includes(controller.view.stage));
 
   const startOf = (state: ItemState) =>
     state.state === 'done' || state.state === 'current'
@@ -35,7 +35,7 @@
   }
 
   const voting = (state: ItemState) =>
-    desk.view.motion?.item_id === state.item.id && desk.view.motion.state === 'open';
+    controller.view.motion?.item_id === state.item.id && controller.view.motion.state === 'open';
 
   function current(state: ItemState): string {
     if (voting(state)) return t('agenda.voting');
@@ -54,13 +54,13 @@
   function actsOf(state: ItemState): { command: string; label: string }[] {
     const found: { command: string; label: string }[] = [];
     const now = state.state === 'current';
-    if (!now && state.state !== 'done' && desk.may('start-item')) {
+    if (!now && state.state !== 'done' && controller.may('start-item')) {
       found.push({ command: 'start-item', label: t('agenda.start') });
     }
-    if (now && desk.may('finish-item')) {
+    if (now && controller.may('finish-item')) {
       found.push({ command: 'finish-item', label: t('agenda.finish') });
     }
-    if (state.state !== 'done' && state.state !== 'postponed' && desk.may('postpone-item')) {
+    if (state.state !== 'done' && state.state !== 'postponed' && controller.may('postpone-item')) {
       found.push({ command: 'postpone-item', label: t('agenda.postpone') });
     }
     return found;
@@ -128,7 +128,7 @@
                 <Button
                   small
                   kind="quiet"
-                  onclick={() => desk.do(act.command, { item: state.item.id })}
+                  onclick={() => controller.do(act.command, { item: state.item.id })}
                 >
                   {act.label}
                 </Button>

@@ -1,26 +1,27 @@
-<!-- What an act must know before it is given: a person, a reason, a text, a time, or one more yes. -->
+<!-- The dialog that asks for a command's input: a person, a reason, a text, a time, or a
+     confirmation. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import When from '$lib/ui/When.svelte';
+  import DateField from '$lib/ui/DateField.svelte';
   import type { Choice } from '$lib/api/types';
   import { t } from '$texts/vi/chair';
-  import { inWords, meant } from '../convene/agenda';
+  import { inWords, toIso } from '../convene/agenda';
   import DecisionSelect from './DecisionSelect.svelte';
-  import type { Asking, Desk } from './desk.svelte';
-  import { wordsOf } from './words';
+  import type { Asking, ConsoleController } from './controller.svelte';
+  import { labelsOf } from './labels';
   import { isSecret } from '../course/types';
   import { unfinished } from '../course/unfinished';
 
-  let { desk, asking }: { desk: Desk; asking: Asking } = $props();
+  let { controller, asking }: { controller: ConsoleController; asking: Asking } = $props();
 
   const body = $derived(asking.act.body);
-  const words = $derived(wordsOf(desk, asking.act));
+  const words = $derived(labelsOf(controller, asking.act));
   const motion = $derived(
-    desk.view.motions.find((one) => one.id === body.motion) ?? desk.view.motion,
+    controller.view.motions.find((one) => one.id === body.motion) ?? controller.view.motion,
   );
   // A dialog lives for one act, so what was asked first stays.
   // svelte-ignore state_referenced_locally
@@ -29,7 +30,7 @@
 
   function firstText(): string {
     if (typeof asking.act.body.text === 'string') return asking.act.body.text;
-    const item = desk.item(String(asking.act.body.item ?? ''))?.item ?? desk.current;
+    const item = controller.item(String(asking.act.body.item ?? ''))?.item ?? controller.current;
     if (kind === 'motion') return item?.motion ?? item?.title ?? '';
     return '';
   }
@@ -40,28 +41,28 @@
   let seconds = $state('120');
   let until = $state('');
   let decision = $state(
-    untrack(() => String(asking.act.body.decision ?? desk.current?.decision ?? 'ordinary')),
+    untrack(() => String(asking.act.body.decision ?? controller.current?.decision ?? 'ordinary')),
   );
   let missing = $state('');
 
   let whyOrdinary = $state('');
   let whyUnheard = $state('');
   /** What the law wants explained, as it is now: a hand may go up while this is open. */
-  const due = $derived((kind === 'seconds' && desk.view.next.act?.params) || {});
+  const due = $derived((kind === 'seconds' && controller.view.next.act?.params) || {});
 
   const away = $derived(
-    command === 'close-vote' && motion ? motion.disconnected.map((id) => desk.name(id)) : [],
+    command === 'close-vote' && motion ? motion.disconnected.map((id) => controller.name(id)) : [],
   );
   /** Whoever closes the vote has a ballot too, and it is missing. */
   const unvoted = $derived(
-    command === 'close-vote' && !!motion && !motion.my_choice && desk.may('cast-ballot'),
+    command === 'close-vote' && !!motion && !motion.my_choice && controller.may('cast-ballot'),
   );
   function vote() {
-    desk.asking = null;
-    desk.do('cast-ballot', { motion: motion?.id });
+    controller.asking = null;
+    controller.do('cast-ballot', { motion: motion?.id });
   }
   const candidates = $derived(
-    desk.view.people
+    controller.view.people
       .filter((one) => {
         if (kind === 'hand') {
           return (
@@ -72,8 +73,8 @@
           );
         }
         if (command === 'hand-chair')
-          return one.official && one.connected && one.id !== desk.view.me;
-        if (command === 'name-secretary' && one.id === desk.view.chair) return false;
+          return one.official && one.connected && one.id !== controller.view.me;
+        if (command === 'name-secretary' && one.id === controller.view.chair) return false;
         return one.connected || one.attendance === 'present';
       })
       .map((one) => ({ value: one.id, label: one.title ? `${one.name}, ${one.title}` : one.name })),
@@ -114,15 +115,15 @@
         return { ...body, ...(withPerson ? { person } : {}), choice };
       case 'adjourn':
         if (text.trim().length < 3) return t('ask.reason.missing');
-        if (!until || Date.parse(meant(until)) <= desk.now) return t('ask.until.missing');
-        return { ...body, reason: text.trim(), until: meant(until) };
+        if (!until || Date.parse(toIso(until)) <= controller.now) return t('ask.until.missing');
+        return { ...body, reason: text.trim(), until: toIso(until) };
     }
   }
 
   function submit() {
     const ready = filled();
     missing = typeof ready === 'string' ? ready : '';
-    if (typeof ready !== 'string') void desk.send(command, ready);
+    if (typeof ready !== 'string') void controller.send(command, ready);
   }
 
   const minutes = [1, 2, 3, 5, 10].map((n) => ({
@@ -136,13 +137,15 @@
   ];
 </script>
 
-<Dialog title={words.head} onclose={() => (desk.asking = null)} onsubmit={submit}>
+<Dialog title={words.head} onclose={() => (controller.asking = null)} onsubmit={submit}>
   {#if away.length}
     <p class="warn">{t('ask.close_vote.away', { names: away.join(', ') })}</p>
   {/if}
   <p>{words.line}</p>
   {#if command === 'conclude' || command === 'close'}
-    {#each unfinished(desk.view.work, desk.now) as line, at (at)}<p class="warn">{line}</p>{/each}
+    {#each unfinished(controller.view.work, controller.now) as line, at (at)}<p class="warn">
+        {line}
+      </p>{/each}
   {/if}
   {#if motion && kind === 'seconds'}
     <p class="quote">{motion.text}</p>
@@ -156,7 +159,7 @@
       error={missing === t('ask.person.missing') ? missing : ''}
     />
   {:else if kind === 'hand'}
-    <p><b>{desk.name(String(body.person))}</b></p>
+    <p><b>{controller.name(String(body.person))}</b></p>
   {/if}
   {#if kind === 'hand'}
     <Select
@@ -179,7 +182,7 @@
     />
   {/if}
   {#if kind === 'adjourn'}
-    <When
+    <DateField
       label={t('ask.until')}
       hint={inWords(until)}
       hour
@@ -187,7 +190,7 @@
       error={missing === t('ask.until.missing') ? missing : ''}
     />
   {/if}
-  {#if kind === 'conclusion' && !isSecret(desk.view)}
+  {#if kind === 'conclusion' && !isSecret(controller.view)}
     <Field label={t('ask.conclusion')} bind:value={text} rows={5} maxlength={4000} />
   {/if}
   {#if kind === 'motion'}
@@ -200,7 +203,7 @@
     />
     <DecisionSelect bind:value={decision} {text} />
   {/if}
-  {#if due.doubt || desk.refusedAs.startsWith('wording_')}
+  {#if due.doubt || controller.refusedAs.startsWith('wording_')}
     <Field
       label={t('ask.ordinary')}
       hint={t('ask.ordinary.help', { doubt: due.doubt ?? '' })}
@@ -224,15 +227,15 @@
   {#if kind === 'confirm' && command === 'close'}
     <p class="warn"><b>{t('ask.irreversible')}</b></p>
   {/if}
-  {#if desk.refused}<p class="warn" role="alert"><b>{desk.refused}</b></p>{/if}
+  {#if controller.refused}<p class="warn" role="alert"><b>{controller.refused}</b></p>{/if}
   {#snippet foot()}
     {#if unvoted}
       <Button onclick={vote}>{t('vote.cast')}</Button>
     {/if}
-    <Button onclick={() => (desk.asking = null)}>
+    <Button onclick={() => (controller.asking = null)}>
       {away.length ? t('ask.close_vote.wait') : t('ask.cancel')}
     </Button>
-    <Button kind="primary" type="submit" busy={!!desk.sending}>
+    <Button kind="primary" type="submit" busy={!!controller.sending}>
       {away.length ? t('ask.close_vote.despite') : words.button}
     </Button>
   {/snippet}

@@ -1,6 +1,6 @@
-<!-- The middle column shows one thing: what the session is at. -->
+<!-- The console's middle column: the panel for the session's present stage. -->
 <script lang="ts">
-  import type { Desk } from './desk.svelte';
+  import type { ConsoleController } from './controller.svelte';
   import FloorQueue from './FloorQueue.svelte';
   import Agenda from './panels/Agenda.svelte';
   import Conclusion from './panels/Conclusion.svelte';
@@ -10,29 +10,29 @@
   import Waiting from './panels/Waiting.svelte';
   import VotePanel from './VotePanel.svelte';
 
-  let { desk, oncast }: { desk: Desk; oncast?: () => void } = $props();
-  const stage = $derived(desk.view.stage);
-  const motion = $derived(desk.view.motion?.paper ? null : desk.view.motion);
+  let { controller, oncast }: { controller: ConsoleController; oncast?: () => void } = $props();
+  const stage = $derived(controller.view.stage);
+  const motion = $derived(controller.view.motion?.paper ? null : controller.view.motion);
 </script>
 
 {#if stage === 'draft' || stage === 'convened' || stage === 'waiting'}
-  <Waiting {desk} />
+  <Waiting {controller} />
 {:else if stage === 'open' || stage === 'roll_call'}
-  <RollCall {desk} />
+  <RollCall {controller} />
 {:else if stage === 'agenda'}
-  <Agenda {desk} />
+  <Agenda {controller} />
 {:else if stage === 'items'}
   {#if motion && motion.state !== 'announced'}
-    <VotePanel {desk} {motion} {oncast} />
-    {#if desk.view.floor || desk.view.queue.length}<FloorQueue {desk} />{/if}
+    <VotePanel {controller} {motion} {oncast} />
+    {#if controller.view.floor || controller.view.queue.length}<FloorQueue {controller} />{/if}
   {:else}
-    <FloorQueue {desk} />
-    {#if motion}<VotePanel {desk} {motion} />{/if}
+    <FloorQueue {controller} />
+    {#if motion}<VotePanel {controller} {motion} />{/if}
   {/if}
 {:else if stage === 'concluding'}
-  <Conclusion {desk} />
+  <Conclusion {controller} />
 {:else if stage === 'minutes'}
-  <Minutes {desk} />
+  <Minutes {controller} />
 {:else}
-  <Notice {desk} />
+  <Notice {controller} />
 {/if}

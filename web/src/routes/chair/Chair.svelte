@@ -1,11 +1,11 @@
 <!-- The chair's console. -->
 <script lang="ts">
   import type { SessionView } from '$lib/api/types';
-  import { paperAtHand } from '../paper/paper';
+  import { paperAtHand } from '../paper-ballot/paper';
   import Centre from './Centre.svelte';
   import Chat from './Chat.svelte';
   import Console from './Console.svelte';
-  import AtDesk from '../course/AtDesk.svelte';
+  import InConsole from '../course/InConsole.svelte';
 
   let { id }: { id: string } = $props();
 
@@ -17,11 +17,11 @@
 </script>
 
 <Console {id} strip={busy}>
-  {#snippet centre(desk, cast)}
-    {@const scoring = desk.view.stage === 'concluding'}
-    {#if scoring}<AtDesk {desk} />{/if}
-    <Centre {desk} oncast={cast} />
-    {#if !scoring}<AtDesk {desk} />{/if}
-    {#if desk.view.chat_allowed}<Chat {desk} />{/if}
+  {#snippet centre(controller, cast)}
+    {@const scoring = controller.view.stage === 'concluding'}
+    {#if scoring}<InConsole {controller} />{/if}
+    <Centre {controller} oncast={cast} />
+    {#if !scoring}<InConsole {controller} />{/if}
+    {#if controller.view.chat_allowed}<Chat {controller} />{/if}
   {/snippet}
 </Console>

@@ -1,27 +1,27 @@
-<!-- Words to the whole cell, when the chair allows it. They are in the log like everything else. -->
+<!-- The console's chat panel. They are in the log like everything else. -->
 <script lang="ts">
   import { clock } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
   import { t } from '$texts/vi/chair';
-  import type { Desk } from './desk.svelte';
+  import type { ConsoleController } from './controller.svelte';
   import Panel from './panels/Panel.svelte';
 
-  let { desk }: { desk: Desk } = $props();
+  let { controller }: { controller: ConsoleController } = $props();
   let text = $state('');
 
   async function say() {
     const words = text.trim();
-    if (words && (await desk.send('say', { text: words }))) text = '';
+    if (words && (await controller.send('say', { text: words }))) text = '';
   }
 </script>
 
 <Panel title={t('chat.title')}>
-  {#if desk.view.chat.length}
+  {#if controller.view.chat.length}
     <ul aria-live="polite">
-      {#each desk.view.chat.slice(-30) as message, i (i)}
+      {#each controller.view.chat.slice(-30) as message, i (i)}
         <li>
-          <b>{desk.name(message.person)}</b> <span class="meta">{clock(message.at)}</span><br
+          <b>{controller.name(message.person)}</b> <span class="meta">{clock(message.at)}</span><br
           />{message.text}
         </li>
       {/each}
@@ -29,7 +29,7 @@
   {:else}
     <p class="second">{t('chat.none')}</p>
   {/if}
-  {#if desk.may('say')}
+  {#if controller.may('say')}
     <form
       onsubmit={(event) => {
         event.preventDefault();

@@ -10,31 +10,31 @@
   import type { SessionView } from '$lib/api/types';
   import { clock, day, weekday } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
-  import { recallJoining, tokens } from '$lib/media/joining';
+  import { loadJoinOptions, tokenSource } from '$lib/media/join-options';
   import type { MediaRoom } from '$lib/media/room.svelte';
-  import { part } from '$lib/part';
-  import { place } from '$lib/router.svelte';
-  import { checkIn, NotYetSeen } from '$lib/session/acts';
+  import { loadWithRetry } from '$lib/lazy-load';
+  import { router } from '$lib/router.svelte';
+  import { checkIn, LogNotLoaded } from '$lib/session/signed-commands';
   import { certifiedKey } from '$lib/session/keys';
   import KeyChange from '$lib/session/KeyChange.svelte';
-  import { enter } from '$lib/session/rooms.svelte';
+  import { acquireSession } from '$lib/session/connections.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Tabs from '$lib/ui/Tabs.svelte';
   import { t } from '$texts/vi/chair';
   import RecordingChip from '$lib/ui/RecordingChip.svelte';
-  import { minutesLeft } from '../keeping/space';
+  import { minutesLeft } from '../retention/disk-space';
   import Guests from '../guest/Guests.svelte';
   import StepUp from '../member/StepUp.svelte';
   import VoteSheet from '../member/vote/VoteSheet.svelte';
-  import CaptionsButton from '../words/CaptionsButton.svelte';
-  import ReadAlong from '../words/ReadAlong.svelte';
-  import MatterDialog from '../paper/MatterDialog.svelte';
-  import PaperPanel from '../paper/PaperPanel.svelte';
+  import CaptionsButton from '../transcription/CaptionsButton.svelte';
+  import ReadAlong from '../transcription/ReadAlong.svelte';
+  import MatterDialog from '../paper-ballot/MatterDialog.svelte';
+  import PaperPanel from '../paper-ballot/PaperPanel.svelte';
   import AgendaColumn from './AgendaColumn.svelte';
   import AskDialog from './AskDialog.svelte';
   import ConsoleHeader from './ConsoleHeader.svelte';
-  import { Desk } from './desk.svelte';
+  import { ConsoleController } from './controller.svelte';
   import LeaveDialog from './LeaveDialog.svelte';
   import { isOver } from '../member/sessions';
   import MoreActs from './MoreActs.svelte';
@@ -42,14 +42,14 @@
   import Stage from './Stage.svelte';
   import StandingDialog from './StandingDialog.svelte';
   import StepBar from './StepBar.svelte';
-  import StillHere from './StillHere.svelte';
+  import PresencePrompt from './PresencePrompt.svelte';
   import { thresholds } from './thresholds.svelte';
   import { t as course } from '$texts/vi/course';
   import { isSecret } from '../course/types';
 
   interface Props {
     id: string;
-    centre: Snippet<[Desk, () => void]>;
+    centre: Snippet<[ConsoleController, () => void]>;
     /** While what stands below needs the room more than the pictures. */
     strip?: (view: SessionView) => boolean;
     secretary?: boolean;
@@ -59,12 +59,12 @@
   // The page is made anew for another session, so the first id is the one.
   // svelte-ignore state_referenced_locally
   const session = id;
-  const { live, leave } = enter(session, self.me?.account_id ?? '');
+  const { live, leave } = acquireSession(session, self.me?.account_id ?? '');
   let media = $state.raw<MediaRoom | null>(null);
   let casting = $state(false);
 
   // Two acts are signed on this device, so they are not merely sent.
-  const desk = new Desk(live, (act) => {
+  const controller = new ConsoleController(live, (act) => {
     if (act.command === 'check-in') present();
     else if (act.command === 'cast-ballot') casting = true;
     else return false;
@@ -102,13 +102,13 @@
     if (!admitted || oneRoom) return;
     let gone = false;
     let own: MediaRoom | null = null;
-    const token = untrack(() => tokens(session));
+    const token = untrack(() => tokenSource(session));
     // The console works before pictures and sound have arrived.
-    void part(() => import('$lib/media/room.svelte')).then((module) => {
+    void loadWithRetry(() => import('$lib/media/room.svelte')).then((module) => {
       if (gone) return;
       own = new module.MediaRoom(token, session);
       media = own;
-      const joining = recallJoining(session);
+      const joining = loadJoinOptions(session);
       void own.join(joining ?? { camera: true, microphone: true, pictures: true });
     });
     return () => {
@@ -123,17 +123,17 @@
     untrack(() => own?.signalled(open));
   });
   $effect(() => {
-    const line = media?.state === 'on' && media.line !== 'none' ? media.line : 'good';
+    const line = media?.state === 'on' && media.quality !== 'none' ? media.quality : 'good';
     const shown = media?.sent ?? { microphone: false, camera: false };
     untrack(() => live.report({ line, ...shown }));
   });
 
-  // Who has handed the desk over may go back to the room.
+  // Who has handed over the chair may go back to the room.
   const holding = $derived(
     !!live.view?.my_roles.some((one) => /^(chair|secretary)$/.test(one)) && !ended,
   );
   $effect(() => {
-    if (holding) return place.hold(() => (leaving = true));
+    if (holding) return router.hold(() => (leaving = true));
   });
 
   // The device's key is made while waiting, so that the roll call is one tap.
@@ -143,21 +143,22 @@
     prepared = true;
     untrack(() => {
       certifiedKey(session, live.account, live.view?.my_keys).catch((error: unknown) => {
-        if (!(error instanceof ApiError)) desk.refused = errorMessage(error);
+        if (!(error instanceof ApiError)) controller.refused = errorMessage(error);
       });
     });
   });
   $effect(() => leave);
 
   function present() {
-    if (oneRoom) return desk.do('mark-in-room', { person: desk.view.me });
+    if (oneRoom) return controller.do('mark-in-room', { person: controller.view.me });
     const sign = () =>
       checkIn(live, self.installation?.id ?? '').catch((error: unknown) => {
         if (needsStepUp(error)) throw error;
-        desk.refused = error instanceof NotYetSeen ? t('console.not_yet') : errorMessage(error);
+        controller.refused =
+          error instanceof LogNotLoaded ? t('console.not_yet') : errorMessage(error);
       });
-    if (self.fresh(live.now())) void desk.action.run(sign, 'check-in');
-    else desk.action.awaitingStepUp = present;
+    if (self.fresh(live.now())) void controller.action.run(sign, 'check-in');
+    else controller.action.awaitingStepUp = present;
   }
 </script>
 
@@ -166,42 +167,42 @@
 </svelte:head>
 
 {#snippet banner()}
-  {@const connected = desk.view.people.filter((person) => person.connected).length}
-  {@const minutes = minutesLeft(desk.view.recorder.disk_free, connected)}
+  {@const connected = controller.view.people.filter((person) => person.connected).length}
+  {@const minutes = minutesLeft(controller.view.recorder.disk_free, connected)}
   {#if live.alarm}
     <Banner urgent title={live.alarm.titleDesk}>{live.alarm.whyDesk}</Banner>
   {:else if live.link === 'lost'}
     <Banner urgent title={t('console.lost')}>
       {#snippet icon()}<WifiOff size={22} />{/snippet}
     </Banner>
-  {:else if desk.view.trouble}
-    <Banner urgent title={t('banner.trouble')}>{desk.view.trouble}</Banner>
-  {:else if desk.view.recorder.state === 'stopped'}
+  {:else if controller.view.trouble}
+    <Banner urgent title={t('banner.trouble')}>{controller.view.trouble}</Banner>
+  {:else if controller.view.recorder.state === 'stopped'}
     <Banner
       urgent
       title={t('banner.recorder', {
-        reason: desk.view.recorder.reason || t('banner.recorder.unknown'),
+        reason: controller.view.recorder.reason || t('banner.recorder.unknown'),
       })}
     >
       {t('banner.recorder.more')}
     </Banner>
-  {:else if minutes !== null && desk.view.recorder.state === 'recording'}
+  {:else if minutes !== null && controller.view.recorder.state === 'recording'}
     <Banner title={t('banner.disk', { minutes })}>{t('banner.disk.more')}</Banner>
-  {:else if !away && !desk.view.upper_committee_connected && admitted && desk.view.opened_at}
+  {:else if !away && !controller.view.upper_committee_connected && admitted && controller.view.opened_at}
     <Banner kind="quiet" title={t('banner.offline')}>{t('banner.offline.more')}</Banner>
   {/if}
-  {#if isSecret(desk.view) && !ended}
+  {#if isSecret(controller.view) && !ended}
     <Banner title={course('secret.title')}>{course('secret.help')}</Banner>{/if}
   <!-- Who may take the chair must read this whatever else is wrong. -->
-  {#if desk.view.leaderless}
+  {#if controller.view.leaderless}
     <Banner
       title={away ? t('console.leaderless.since', { time: clock(away) }) : t('console.leaderless')}
     >
-      {desk.view.leaderless}
+      {controller.view.leaderless}
     </Banner>
   {:else if away}
     <Banner title={t('console.away', { time: clock(away) })}>{t('console.away.more')}</Banner>
-  {:else if asked && !desk.chairs}
+  {:else if asked && !controller.chairs}
     <Banner title={t('console.asked')}>{t('console.asked.more', { time: clock(asked) })}</Banner>
   {/if}
 {/snippet}
@@ -215,7 +216,7 @@
 
 {#snippet tools()}
   {#if secretary}
-    {#if desk.chairs}
+    {#if controller.chairs}
       <Button small kind="quiet" href="/phien/{id}/chu-tri">
         {#snippet icon()}<Gavel size={20} />{/snippet}
         {t('head.console')}
@@ -239,7 +240,11 @@
 {#snippet ownRoll()}
   <Banner kind="quiet" title={t('roll.self')}>
     {#snippet action()}
-      <Button small busy={desk.sending === 'check-in'} onclick={() => desk.do('check-in')}>
+      <Button
+        small
+        busy={controller.sending === 'check-in'}
+        onclick={() => controller.do('check-in')}
+      >
         {t('roll.self.button')}
       </Button>
     {/snippet}
@@ -247,15 +252,15 @@
 {/snippet}
 
 {#snippet stage()}
-  {#if !ended && !oneRoom}<Stage {desk} {media} strip={strip(desk.view)} />{/if}
+  {#if !ended && !oneRoom}<Stage {controller} {media} strip={strip(controller.view)} />{/if}
 {/snippet}
 
 {#snippet middle(pictures: boolean)}
   <div class="centre">
     {#if pictures}{@render stage()}{/if}
     {#if admitted}<ReadAlong {live} />{/if}
-    <PaperPanel {desk} {live} />
-    {@render centre(desk, () => (casting = true))}
+    <PaperPanel {controller} {live} />
+    {@render centre(controller, () => (casting = true))}
   </div>
 {/snippet}
 
@@ -265,12 +270,12 @@
   <main class="page" aria-busy="true"><p>{t('console.loading')}</p></main>
 {:else}
   <div class={['console', { wide: wide.current }]}>
-    <ConsoleHeader {desk} onleave={ended ? undefined : () => (leaving = true)} />
+    <ConsoleHeader {controller} onleave={ended ? undefined : () => (leaving = true)} />
     {@render banner()}
     <KeyChange {live} />
-    <Guests view={desk.view} onanswer={(body) => desk.send('answer-guest', body)} />
+    <Guests view={controller.view} onanswer={(body) => controller.send('answer-guest', body)} />
     {#if unmarked}{@render ownRoll()}{/if}
-    {#if wide.current && desk.everybody && !ended}
+    {#if wide.current && controller.everybody && !ended}
       <!-- The whole room: the agenda waits, what is at work and who is here stay beside. -->
       <main class="columns room">
         {@render stage()}
@@ -278,12 +283,12 @@
         <div class="side scroll" tabindex="0" role="region" aria-label={t('tab.session')}>
           {@render middle(false)}
           <div class="tools">{@render tools()}</div>
-          <PeopleColumn {desk} beside={rolls} />
+          <PeopleColumn {controller} beside={rolls} />
         </div>
       </main>
     {:else if wide.current}
       <main class="columns">
-        <div class="side"><AgendaColumn {desk} {tools} /></div>
+        <div class="side"><AgendaColumn {controller} {tools} /></div>
         <!-- A scrolling column must be reachable by keyboard. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div class="scroll" tabindex="0" role="region" aria-label={t('tab.session')}>
@@ -291,7 +296,7 @@
         </div>
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div class="side scroll" tabindex="0" role="region" aria-label={t('tab.people')}>
-          <PeopleColumn {desk} beside={rolls} />
+          <PeopleColumn {controller} beside={rolls} />
         </div>
       </main>
     {:else}
@@ -312,33 +317,39 @@
             <div class="tools">
               {@render tools()}
               <p class="meta">
-                {desk.view.title}, {weekday(desk.view.starts_at)}
-                {day(desk.view.starts_at)}. {t('head.log', { lines: desk.view.head.seq })}.
+                {controller.view.title}, {weekday(controller.view.starts_at)}
+                {day(controller.view.starts_at)}. {t('head.log', {
+                  lines: controller.view.head.seq,
+                })}.
               </p>
             </div>
-          {:else if tab === 'agenda'}<AgendaColumn {desk} />
-          {:else}<PeopleColumn {desk} />{/if}
+          {:else if tab === 'agenda'}<AgendaColumn {controller} />
+          {:else}<PeopleColumn {controller} />{/if}
         </div>
       </main>
     {/if}
-    <StepBar {desk} {media} />
+    <StepBar {controller} {media} />
   </div>
-  {#if desk.asking}
-    {@const { kind } = desk.asking}
+  {#if controller.asking}
+    {@const { kind } = controller.asking}
     {@const Ask =
       kind === 'matter' ? MatterDialog : kind === 'standing' ? StandingDialog : AskDialog}
-    {#key desk.asking}<Ask {desk} asking={desk.asking} />{/key}
+    {#key controller.asking}<Ask {controller} asking={controller.asking} />{/key}
   {/if}
-  {#if desk.form}<desk.form.Form
-      {desk}
-      {...desk.form.given}
-      onclose={() => (desk.form = null)}
+  {#if controller.form}<controller.form.Form
+      {controller}
+      {...controller.form.given}
+      onclose={() => (controller.form = null)}
     />{/if}
-  {#if asked && desk.chairs}
-    <StillHere until={asked} seats={media?.seats ?? []} onanswer={() => desk.do('answer')} />
+  {#if asked && controller.chairs}
+    <PresencePrompt
+      until={asked}
+      seats={media?.seats ?? []}
+      onanswer={() => controller.do('answer')}
+    />
   {/if}
-  {#if leaving}<LeaveDialog {desk} onclose={() => (leaving = false)} />{/if}
-  {#if more}<MoreActs {desk} onclose={() => (more = false)} />{/if}
+  {#if leaving}<LeaveDialog {controller} onclose={() => (leaving = false)} />{/if}
+  {#if more}<MoreActs {controller} onclose={() => (more = false)} />{/if}
   {#if casting && live.view.motion}
     <!-- A vote that is repeated is another one. -->
     {#key live.view.motion.id}
@@ -348,12 +359,12 @@
         motion={live.view.motion}
         {above}
         onclose={() => (casting = false)}
-        onfactor={(then) => (desk.action.awaitingStepUp = then)}
+        onfactor={(then) => (controller.action.awaitingStepUp = then)}
         onread={(document) => window.open(`/phien/${session}/tai-lieu/${document.id}`, '_blank')}
       />
     {/key}
   {/if}
-  <StepUp action={desk.action} />
+  <StepUp action={controller.action} />
 {/if}
 
 <style>

@@ -1,4 +1,4 @@
-<!-- Recording, the log's lines, the clock, and who sits here. -->
+<!-- The console's header: recording, the log's length, the clock, and the user. -->
 <script lang="ts">
   import BookCheck from '@lucide/svelte/icons/book-check';
   import Lock from '@lucide/svelte/icons/lock';
@@ -7,24 +7,24 @@
   import { clock, day, duration } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import RecordingChip from '$lib/ui/RecordingChip.svelte';
   import { t } from '$texts/vi/chair';
   import { secondsSince } from './clock';
-  import type { Desk } from './desk.svelte';
+  import type { ConsoleController } from './controller.svelte';
   import { t as course } from '$texts/vi/course';
 
-  let { desk, onleave }: { desk: Desk; onleave?: () => void } = $props();
-  /** There the log's lines and the session's name stand with the agenda. */
+  let { controller, onleave }: { controller: ConsoleController; onleave?: () => void } = $props();
+  /** There the log's length and the session's name stand with the agenda. */
   const phone = new MediaQuery('max-width: 599px');
-  const me = $derived(desk.person(desk.view.me));
+  const me = $derived(controller.person(controller.view.me));
   const recorded = $derived(
-    desk.view.recorder.state === 'recording' && desk.view.recorder.since
-      ? duration(secondsSince(desk.view.recorder.since, desk.now))
+    controller.view.recorder.state === 'recording' && controller.view.recorder.since
+      ? duration(secondsSince(controller.view.recorder.since, controller.now))
       : '',
   );
   const role = $derived.by(() => {
-    const roles = desk.view.my_roles;
+    const roles = controller.view.my_roles;
     const post = me?.title ?? '';
     if (roles.includes('chair')) return [t('head.role.chair'), post].filter(Boolean).join(', ');
     if (roles.includes('secretary')) return t('head.role.secretary');
@@ -40,25 +40,25 @@
   </Button>
 {/snippet}
 
-<DeskHeader
-  title={desk.view.cell_name}
-  detail={phone.current ? '' : `${desk.view.title}, ${day(desk.view.starts_at)}`}
+<WorkHeader
+  title={controller.view.cell_name}
+  detail={phone.current ? '' : `${controller.view.title}, ${day(controller.view.starts_at)}`}
   who={me?.name ?? ''}
   {role}
   {onleave}
   end={onleave && leave}
 >
   {#snippet chips()}
-    {#if desk.view.closed_at}
+    {#if controller.view.closed_at}
       <Chip kind="ok">
         {#snippet icon()}<Lock size={18} />{/snippet}
-        {t('head.closed', { time: clock(desk.view.closed_at) })}
+        {t('head.closed', { time: clock(controller.view.closed_at) })}
       </Chip>
-    {:else if desk.view.mode === 'in_room'}
+    {:else if controller.view.mode === 'in_room'}
       <Chip>{course('room.chip')}</Chip>
     {:else}
       <RecordingChip
-        state={desk.view.recorder.state}
+        state={controller.view.recorder.state}
         short={phone.current}
         time={phone.current ? '' : recorded}
       />
@@ -66,12 +66,12 @@
     {#if !phone.current}
       <Chip>
         {#snippet icon()}<BookCheck size={18} />{/snippet}
-        {t('head.log', { lines: desk.view.head.seq })}
+        {t('head.log', { lines: controller.view.head.seq })}
       </Chip>
     {/if}
-    <span class="clock">{clock(new Date(desk.now))}</span>
+    <span class="clock">{clock(new Date(controller.now))}</span>
   {/snippet}
-</DeskHeader>
+</WorkHeader>
 
 <style>
   .clock {

@@ -1,4 +1,5 @@
-<!-- Which kind of decision: the rules in force say what each needs, and the words propose one. -->
+<!-- The select for a decision's kind, with what each needs and the kind that the motion's text
+     suggests. -->
 <script lang="ts">
   import { post } from '$lib/api/client';
   import { resource } from '$lib/resource.svelte';

@@ -1,4 +1,4 @@
-<!-- Who speaks and for how long, then who asked, in the order of asking. -->
+<!-- The floor: who speaks and for how long, then the queue. -->
 <script lang="ts">
   import Hand from '@lucide/svelte/icons/hand';
   import Medal from '@lucide/svelte/icons/medal';
@@ -10,17 +10,17 @@
   import Digits from '$lib/ui/Digits.svelte';
   import { t } from '$texts/vi/chair';
   import { secondsSince } from './clock';
-  import type { Desk } from './desk.svelte';
+  import type { ConsoleController } from './controller.svelte';
 
-  let { desk }: { desk: Desk } = $props();
-  const floor = $derived(desk.view.floor);
-  const spent = $derived(floor ? secondsSince(floor.since, desk.now) : 0);
+  let { controller }: { controller: ConsoleController } = $props();
+  const floor = $derived(controller.view.floor);
+  const spent = $derived(floor ? secondsSince(floor.since, controller.now) : 0);
   const left = $derived(floor ? floor.limit_seconds - spent : 0);
 
   function waited(person: Person): string {
     const where = person.place === 'in_room' ? t('place.in_room') : t('place.remote');
     if (!person.asked_floor_at) return where;
-    const seconds = secondsSince(person.asked_floor_at, desk.now);
+    const seconds = secondsSince(person.asked_floor_at, controller.now);
     const time =
       seconds < 60
         ? t('floor.seconds', { n: seconds })
@@ -39,7 +39,7 @@
       <div class="row now">
         <span class="lead"><Volume size={22} /></span>
         <div class="who">
-          <b>{desk.name(floor.person)}</b>
+          <b>{controller.name(floor.person)}</b>
           <span>{t('floor.speaking')}</span>
         </div>
         <div class={['time', { over: left < 0 }]}>
@@ -54,14 +54,16 @@
             {/if}
           </span>
         </div>
-        {#if desk.may('end-floor')}
-          <Button small kind="quiet" onclick={() => desk.do('end-floor')}>{t('floor.end')}</Button>
+        {#if controller.may('end-floor')}
+          <Button small kind="quiet" onclick={() => controller.do('end-floor')}
+            >{t('floor.end')}</Button
+          >
         {/if}
       </div>
     {/if}
     <ol>
-      {#each desk.view.queue as id, place (id)}
-        {@const person = desk.person(id)}
+      {#each controller.view.queue as id, place (id)}
+        {@const person = controller.person(id)}
         {#if person}
           <li class="row">
             <span class="lead">{place + 1}</span>
@@ -73,12 +75,12 @@
                   >{/if}
               </span>
             </div>
-            {#if desk.may('give-floor')}
+            {#if controller.may('give-floor')}
               <Button
                 small
                 kind="quiet"
                 aria-describedby="asks-{id}"
-                onclick={() => desk.do('give-floor', { person: id })}
+                onclick={() => controller.do('give-floor', { person: id })}
               >
                 {#snippet icon()}<Hand size={20} />{/snippet}
                 {t('floor.invite')}
@@ -88,16 +90,20 @@
         {/if}
       {/each}
     </ol>
-    {#if !floor && !desk.view.queue.length}
+    {#if !floor && !controller.view.queue.length}
       <p class="none">{t('floor.none')}</p>
     {/if}
   </div>
   <footer>
     <MessageSquareText size={22} />
-    <span>{t('floor.spoke', { n: desk.view.spoke_on_item })}</span>
-    {#if desk.may('ask-floor') && !floor && desk.view.me && !desk.view.queue.includes(desk.view.me)}
+    <span>{t('floor.spoke', { n: controller.view.spoke_on_item })}</span>
+    {#if controller.may('ask-floor') && !floor && controller.view.me && !controller.view.queue.includes(controller.view.me)}
       <span class="self">
-        <Button small kind="quiet" onclick={() => desk.do('give-floor', { person: desk.view.me })}>
+        <Button
+          small
+          kind="quiet"
+          onclick={() => controller.do('give-floor', { person: controller.view.me })}
+        >
           {t('floor.ask_self')}
         </Button>
       </span>

@@ -1,34 +1,34 @@
-<!-- Out of the room: whoever presides is offered to hand the chair over, so that the session goes on. -->
+<!-- The dialog for leaving a console, which offers to hand the chair over. -->
 <script lang="ts">
   import { go } from '$lib/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import { t } from '$texts/vi/chair';
-  import type { Desk } from './desk.svelte';
+  import type { ConsoleController } from './controller.svelte';
 
-  let { desk, onclose }: { desk: Desk; onclose: () => void } = $props();
+  let { controller, onclose }: { controller: ConsoleController; onclose: () => void } = $props();
 
   async function leave() {
-    // The log tells who left; the chair cannot, and is missed as soon as the line is gone.
-    if (desk.may('leave') && !(await desk.send('leave', {}))) return onclose();
-    go(`/phien/${desk.view.id}`);
+    // The log tells who left; the chair cannot, and is missed as soon as the connection is gone.
+    if (controller.may('leave') && !(await controller.send('leave', {}))) return onclose();
+    go(`/phien/${controller.view.id}`);
   }
   function handOver() {
     onclose();
-    desk.do('hand-chair');
+    controller.do('hand-chair');
   }
 </script>
 
 <Dialog title={t('leave.title')} {onclose}>
   <p>
-    {#if desk.chairs}{t('leave.chair')}{:else if desk.may('leave')}{t('leave.member')}{:else}{t(
-        'leave.early',
-      )}{/if}
+    {#if controller.chairs}{t('leave.chair')}{:else if controller.may('leave')}{t(
+        'leave.member',
+      )}{:else}{t('leave.early')}{/if}
   </p>
   {#snippet foot()}
     <Button onclick={onclose}>{t('leave.stay')}</Button>
-    <Button busy={!!desk.sending} onclick={leave}>{t('leave.leave')}</Button>
-    {#if desk.chairs && desk.may('hand-chair')}
+    <Button busy={!!controller.sending} onclick={leave}>{t('leave.leave')}</Button>
+    {#if controller.chairs && controller.may('hand-chair')}
       <Button kind="primary" onclick={handOver}>{t('act.hand_chair')}</Button>
     {/if}
   {/snippet}

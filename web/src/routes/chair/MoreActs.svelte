@@ -1,15 +1,16 @@
-<!-- Lawful acts that are not the next step: recess, chat, a new motion, handover, adjourn, abandon. -->
+<!-- The dialog of commands that are not the next step: recess, chat, a new motion, handover,
+     adjourn, abandon. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import { t } from '$texts/vi/chair';
   import StepUp from '../member/StepUp.svelte';
-  import type { Desk } from './desk.svelte';
+  import type { ConsoleController } from './controller.svelte';
   import RoomDevices from './RoomDevices.svelte';
-  import { wordsOf } from './words';
+  import { labelsOf } from './labels';
 
-  let { desk, onclose }: { desk: Desk; onclose: () => void } = $props();
+  let { controller, onclose }: { controller: ConsoleController; onclose: () => void } = $props();
 
   const action = new Action({ stepUp: true });
 
@@ -37,7 +38,7 @@
 
   /** What the act is about; null where there is nothing of the kind. */
   function bodyOf(command: string): Record<string, unknown> | null {
-    const { current_item, motion } = desk.view;
+    const { current_item, motion } = controller.view;
     if (command.startsWith('propose-m')) return current_item ? { item: current_item } : null;
     // Once it is closed this stands beside the next step.
     if (command === 'void-vote') return motion?.state === 'open' ? { motion: motion.id } : null;
@@ -47,14 +48,14 @@
   const choices = $derived.by((): Choice[] => {
     const found: Choice[] = [];
     for (const command of commands) {
-      if (!desk.may(command)) continue;
+      if (!controller.may(command)) continue;
       const body = bodyOf(command);
       if (!body) continue;
-      const words = wordsOf(desk, { code: '', command, body });
+      const words = labelsOf(controller, { code: '', command, body });
       found.push({ command, body, label: words.button, line: words.line });
     }
-    if (desk.may('allow-chat')) {
-      const allowed = !desk.view.chat_allowed;
+    if (controller.may('allow-chat')) {
+      const allowed = !controller.view.chat_allowed;
       found.push({
         command: 'allow-chat',
         body: { allowed },
@@ -67,7 +68,7 @@
 
   function press(choice: Choice) {
     onclose();
-    desk.do(choice.command, choice.body);
+    controller.do(choice.command, choice.body);
   }
 </script>
 
@@ -84,8 +85,8 @@
   {:else}
     <p>{t('more.none')}</p>
   {/if}
-  {#if desk.chairs && desk.view.mode === 'hybrid'}<RoomDevices
-      session={desk.view.id}
+  {#if controller.chairs && controller.view.mode === 'hybrid'}<RoomDevices
+      session={controller.view.id}
       {action}
     />{/if}
   {#snippet foot()}

@@ -1,4 +1,4 @@
-<!-- Who is here: the quorum, then the roster grouped by what needs the chair. -->
+<!-- The console's people column: the quorum, then the roster grouped by what needs the chair. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import DoorOpen from '@lucide/svelte/icons/door-open';
@@ -8,29 +8,29 @@
   import UserSearch from '@lucide/svelte/icons/user-search';
   import WifiOff from '@lucide/svelte/icons/wifi-off';
   import { get } from '$lib/api/client';
-  import { isMadeNumber } from '$lib/i18n/phone';
+  import { isGeneratedNumber } from '$lib/i18n/phone';
   import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/chair';
-  import type { Desk } from './desk.svelte';
+  import type { ConsoleController } from './controller.svelte';
   import { groupPeople, motionAtWork, UNKNOWN, type GroupKey } from './groups';
-  import PersonLine from './PersonLine.svelte';
+  import RosterRow from './RosterRow.svelte';
   import QuorumPanel from './QuorumPanel.svelte';
 
   interface Props {
-    desk: Desk;
+    controller: ConsoleController;
     /** The roll is called beside this column, with everybody who is not known yet. */
     beside?: boolean;
   }
-  let { desk, beside = false }: Props = $props();
+  let { controller, beside = false }: Props = $props();
   const list = $derived(
-    groupPeople(desk.view).filter((group) => !beside || !UNKNOWN.includes(group.key)),
+    groupPeople(controller.view).filter((group) => !beside || !UNKNOWN.includes(group.key)),
   );
-  const motion = $derived(motionAtWork(desk.view));
+  const motion = $derived(motionAtWork(controller.view));
   const alarming: GroupKey[] = ['dropped', 'not_voted', 'to_check'];
 
-  /** Whoever keeps the list of members can call those whose line broke. */
+  /** Whoever keeps the list of members can call those whose connection broke. */
   const cell = self.me?.roles.find((held) => /^(secretary|deputy)$/.test(held.role))?.cell_id;
 
   const broken = $derived(list.some((group) => group.key === 'dropped'));
@@ -40,7 +40,7 @@
   function phoneOf(name: string): string {
     const found = members.filter((member) => member.name === name && !member.left_at);
     const phone = found.length === 1 ? found[0]!.phone : '';
-    return isMadeNumber(phone) ? '' : phone;
+    return isGeneratedNumber(phone) ? '' : phone;
   }
 
   const icons = {
@@ -56,7 +56,7 @@
 </script>
 
 <div class="column">
-  <QuorumPanel {desk} />
+  <QuorumPanel {controller} />
   <ErrorText text={roster.outage} />
   {#each list as group (group.key)}
     {@const Icon = icons[group.key]}
@@ -69,8 +69,8 @@
     </h3>
     <ul>
       {#each group.people as person (person.id)}
-        <PersonLine
-          {desk}
+        <RosterRow
+          {controller}
           {person}
           {motion}
           phone={group.key === 'dropped' ? phoneOf(person.name) : ''}

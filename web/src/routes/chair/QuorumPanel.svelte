@@ -4,10 +4,10 @@
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import QuorumMeter from '$lib/ui/QuorumMeter.svelte';
   import { t } from '$texts/vi/chair';
-  import type { Desk } from './desk.svelte';
+  import type { ConsoleController } from './controller.svelte';
 
-  let { desk }: { desk: Desk } = $props();
-  const quorum = $derived(desk.view.quorum);
+  let { controller }: { controller: ConsoleController } = $props();
+  const quorum = $derived(controller.view.quorum);
   const ticks = $derived(
     [
       { at: quorum.needed_half, label: t('quorum.half', { n: quorum.needed_half }) },
@@ -49,7 +49,7 @@
   <div class="words" role="status">
     {#if both}
       <p class="ok"><Check size={22} /><b>{t('quorum.both')}</b></p>
-    {:else if ['convened', 'waiting', 'open'].includes(desk.view.stage)}
+    {:else if ['convened', 'waiting', 'open'].includes(controller.view.stage)}
       <p>{t('quorum.uncounted')}</p>
     {:else}
       {@render line(

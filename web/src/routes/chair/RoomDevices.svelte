@@ -1,4 +1,4 @@
-<!-- The meeting room's own devices: a code to pair one, who let each in, and a way to end it. -->
+<!-- Pairing and unpairing of a meeting room's devices. -->
 <script lang="ts">
   import type { Action } from '$lib/action.svelte';
   import { del, get, post } from '$lib/api/client';

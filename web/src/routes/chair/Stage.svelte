@@ -16,40 +16,40 @@
   import { t } from '$texts/vi/chair';
   import { devices } from '$texts/vi/devices';
   import Everybody from '../member/room/Everybody.svelte';
-  import Face from '../member/room/Face.svelte';
+  import PersonTile from '../member/room/PersonTile.svelte';
   import { stageNotice } from '../member/room/media-notice';
   import { layout } from '../member/room/stage';
-  import type { Desk } from './desk.svelte';
+  import type { ConsoleController } from './controller.svelte';
 
   interface Props {
-    desk: Desk;
+    controller: ConsoleController;
     media: MediaRoom | null;
     /** Small pictures in one row, none large, unless one was pressed. */
     strip?: boolean;
   }
-  let { desk, media, strip = false }: Props = $props();
+  let { controller, media, strip = false }: Props = $props();
 
   const d = texts(devices);
   const narrow = new MediaQuery('max-width: 599px');
   const joined = $derived(media?.state === 'on' || media?.state === 'lost');
-  const wrong = $derived(media && stageNotice(media, desk.view.media_down));
+  const wrong = $derived(media && stageNotice(media, controller.view.media_down));
   const seats = $derived(media?.seats ?? []);
-  const shown = $derived(layout(desk.view, seats, 3, desk.pinned));
-  const kept = $derived(!!desk.pinned && shown.large?.key === desk.pinned);
+  const shown = $derived(layout(controller.view, seats, 3, controller.pinned));
+  const kept = $derived(!!controller.pinned && shown.large?.key === controller.pinned);
   const row = $derived(strip && !kept);
   /** While names or ballots are read on a phone, the pictures wait behind a press. */
-  const folded = $derived(row && narrow.current && !desk.everybody);
+  const folded = $derived(row && narrow.current && !controller.everybody);
   /** No phone lends its screen; its row of controls has none to spare. */
   const shares = $derived(!narrow.current && !!navigator.mediaDevices?.getDisplayMedia);
 
   function keep(key: string) {
-    desk.pinned = key;
-    if (desk.everybody) turn(false);
+    controller.pinned = key;
+    if (controller.everybody) turn(false);
   }
   function turn(everybody: boolean) {
-    desk.everybody = everybody;
-    desk.turned = true;
-    void tick().then(() => (desk.turned = false));
+    controller.everybody = everybody;
+    controller.turned = true;
+    void tick().then(() => (controller.turned = false));
   }
 </script>
 
@@ -61,34 +61,34 @@
 {/snippet}
 
 <section
-  class={['stage', 'on-stage', { strip: row, everybody: desk.everybody }]}
+  class={['stage', 'on-stage', { strip: row, everybody: controller.everybody }]}
   aria-label={t('stage.title')}
 >
-  {#if desk.everybody}
-    <Everybody view={desk.view} {seats} onkeep={keep} />
+  {#if controller.everybody}
+    <Everybody view={controller.view} {seats} onkeep={keep} />
   {:else if !folded}
     <div class={['tiles', { empty: !shown.large }]}>
       {#if !shown.large}
         <p class="nobody">{t('stage.nobody')}</p>
       {:else if row}
         {#each [shown.large, ...shown.strip] as spot (spot.key)}
-          <Face view={desk.view} {spot} onpress={() => keep(spot.key)} />
+          <PersonTile view={controller.view} {spot} onpress={() => keep(spot.key)} />
         {/each}
       {:else}
         {@const large = shown.large}
         <div class="main">
-          <Face
-            view={desk.view}
+          <PersonTile
+            view={controller.view}
             spot={large}
             as="large"
             pressed={kept}
-            onpress={() => (desk.pinned = kept ? '' : large.key)}
+            onpress={() => (controller.pinned = kept ? '' : large.key)}
           />
         </div>
         {#if shown.strip.length}
           <div class="side">
             {#each shown.strip as spot (spot.key)}
-              <Face view={desk.view} {spot} onpress={() => keep(spot.key)} />
+              <PersonTile view={controller.view} {spot} onpress={() => keep(spot.key)} />
             {/each}
           </div>
         {/if}
@@ -133,15 +133,16 @@
       {/if}
     {/if}
     <button
-      aria-pressed={desk.everybody}
-      onclick={() => turn(!desk.everybody)}
+      aria-pressed={controller.everybody}
+      onclick={() => turn(!controller.everybody)}
       {@attach (button) => {
-        if (desk.turned) button.focus({ preventScroll: true });
+        if (controller.turned) button.focus({ preventScroll: true });
       }}
     >
       <LayoutGrid size={20} />
       <span
-        >{t('stage.everybody')}<br /> <b>{t(desk.everybody ? 'stage.hide' : 'stage.show')}</b></span
+        >{t('stage.everybody')}<br />
+        <b>{t(controller.everybody ? 'stage.hide' : 'stage.show')}</b></span
       >
     </button>
   </div>

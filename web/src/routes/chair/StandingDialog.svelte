@@ -1,23 +1,24 @@
-<!-- Who is suspended, prosecuted or detained since the convening; or that such a note was wrong. -->
+<!-- The dialog that notes a suspension, prosecution or detention since the convening, or
+     retracts such a note. -->
 <script lang="ts">
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import When from '$lib/ui/When.svelte';
+  import DateField from '$lib/ui/DateField.svelte';
   import { t } from '$texts/vi/chair';
   import { dayInWords } from '../convene/agenda';
-  import type { Asking, Desk } from './desk.svelte';
-  import { wordsOf } from './words';
+  import type { Asking, ConsoleController } from './controller.svelte';
+  import { labelsOf } from './labels';
 
-  let { desk, asking }: { desk: Desk; asking: Asking } = $props();
+  let { controller, asking }: { controller: ConsoleController; asking: Asking } = $props();
 
   const body = $derived(asking.act.body);
   const wrong = $derived(body.standing === 'as_convened');
-  const words = $derived(wordsOf(desk, asking.act));
+  const words = $derived(labelsOf(controller, asking.act));
   const people = $derived(
-    desk.view.people
-      .filter((one) => one.id !== desk.view.chair && !one.barred)
+    controller.view.people
+      .filter((one) => one.id !== controller.view.chair && !one.barred)
       .map((one) => ({ value: one.id, label: one.title ? `${one.name}, ${one.title}` : one.name })),
   );
   const standings: { value: 'suspended' | 'prosecuted'; label: string }[] = [
@@ -36,12 +37,12 @@
   function submit() {
     tried = true;
     if (unwritten || (!wrong && (!person || !since))) return;
-    const told = wrong ? {} : { person, standing, since };
-    void desk.send('note-standing', { ...body, ...told, document: document.trim() });
+    const details = wrong ? {} : { person, standing, since };
+    void controller.send('note-standing', { ...body, ...details, document: document.trim() });
   }
 </script>
 
-<Dialog title={words.head} onclose={() => (desk.asking = null)} onsubmit={submit}>
+<Dialog title={words.head} onclose={() => (controller.asking = null)} onsubmit={submit}>
   <p>{words.line}</p>
   {#if !wrong}
     <Select
@@ -52,7 +53,7 @@
       error={tried && !person ? t('ask.person.missing') : ''}
     />
     <Select label={t('standing.why')} bind:value={standing} options={standings} />
-    <When
+    <DateField
       label={t('standing.since')}
       hint={dayInWords(since)}
       bind:value={since}
@@ -67,10 +68,10 @@
     maxlength={300}
     error={tried && unwritten ? t(wrong ? 'ask.reason.missing' : 'standing.document.missing') : ''}
   />
-  {#if desk.refused}<p class="warn" role="alert"><b>{desk.refused}</b></p>{/if}
+  {#if controller.refused}<p class="warn" role="alert"><b>{controller.refused}</b></p>{/if}
   {#snippet foot()}
-    <Button onclick={() => (desk.asking = null)}>{t('ask.cancel')}</Button>
-    <Button kind="primary" type="submit" busy={!!desk.sending}>{words.button}</Button>
+    <Button onclick={() => (controller.asking = null)}>{t('ask.cancel')}</Button>
+    <Button kind="primary" type="submit" busy={!!controller.sending}>{words.button}</Button>
   {/snippet}
 </Dialog>
 

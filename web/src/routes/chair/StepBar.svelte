@@ -8,34 +8,37 @@
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { t } from '$texts/vi/chair';
   import { elsewhere } from './acts';
-  import type { Desk } from './desk.svelte';
-  import { wordsOf } from './words';
+  import type { ConsoleController } from './controller.svelte';
+  import { labelsOf } from './labels';
   import { unfinished } from '../course/unfinished';
 
-  let { desk, media }: { desk: Desk; media: MediaRoom | null } = $props();
+  let { controller, media }: { controller: ConsoleController; media: MediaRoom | null } = $props();
   const narrow = new MediaQuery('max-width: 1099px');
-  const told = $derived(desk.view.next);
+  const proposed = $derived(controller.view.next);
   /** Without a chair nothing goes on: taking it comes before all but being counted oneself. */
   const vacant = $derived(
-    told.act?.command === 'check-in'
+    proposed.act?.command === 'check-in'
       ? undefined
-      : told.others.find((act) => act.command === 'take-chair'),
+      : proposed.others.find((act) => act.command === 'take-chair'),
   );
   const next = $derived(
     vacant
       ? {
           act: vacant,
           blocked: null,
-          others: [...(told.act ? [told.act] : []), ...told.others.filter((act) => act !== vacant)],
+          others: [
+            ...(proposed.act ? [proposed.act] : []),
+            ...proposed.others.filter((act) => act !== vacant),
+          ],
         }
-      : told,
+      : proposed,
   );
-  const words = $derived(next.act ? wordsOf(desk, next.act) : null);
+  const words = $derived(next.act ? labelsOf(controller, next.act) : null);
   const blocked = $derived(next.blocked);
-  const alternatives = $derived(next.others.filter((act) => !elsewhere(act, desk.view)));
+  const alternatives = $derived(next.others.filter((act) => !elsewhere(act, controller.view)));
   /** The recorder waits for a voice, and this device gives none. */
   const mute = $derived(
-    desk.chairs &&
+    controller.chairs &&
       !!media &&
       ['on', 'lost'].includes(media.state) &&
       !media.microphone &&
@@ -46,8 +49,8 @@
   let unfolded = $state(false);
   /** What is entered after the reading has the minutes read again. */
   const owed = $derived(
-    desk.chairs && desk.view.stage === 'concluding'
-      ? unfinished(desk.view.work, desk.now).at(-1)
+    controller.chairs && controller.view.stage === 'concluding'
+      ? unfinished(controller.view.work, controller.now).at(-1)
       : '',
   );
   const detail = $derived(
@@ -60,15 +63,16 @@
 {#snippet each(small: boolean)}
   {#each alternatives as other (other.command + JSON.stringify(other.body))}
     <!-- When the step is refused its lawful alternative takes the second place, never the first. -->
-    <Button {small} kind={blocked ? 'second' : 'quiet'} onclick={() => desk.press(other)}>
-      {wordsOf(desk, other).button}
+    <Button {small} kind={blocked ? 'second' : 'quiet'} onclick={() => controller.press(other)}>
+      {labelsOf(controller, other).button}
     </Button>
   {/each}
 {/snippet}
 
 {#snippet others()}
   {#if blocked?.code === 'roster_changed'}
-    <Button small={narrow.current} href="/phien/{desk.view.id}/chuan-bi">{t('step.prepare')}</Button
+    <Button small={narrow.current} href="/phien/{controller.view.id}/chuan-bi"
+      >{t('step.prepare')}</Button
     >
   {/if}
   {#if mute}
@@ -94,16 +98,16 @@
       kind={act.code === 'change_ballot' ? 'quiet' : 'primary'}
       blocked={blocked?.reason ?? ''}
       quietReason
-      busy={!!desk.sending}
-      onclick={() => desk.press(act)}
+      busy={!!controller.sending}
+      onclick={() => controller.press(act)}
     >
       {words.button}
     </Button>
   {/if}
 {/snippet}
 
-{#if desk.refused && !desk.asking}
-  <p class="refused" role="alert">{desk.refused}</p>
+{#if controller.refused && !controller.asking}
+  <p class="refused" role="alert">{controller.refused}</p>
 {/if}
 {#if blocked}
   <!-- Where nothing can be pressed yet, nothing was refused. -->
@@ -111,7 +115,7 @@
 {:else if words}
   <NextStepBar
     title={words.head}
-    detail={desk.sending ? t('step.sending') : detail}
+    detail={controller.sending ? t('step.sending') : detail}
     {others}
     {step}
   />

@@ -1,4 +1,4 @@
-<!-- The vote at work: what is voted, the count as arithmetic, who has not voted, and the closing. -->
+<!-- The panel of the current vote: motion, count, who has not voted, and closing. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Eye from '@lucide/svelte/icons/eye';
@@ -15,28 +15,28 @@
   import VoteMeter from '$lib/ui/VoteMeter.svelte';
   import { t } from '$texts/vi/chair';
   import { secondsUntil } from './clock';
-  import type { Desk } from './desk.svelte';
+  import type { ConsoleController } from './controller.svelte';
   import VoteSum from './VoteSum.svelte';
 
   /** On a phone; the people column has them all. */
   const MOST_NAMES = 8;
 
   interface Props {
-    desk: Desk;
+    controller: ConsoleController;
     motion: Motion;
     /** Opens the member's own vote sheet. */
     oncast?: () => void;
   }
-  let { desk, motion, oncast }: Props = $props();
+  let { controller, motion, oncast }: Props = $props();
 
   const counted = $derived(motion.approve !== null);
   const approve = $derived(motion.approve ?? 0);
   const disapprove = $derived(motion.disapprove ?? 0);
   const abstain = $derived(motion.abstain ?? 0);
-  const left = $derived(motion.closes_at ? secondsUntil(motion.closes_at, desk.now) : 0);
-  const item = $derived(desk.item(motion.item_id)?.item);
+  const left = $derived(motion.closes_at ? secondsUntil(motion.closes_at, controller.now) : 0);
+  const item = $derived(controller.item(motion.item_id)?.item);
   const waiting = $derived(
-    desk.view.people.filter(
+    controller.view.people.filter(
       (person) => person.votes && !motion.ballots.some((ballot) => ballot.person === person.id),
     ),
   );
@@ -49,7 +49,7 @@
     disapprove: t('vote.disapprove'),
     abstain: t('vote.abstain'),
   };
-  const mine = $derived(motion.ballots.find((ballot) => ballot.person === desk.view.me));
+  const mine = $derived(motion.ballots.find((ballot) => ballot.person === controller.view.me));
 </script>
 
 <section class="panel" aria-labelledby="motion-{motion.id}">
@@ -92,16 +92,20 @@
                 mine.at,
               )}{/if}
           </span>
-        {:else if desk.may('cast-ballot')}
+        {:else if controller.may('cast-ballot')}
           <TriangleAlert size={20} class="warn" /><span>{t('vote.mine.none')}</span>
         {/if}
-        {#if oncast && desk.may('cast-ballot')}
+        {#if oncast && controller.may('cast-ballot')}
           <Button small kind="quiet" onclick={oncast}>
             {motion.my_choice ? t('vote.change') : t('vote.cast')}
           </Button>
         {/if}
-        {#if desk.may('enter-hand')}
-          <Button small kind="quiet" onclick={() => desk.do('enter-hand', { motion: motion.id })}>
+        {#if controller.may('enter-hand')}
+          <Button
+            small
+            kind="quiet"
+            onclick={() => controller.do('enter-hand', { motion: motion.id })}
+          >
             {t('vote.hand')}
           </Button>
         {/if}
@@ -164,7 +168,7 @@
         <p class="line warn">
           <TriangleAlert size={20} />
           {t('vote.disconnected', {
-            names: motion.disconnected.map((id) => desk.name(id)).join(', '),
+            names: motion.disconnected.map((id) => controller.name(id)).join(', '),
           })}
         </p>
       {/if}
@@ -182,7 +186,7 @@
         <ul class="names">
           {#each motion.ballots as ballot (ballot.person)}
             <li>
-              <span>{desk.name(ballot.person)}</span>
+              <span>{controller.name(ballot.person)}</span>
               <span class="choice">
                 {#if ballot.choice === 'approve'}<Check size={18} />
                 {:else if ballot.choice === 'disapprove'}<X size={18} />

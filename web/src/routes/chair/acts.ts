@@ -1,7 +1,7 @@
-/** What pressing an act asks for before it is sent. */
+/** Which input each command needs before it is sent. */
 import type { Act, SessionView } from '../../lib/api/types';
 
-export type Asks =
+export type PromptKind =
   | 'nothing'
   | 'confirm' // cannot be taken back
   | 'person'
@@ -14,7 +14,7 @@ export type Asks =
   | 'standing' // who, why, since when, by which document
   | 'adjourn'; // reason and a new time
 
-const ASKS: Record<string, Asks> = {
+const ASKS: Record<string, PromptKind> = {
   'name-secretary': 'person',
   'hand-chair': 'person',
   'give-floor': 'nothing',
@@ -37,7 +37,7 @@ const ASKS: Record<string, Asks> = {
   close: 'confirm',
 };
 
-const FIELD: Partial<Record<Asks, string>> = {
+const FIELD: Partial<Record<PromptKind, string>> = {
   person: 'person',
   reason: 'reason',
   conclusion: 'text',
@@ -46,7 +46,7 @@ const FIELD: Partial<Record<Asks, string>> = {
 };
 
 /** An act that already names its person or reason goes straight through; texts are always shown. */
-export function asks(act: Pick<Act, 'command' | 'body'>): Asks {
+export function promptFor(act: Pick<Act, 'command' | 'body'>): PromptKind {
   const wanted = ASKS[act.command] ?? 'nothing';
   const field = FIELD[wanted];
   const always = wanted === 'conclusion' || wanted === 'seconds' || wanted === 'motion';

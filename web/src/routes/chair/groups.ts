@@ -1,4 +1,4 @@
-/** Who the chair must look at first: the roster in groups, ordered by what needs an act. */
+/** Groups the roster by what needs the chair's attention first. */
 import type { BallotShown, Motion, Person, SessionView } from '../../lib/api/types';
 
 export type GroupKey =

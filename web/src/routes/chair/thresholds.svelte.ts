@@ -1,4 +1,4 @@
-/** Which decisions there are and what each needs, from the rules in force. */
+/** The kinds of decision and their thresholds, from the rules in force. */
 import { get } from '$lib/api/client';
 import type { RuleListed, RulesInForce } from '$lib/api/types';
 import { Resource } from '$lib/resource.svelte';
@@ -14,7 +14,8 @@ export interface Decision {
 }
 
 /** Its words were read or reported, or a body has decided on it. */
-export const sure = (rule: RuleListed) => ['decided', 'seen', 'reported'].includes(rule.confidence);
+export const isConfirmed = (rule: RuleListed) =>
+  ['decided', 'seen', 'reported'].includes(rule.confidence);
 
 export function decisionsOf(rules: RulesInForce): Decision[] {
   const found = new Map<string, Decision>();
@@ -32,7 +33,7 @@ export function decisionsOf(rules: RulesInForce): Decision[] {
     if (match[2] === 'threshold') {
       decision.threshold = rule.value;
       decision.note = rule.note;
-      decision.uncertain = !sure(rule);
+      decision.uncertain = !isConfirmed(rule);
     } else decision.secret = rule.value !== 'open';
     found.set(kind, decision);
   }

@@ -4,11 +4,11 @@
   import { mount, unmount } from 'svelte';
   import type { Card } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { isMadeNumber } from '$lib/i18n/phone';
+  import { isGeneratedNumber } from '$lib/i18n/phone';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import { convene } from '$texts/vi/convene';
-  import CardPaper from './CardPaper.svelte';
+  import CardPrint from './CardPrint.svelte';
 
   interface Props {
     card: Card;
@@ -21,7 +21,7 @@
 
   // Beside the page, which printing leaves out: a dialog would print as it is cut off on the screen.
   $effect(() => {
-    const paper = mount(CardPaper, { target: document.body, props: { card, phone } });
+    const paper = mount(CardPrint, { target: document.body, props: { card, phone } });
     return () => void unmount(paper);
   });
 </script>
@@ -29,7 +29,7 @@
 <Dialog title={t('member.card.title', { name: card.member_name })} {onclose}>
   <p>{t('member.card.help')}</p>
   <!-- Whoever has no telephone must be told it together with what they sign in with. -->
-  {#if isMadeNumber(phone)}<p><b>{t('member.phone.made', { number: phone })}</b></p>{/if}
+  {#if isGeneratedNumber(phone)}<p><b>{t('member.phone.made', { number: phone })}</b></p>{/if}
   <ol class="card">
     {#each card.codes as code, i (i)}
       <li><span>{card.first_number + i}.</span> <b>{code}</b></li>

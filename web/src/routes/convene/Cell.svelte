@@ -1,4 +1,4 @@
-<!-- A leader's page of the own cell: sessions, members, whether and by whose leave it may meet online. -->
+<!-- A cell's page for its leaders: sessions, calendar, members, authorisations and dispatches. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
   import { get } from '$lib/api/client';
@@ -7,19 +7,19 @@
   import { clock, day, weekday } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
-  import { go, place } from '$lib/router.svelte';
+  import { go, router } from '$lib/router.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import Tabs from '$lib/ui/Tabs.svelte';
   import { convene } from '$texts/vi/convene';
-  import FromAbove from '../dispatches/FromAbove.svelte';
+  import Received from '../dispatches/Received.svelte';
   import Eligibility from './Eligibility.svelte';
   import FirstSteps from './FirstSteps.svelte';
   import Members from './Members.svelte';
-  import Permits from './Permits.svelte';
+  import Authorisations from './Authorisations.svelte';
   import Calendar from '../course/Calendar.svelte';
 
   let { cell }: { cell: string } = $props();
@@ -53,7 +53,7 @@
   const parts = $derived<Part[]>(
     role ? ['sessions', 'calendar', 'members', 'permit', 'above'] : ['members'],
   );
-  const asked = $derived(new URLSearchParams(place.search).get('phan') as Part);
+  const asked = $derived(new URLSearchParams(router.search).get('phan') as Part);
   let chosen = $state<Part>('sessions');
   $effect.pre(() => {
     // While the next page is on its way this one still stands, under an address not its own.
@@ -83,7 +83,7 @@
 
 <svelte:head><title>{about?.name ?? t('loading')}</title></svelte:head>
 
-<DeskHeader
+<WorkHeader
   title={about?.name ?? self.me?.cell_name ?? ''}
   detail={about
     ? `${about.committee}. ${t('cell.counts', { official: about.official, probationary: about.probationary })}`
@@ -144,10 +144,10 @@
     {:else if tab === 'members'}
       <Members {cell} />
     {:else if tab === 'above'}
-      <FromAbove {cell} />
+      <Received {cell} />
     {:else}
       {#key permits}<Eligibility {cell} />{/key}
-      <Permits {cell} issuer={about?.committee ?? ''} added={() => permits++} />
+      <Authorisations {cell} issuer={about?.committee ?? ''} added={() => permits++} />
     {/if}
   </div>
 </main>

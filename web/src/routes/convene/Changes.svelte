@@ -1,4 +1,4 @@
-<!-- A convened session: put it off to another hour, or cancel it; and what of that was done already. -->
+<!-- Rescheduling and cancelling of a convened session, with the changes made so far. -->
 <script lang="ts">
   import CalendarClock from '@lucide/svelte/icons/calendar-clock';
   import CalendarX from '@lucide/svelte/icons/calendar-x';
@@ -12,9 +12,9 @@
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import When from '$lib/ui/When.svelte';
+  import DateField from '$lib/ui/DateField.svelte';
   import { convene } from '$texts/vi/convene';
-  import { inWords, localTime, meant } from './agenda';
+  import { inWords, localTime, toIso } from './agenda';
   import CopyDialog from './CopyDialog.svelte';
   import ReasonDialog from './ReasonDialog.svelte';
 
@@ -31,7 +31,7 @@
   const ahead = $derived(session.stage === 'convened' || session.stage === 'waiting');
 
   async function reschedule(reason: string) {
-    const body = { starts_at: meant(starts), place: place.trim(), reason };
+    const body = { starts_at: toIso(starts), place: place.trim(), reason };
     onchange(await post(`/api/sessions/${session.id}/reschedule`, body));
     asking = null;
   }
@@ -96,7 +96,7 @@
     onact={reschedule}
     onclose={() => (asking = null)}
   >
-    <When label={t('draft.starts')} hint={inWords(starts)} hour bind:value={starts} required />
+    <DateField label={t('draft.starts')} hint={inWords(starts)} hour bind:value={starts} required />
     <Field label={t('draft.place')} bind:value={place} maxlength={200} required />
   </ReasonDialog>
 {:else if asking === 'copy'}

@@ -1,4 +1,4 @@
-<!-- A session that was called off, as a new draft: its agenda and papers, on another day. -->
+<!-- The dialog that copies a cancelled session into a new draft. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { post, ApiError } from '$lib/api/client';
@@ -7,9 +7,9 @@
   import { go } from '$lib/router.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
-  import When from '$lib/ui/When.svelte';
+  import DateField from '$lib/ui/DateField.svelte';
   import { convene } from '$texts/vi/convene';
-  import { inWords, localTime, meant } from './agenda';
+  import { inWords, localTime, toIso } from './agenda';
 
   interface Props {
     session: SessionDetail;
@@ -22,7 +22,7 @@
   let lateAsked = $state(false);
 
   async function copy() {
-    const body = { starts_at: meant(starts), late_reason: late.trim() || null };
+    const body = { starts_at: toIso(starts), late_reason: late.trim() || null };
     try {
       const made = await post(`/api/sessions/${session.id}/copy`, body);
       go(`/phien/${made.id}/chuan-bi`);
@@ -35,6 +35,6 @@
 
 <FormDialog title={t('copy.title')} act={t('copy.act')} cancel={t('cancel')} onact={copy} {onclose}>
   <p>{t('copy.line')}</p>
-  <When label={t('draft.starts')} hint={inWords(starts)} hour bind:value={starts} required />
+  <DateField label={t('draft.starts')} hint={inWords(starts)} hour bind:value={starts} required />
   {#if lateAsked}<Field label={t('copy.late')} bind:value={late} maxlength={500} />{/if}
 </FormDialog>

@@ -1,10 +1,12 @@
-<!-- What is in an item or a paper, as far as it decides where it may be discussed. -->
+<!-- The select that declares what an item or a document contains, which decides where it may be
+     discussed. -->
 <script lang="ts">
   import Select from '$lib/ui/Select.svelte';
   import { t } from '$texts/vi/kinds';
-  import type { Line } from './agenda';
+  import type { DraftItem } from './agenda';
 
-  let { what, value = $bindable() }: { what: 'item' | 'paper'; value: Line['content'] } = $props();
+  let { what, value = $bindable() }: { what: 'item' | 'paper'; value: DraftItem['content'] } =
+    $props();
   const options = (['state_secret', 'discipline', 'personnel', 'election'] as const).map(
     (value) => ({ value, label: t(`content.${value}`) }),
   );

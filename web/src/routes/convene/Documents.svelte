@@ -1,4 +1,4 @@
-<!-- Documents of a session: upload with progress, for which item, and why late if late. -->
+<!-- A session's documents: list, upload with progress, replacement and withdrawal. -->
 <script lang="ts">
   import FileText from '@lucide/svelte/icons/file-text';
   import FileUp from '@lucide/svelte/icons/file-up';
@@ -16,18 +16,18 @@
   import Rows from '$lib/ui/Rows.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { convene } from '$texts/vi/convene';
-  import { unfitFiles } from './paper-files';
+  import { validateFiles } from './attachment-files';
   import ReasonDialog from './ReasonDialog.svelte';
   import Withdrawn from '../member/session/Withdrawn.svelte';
   import { t as k } from '$texts/vi/kinds';
-  import type { Line } from './agenda';
+  import type { DraftItem } from './agenda';
   import Declare from './Declare.svelte';
 
   let { session, onchange }: { session: SessionDetail; onchange: () => void } = $props();
   const t = texts(convene);
   let files = $state.raw<File[]>([]);
   let item = $state('');
-  let content = $state<Line['content']>('');
+  let content = $state<DraftItem['content']>('');
   let late = $state('');
   let needsReason = $state(false);
   /** How much of the upload has been sent, from 0 to 1. */
@@ -52,17 +52,17 @@
 
   function choose(list: FileList | null) {
     files = [...(list ?? [])];
-    const unfit = files.length ? unfitFiles(files) : null;
+    const unfit = files.length ? validateFiles(files) : null;
     uploading.error = unfit ? t(unfit) : '';
   }
 
   async function send() {
     const declared = session.items.find((one) => one.id === item)?.contents ?? [];
     if ([content, ...declared].includes('state_secret')) {
-      uploading.error = k('secret.paper'); // before a byte of it is on the line
+      uploading.error = k('secret.paper'); // before a byte of it is sent
       return;
     }
-    const unfit = unfitFiles(files);
+    const unfit = validateFiles(files);
     if (unfit) {
       uploading.error = t(unfit);
       return;

@@ -1,4 +1,4 @@
-<!-- One session before it is held: draft, documents, what still stands in the way, convening, summons. -->
+<!-- The page that prepares a session: draft, documents, obstacles, convening, summons. -->
 <script lang="ts">
   import Send from '@lucide/svelte/icons/send';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
@@ -13,19 +13,19 @@
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import Chip from '$lib/ui/Chip.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import { convene } from '$texts/vi/convene';
-  import { linesOf, localTime, type Draft } from './agenda';
+  import { itemsOf, localTime, type Draft } from './agenda';
   import Changes from './Changes.svelte';
-  import Space from '../keeping/Space.svelte';
+  import DiskSpaceWarning from '../retention/DiskSpaceWarning.svelte';
   import Documents from './Documents.svelte';
   import DraftForm from './DraftForm.svelte';
   import SummonsList from './SummonsList.svelte';
   import Earlier from '../course/Earlier.svelte';
-  import { door } from '../member/sessions';
+  import { entryPath } from '../member/sessions';
 
   let { id }: { id: string } = $props();
   const t = texts(convene);
@@ -47,7 +47,7 @@
       mode: session.mode,
       kind: session.kind,
       participants: session.participants ?? [],
-      lines: linesOf(session),
+      lines: itemsOf(session),
     },
   );
 
@@ -87,7 +87,7 @@
 {:else if !session || !draft}
   <main aria-busy="true"><p>{t('loading')}</p></main>
 {:else}
-  <DeskHeader
+  <WorkHeader
     title={session.stage === 'draft' ? t('draft.title') : session.title}
     detail="{session.cell_name}, {clock(session.starts_at)}, {weekday(session.starts_at)} {day(
       session.starts_at,
@@ -102,7 +102,7 @@
         >
       {/if}
     {/snippet}
-  </DeskHeader>
+  </WorkHeader>
   {#if detail.error}<Banner urgent title={detail.error} />{/if}
   <main>
     <div class="columns">
@@ -127,7 +127,7 @@
         {/if}
       </div>
       <div class="aside">
-        <Space {session} />
+        <DiskSpaceWarning {session} />
         {#if session.obstacles.length}
           <section class="obstacles" aria-labelledby="obstacles-title">
             <h2 id="obstacles-title">{t('draft.obstacles')}</h2>
@@ -162,7 +162,7 @@
   {:else if !session.cancelled}
     <NextStepBar title={t('draft.convened')} detail={t('draft.convened.line')}>
       {#snippet step()}
-        <Button kind="primary" href={door(session!)}>{t('draft.enter')}</Button>
+        <Button kind="primary" href={entryPath(session!)}>{t('draft.enter')}</Button>
       {/snippet}
     </NextStepBar>
   {/if}

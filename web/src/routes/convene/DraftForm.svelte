@@ -1,4 +1,4 @@
-<!-- Title, time, place, form, and the agenda, whose lines move by buttons. -->
+<!-- The form of a draft: title, time, place, mode and agenda. -->
 <script lang="ts">
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
@@ -14,22 +14,22 @@
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
-  import When from '$lib/ui/When.svelte';
+  import DateField from '$lib/ui/DateField.svelte';
   import { convene } from '$texts/vi/convene';
   import DecisionSelect from '../chair/DecisionSelect.svelte';
   import { thresholds } from '../chair/thresholds.svelte';
   import {
     bodyOf,
     inWords,
-    linesOf,
+    itemsOf,
     localTime,
-    meant,
+    toIso,
     missing,
     moved,
-    newLine,
+    newItem,
     retitled,
     total,
-    written,
+    serialize,
     type Draft,
     type Missing,
   } from './agenda';
@@ -51,12 +51,12 @@
   let draft = $state(untrack(() => structuredClone(given)));
   let wrong = $state<Missing | null>(null);
   const action = new Action();
-  let told = $state('');
+  let announcement = $state('');
   /** The line that may not be held this way, and the draft in one room that takes such lines. */
   let barred = $state('');
   let apart = $state.raw<SessionDetail | null>(null);
   const barredAt = $derived(draft.lines.findIndex((line) => line.key === barred));
-  const saved = $derived(written(given));
+  const saved = $derived(serialize(given));
   const minutes = $derived(total(draft.lines));
   const LEAST: Partial<Record<Draft['kind'], string>> = {
     monthly: 'session.min_minutes',
@@ -66,7 +66,7 @@
   const least = $derived(Number(thresholds.valueOf(LEAST[draft.kind] ?? '')) || 0);
 
   $effect(() => {
-    dirty = written(draft) !== saved;
+    dirty = serialize(draft) !== saved;
   });
 
   const kinds = (['report', 'discussion', 'vote', 'other'] as const).map((value) => ({
@@ -94,7 +94,7 @@
   async function move(from: number, by: number) {
     const line = draft.lines[from];
     draft.lines = moved(draft.lines, from, by);
-    told = t('draft.item.moved', { title: line?.title ?? '', number: from + by + 1 });
+    announcement = t('draft.item.moved', { title: line?.title ?? '', number: from + by + 1 });
     // The pressed button moved with its line: keep the keyboard on it.
     await tick();
     const row = document.getElementById(line?.key ?? '');
@@ -106,12 +106,12 @@
   }
 
   function remove(at: number) {
-    told = t('draft.item.removed', { title: draft.lines[at]?.title ?? '' });
+    announcement = t('draft.item.removed', { title: draft.lines[at]?.title ?? '' });
     draft.lines = draft.lines.filter((_, i) => i !== at);
   }
 
   async function add() {
-    const line = newLine();
+    const line = newItem();
     draft.lines = [...draft.lines, line];
     await tick();
     document.getElementById(line.key)?.querySelector<HTMLElement>('input')?.focus();
@@ -121,10 +121,10 @@
     const body = bodyOf({
       ...draft,
       title: k('apart.title'),
-      starts: localTime(new Date(Date.parse(meant(draft.starts)) + 86_400_000)),
+      starts: localTime(new Date(Date.parse(toIso(draft.starts)) + 86_400_000)),
       mode: 'in_room',
       kind: draft.kind === 'committee' ? 'committee' : 'extraordinary',
-      lines: [...(apart ? linesOf(apart) : []), { ...draft.lines[barredAt]!, id: null }],
+      lines: [...(apart ? itemsOf(apart) : []), { ...draft.lines[barredAt]!, id: null }],
     });
     apart = await (apart
       ? put(`/api/sessions/${apart.id}`, body)
@@ -163,7 +163,7 @@
     error={wrong === 'title' ? t('draft.missing.title') : ''}
   />
   <div class="pair">
-    <When
+    <DateField
       label={t('draft.starts')}
       hint={inWords(draft.starts)}
       hour
@@ -254,7 +254,7 @@
       </li>
     {/each}
   </ol>
-  <p class="sr" role="status">{told}</p>
+  <p class="sr" role="status">{announcement}</p>
   <div>
     <Button small onclick={add}>
       {#snippet icon()}<Plus size={20} />{/snippet}

@@ -1,4 +1,4 @@
-<!-- May this cell meet online: shown as the sum it is, line by line. -->
+<!-- The calculation of whether a cell may meet online. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';

@@ -1,4 +1,4 @@
-<!-- Leads a cell's leader to the first session held here. -->
+<!-- A cell leader's checklist up to the first session. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
   import type { SessionListed } from '$lib/api/types';

@@ -1,4 +1,4 @@
-<!-- Members from a spreadsheet: every line is judged before anything is written. -->
+<!-- Import of members from a spreadsheet: every row is validated before anything is written. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Info from '@lucide/svelte/icons/info';
@@ -12,7 +12,7 @@
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import Field from '$lib/ui/Field.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
@@ -44,7 +44,7 @@
       action.error = t('csv.too_large', { most: bytes(MOST) });
     } else {
       file = { name: chosen.name, bytes: await base64(chosen) };
-      await look();
+      await loadPreview();
     }
     input.value = ''; // the same file, mended, can be chosen again
   }
@@ -57,7 +57,7 @@
       reader.readAsDataURL(chosen);
     });
 
-  async function look() {
+  async function loadPreview() {
     if (!text.trim() && !file) {
       action.error = t('csv.empty');
       return;
@@ -91,7 +91,7 @@
 
   let judged = ''; // the kind that the preview was made with
   $effect(() => {
-    if (!action.busy && kind !== judged && untrack(() => preview)) void look();
+    if (!action.busy && kind !== judged && untrack(() => preview)) void loadPreview();
   });
 
   const kinds = (['official', 'probationary'] as const).map((value) => ({
@@ -108,7 +108,7 @@
 <Unsaved when={() => !!text.trim() && !written} />
 <svelte:head><title>{t('csv.title')}</title></svelte:head>
 
-<DeskHeader title={t('csv.title')} back="/chi-bo/{cell}?phan=members" backLabel={t('csv.back')} />
+<WorkHeader title={t('csv.title')} back="/chi-bo/{cell}?phan=members" backLabel={t('csv.back')} />
 <main>
   <p>{t('csv.help')}</p>
   <label class="file">
@@ -213,7 +213,7 @@
 {:else}
   <NextStepBar title={t('csv.preview')}>
     {#snippet step()}
-      <Button kind="primary" busy={action.busy} onclick={look}>{t('csv.preview')}</Button>
+      <Button kind="primary" busy={action.busy} onclick={loadPreview}>{t('csv.preview')}</Button>
     {/snippet}
   </NextStepBar>
 {/if}

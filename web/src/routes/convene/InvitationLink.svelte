@@ -4,7 +4,7 @@
   import type { Invitation } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
-  import { isMadeNumber } from '$lib/i18n/phone';
+  import { isGeneratedNumber } from '$lib/i18n/phone';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import { convene } from '$texts/vi/convene';
@@ -35,7 +35,7 @@
     })}
   </p>
   <!-- Whoever has no telephone must be told it together with what they sign in with. -->
-  {#if isMadeNumber(phone)}<p><b>{t('member.phone.made', { number: phone })}</b></p>{/if}
+  {#if isGeneratedNumber(phone)}<p><b>{t('member.phone.made', { number: phone })}</b></p>{/if}
   <p class="link">{invitation.link}</p>
   <p role="status">{copied ? t('member.invite.copied') : ''}</p>
   {#snippet foot()}

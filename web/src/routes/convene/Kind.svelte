@@ -3,7 +3,7 @@
   import { get } from '$lib/api/client';
   import { resource } from '$lib/resource.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import Ticks from '$lib/ui/Ticks.svelte';
+  import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { t } from '$texts/vi/kinds';
   import { isUsual, KINDS, usualAgenda, type Draft } from './agenda';
@@ -35,7 +35,7 @@
   bind:value={() => draft.kind, choose}
 />
 {#if draft.kind === 'committee'}
-  <Ticks
+  <Checkboxes
     label={t('committee.who')}
     options={named(
       official.filter(
@@ -52,7 +52,7 @@
     bind:value={() => chair, (id) => group(id, ...draft.participants.slice(1))}
   />
   {#if chair}
-    <Ticks
+    <Checkboxes
       label={t('group.who')}
       options={named(members.filter((one) => one.id !== chair))}
       bind:chosen={() => draft.participants.slice(1), (ids) => group(chair, ...ids)}

@@ -1,4 +1,4 @@
-<!-- One member: facts, standing, and what leaders do for them: invitation, card of codes, reset. -->
+<!-- The dialog that edits a member, and issues an invitation, a card of codes or a reset. -->
 <script lang="ts">
   import CreditCard from '@lucide/svelte/icons/credit-card';
   import KeyRound from '@lucide/svelte/icons/key-round';
@@ -8,23 +8,23 @@
   import { post, put } from '$lib/api/client';
   import type { Card, Invitation, Member, MemberBody } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { isMadeNumber } from '$lib/i18n/phone';
+  import { isGeneratedNumber } from '$lib/i18n/phone';
   import { self } from '$lib/me.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import Ticks from '$lib/ui/Ticks.svelte';
+  import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
-  import When from '$lib/ui/When.svelte';
+  import DateField from '$lib/ui/DateField.svelte';
   import { convene } from '$texts/vi/convene';
   import StepUp from '../member/StepUp.svelte';
   import { dayInWords } from './agenda';
   import CardDialog from './CardDialog.svelte';
   import { CIRCUMSTANCES } from './circumstances';
   import InvitationLink from './InvitationLink.svelte';
-  import { powersOver } from './powers';
+  import { permissionsOver } from './permissions';
 
   interface Props {
     cell: string;
@@ -38,7 +38,7 @@
   // The dialog lives for one member.
   const first = untrack(() => member);
   let name = $state(first?.name ?? '');
-  let phone = $state(isMadeNumber(first?.phone ?? '') ? '' : (first?.phone ?? ''));
+  let phone = $state(isGeneratedNumber(first?.phone ?? '') ? '' : (first?.phone ?? ''));
   let email = $state(first?.email ?? '');
   let kind = $state<MemberBody['kind']>(first?.kind ?? 'official');
   let standing = $state(STANDINGS.filter((one) => first?.[one]));
@@ -46,14 +46,14 @@
   let circumstance = $state<Member['circumstance']>(first?.circumstance ?? 'none');
   let honour = $state(first?.honour ?? '');
   let left = $state(first?.left_at ?? '');
-  const powers = first && powersOver(first, self.me);
+  const powers = first && permissionsOver(first, self.me);
   const action = new Action({ stepUp: true });
 
   let card = $state.raw<Card | null>(null);
   let invitation = $state.raw<Invitation | null>(null);
   let resetting = $state(false);
   let reason = $state('');
-  let told = $state('');
+  let announcement = $state('');
 
   const written = $derived<MemberBody>({
     name: name.trim(),
@@ -107,7 +107,7 @@
       if (dirty) await keep();
       await post(`/api/members/${member?.id}/reset`, { reason: reason.trim() });
       resetting = false;
-      told = t('member.reset.sent');
+      announcement = t('member.reset.sent');
     });
 
   const kinds = (['official', 'probationary'] as const).map((value) => ({
@@ -140,7 +140,7 @@
       <Field label={t('member.name')} bind:value={name} autocomplete="off" required />
       <Field
         label={t('member.phone')}
-        hint={isMadeNumber(first?.phone ?? '')
+        hint={isGeneratedNumber(first?.phone ?? '')
           ? t('member.phone.made', { number: first?.phone ?? '' })
           : t('member.phone.hint')}
         type="tel"
@@ -164,12 +164,12 @@
         bind:value={honour}
         placeholder={t('member.honour.hint')}
       />
-      <When
+      <DateField
         label={t('member.left_at')}
         hint={left ? dayInWords(left) : t('member.left_at.hint')}
         bind:value={left}
       />
-      <Ticks label={t('member.standing')} options={standings} bind:chosen={standing} />
+      <Checkboxes label={t('member.standing')} options={standings} bind:chosen={standing} />
     </div>
     {#if member && !member.left_at}
       <div class="services">
@@ -206,7 +206,7 @@
         </div>
       {/if}
     {/if}
-    {#if told}<p role="status"><b>{told}</b></p>{/if}
+    {#if announcement}<p role="status"><b>{announcement}</b></p>{/if}
     <ErrorText text={action.error} />
     {#snippet foot()}
       <Button onclick={onclose}>{t('cancel')}</Button>

@@ -1,4 +1,4 @@
-<!-- The roster: who they are, how they stand, and what leaders may do for them. -->
+<!-- A cell's list of members. -->
 <script lang="ts">
   import FileUp from '@lucide/svelte/icons/file-up';
   import Pencil from '@lucide/svelte/icons/pencil';
@@ -8,7 +8,7 @@
   import type { Member } from '$lib/api/types';
   import { lookUp, texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
-  import { dials, isMadeNumber, phone } from '$lib/i18n/phone';
+  import { matchesPhone, isGeneratedNumber, phone } from '$lib/i18n/phone';
   import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
@@ -16,7 +16,7 @@
   import Field from '$lib/ui/Field.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import { convene } from '$texts/vi/convene';
-  import { finds } from '$lib/i18n/plain';
+  import { matchesText } from '$lib/i18n/search';
   import MemberDialog from './MemberDialog.svelte';
 
   let { cell }: { cell: string } = $props();
@@ -35,7 +35,7 @@
     (members ?? []).filter(
       (member) =>
         (withLeft || !member.left_at) &&
-        (finds(member.name, wanted) || dials(member.phone, wanted)),
+        (matchesText(member.name, wanted) || matchesPhone(member.phone, wanted)),
     ),
   );
 
@@ -115,7 +115,7 @@
           {/if}
         </div>
         <span class="meta">
-          {isMadeNumber(member.phone)
+          {isGeneratedNumber(member.phone)
             ? t('member.signs_in', { number: member.phone })
             : phone(member.phone)}
         </span>

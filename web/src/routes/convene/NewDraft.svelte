@@ -1,10 +1,10 @@
-<!-- A session that does not exist yet: the form, and after saving its own page. -->
+<!-- The page that creates a draft session. -->
 <script lang="ts">
   import { post } from '$lib/api/client';
   import type { SessionBody } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { go } from '$lib/router.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import { convene } from '$texts/vi/convene';
   import { localTime, usualAgenda, type Draft } from './agenda';
   import DraftForm from './DraftForm.svelte';
@@ -36,7 +36,7 @@
 </script>
 
 <svelte:head><title>{t('draft.title.new')}</title></svelte:head>
-<DeskHeader title={t('draft.title.new')} back="/chi-bo/{cell}" />
+<WorkHeader title={t('draft.title.new')} back="/chi-bo/{cell}" />
 <main><DraftForm {cell} {draft} {save} /></main>
 
 <style>

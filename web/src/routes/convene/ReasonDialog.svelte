@@ -1,4 +1,4 @@
-<!-- Asks why something already sent to everybody is taken back, and does it. -->
+<!-- A dialog that asks for the reason of a change to a convened session. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { texts } from '$lib/i18n';

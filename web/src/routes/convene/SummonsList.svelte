@@ -8,7 +8,7 @@
   import type { Summons } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock, day } from '$lib/i18n/format';
-  import { isMadeNumber, phone } from '$lib/i18n/phone';
+  import { isGeneratedNumber, phone } from '$lib/i18n/phone';
   import Button from '$lib/ui/Button.svelte';
   import Card from '$lib/ui/Card.svelte';
   import { convene } from '$texts/vi/convene';
@@ -61,7 +61,7 @@
               })}
             {:else}
               <Clock size={18} />{t('summons.unseen')}
-              {#if !isMadeNumber(one.phone)}
+              {#if !isGeneratedNumber(one.phone)}
                 <Button small kind="quiet" href="tel:{one.phone}">
                   {#snippet icon()}<Phone size={18} />{/snippet}
                   <span class="sr">{t('summons.call', { name: one.name })}</span>{phone(one.phone)}

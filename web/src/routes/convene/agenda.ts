@@ -1,8 +1,10 @@
-/** Editing an agenda: pure moves over a list of lines, and what still keeps it from being saved. */
+/**
+ * A draft and its agenda: pure editing functions, validation, and conversion to the request body.
+ */
 import type { AgendaItemBody, Authorisation, SessionBody, SessionDetail } from '$lib/api/types';
 import { clock, day, OFFSET, weekday } from '$lib/i18n/format';
 
-export interface Line {
+export interface DraftItem {
   /** Only this page's: keeps the line's fields together while lines move. */
   key: string;
   id: string | null;
@@ -16,7 +18,7 @@ export interface Line {
 
 let made = 0;
 
-export const newLine = (from: Partial<Line> = {}): Line => ({
+export const newItem = (from: Partial<DraftItem> = {}): DraftItem => ({
   key: `line-${++made}`,
   id: null,
   kind: 'discussion',
@@ -29,18 +31,18 @@ export const newLine = (from: Partial<Line> = {}): Line => ({
 });
 
 /** The order that 42-HD/BTCTW gives to a regular session, to start from. */
-const regular = (): Line[] => [
-  newLine({ kind: 'other', title: 'Khai mạc, điểm danh', minutes: '10' }),
-  newLine({ kind: 'report', title: 'Đảng phí; báo cáo tình hình tháng qua', minutes: '20' }),
-  newLine({ kind: 'discussion', title: 'Thảo luận nhiệm vụ tháng tới', minutes: '30' }),
-  newLine({
+const regular = (): DraftItem[] => [
+  newItem({ kind: 'other', title: 'Khai mạc, điểm danh', minutes: '10' }),
+  newItem({ kind: 'report', title: 'Đảng phí; báo cáo tình hình tháng qua', minutes: '20' }),
+  newItem({ kind: 'discussion', title: 'Thảo luận nhiệm vụ tháng tới', minutes: '30' }),
+  newItem({
     kind: 'vote',
     title: 'Thông qua nghị quyết tháng',
     minutes: '15',
     motion: 'Thông qua dự thảo nghị quyết tháng của chi bộ',
     decision: 'resolution',
   }),
-  newLine({ kind: 'other', title: 'Giao việc, chấm điểm, đọc biên bản, bế mạc', minutes: '20' }),
+  newItem({ kind: 'other', title: 'Giao việc, chấm điểm, đọc biên bản, bế mạc', minutes: '20' }),
 ];
 
 export const KINDS = [
@@ -53,12 +55,12 @@ export const KINDS = [
   'group',
 ] as const;
 
-export function usualAgenda(kind: Draft['kind'] = 'monthly'): Line[] {
+export function usualAgenda(kind: Draft['kind'] = 'monthly'): DraftItem[] {
   const lines = regular();
-  const report = (title: string) => newLine({ kind: 'report', title, minutes: '20' });
-  const talk = (title: string, minutes = '30') => newLine({ title, minutes });
+  const report = (title: string) => newItem({ kind: 'report', title, minutes: '20' });
+  const talk = (title: string, minutes = '30') => newItem({ title, minutes });
   const vote = (title: string, decision: string) =>
-    newLine({ kind: 'vote', title, motion: title, decision });
+    newItem({ kind: 'vote', title, motion: title, decision });
   const theme = [report('Trình bày chuyên đề'), talk('Thảo luận chuyên đề')];
   return {
     monthly: lines,
@@ -78,7 +80,7 @@ export function usualAgenda(kind: Draft['kind'] = 'monthly'): Line[] {
 }
 
 /** Without what only this page knows of a line. */
-export const written = (part: Draft | Line[]): string =>
+export const serialize = (part: Draft | DraftItem[]): string =>
   JSON.stringify(part, (name, value: unknown) => (name === 'key' ? undefined : value));
 
 /** The month in a title follows the day, unless it was another than the day's already. */
@@ -88,15 +90,15 @@ export function retitled(title: string, before: string, starts: string): string 
 }
 
 export const isUsual = (draft: Draft): boolean =>
-  written(draft.lines) === written(usualAgenda(draft.kind));
+  serialize(draft.lines) === serialize(usualAgenda(draft.kind));
 
 /** Whatever was typed before an item was declared secret does not leave this page. */
-const withheld = (line: Line): Line =>
+const withheld = (line: DraftItem): DraftItem =>
   line.content === 'state_secret' ? { ...line, title: 'Mật', motion: 'Mật' } : line;
 
-export const linesOf = (session: SessionDetail): Line[] =>
+export const itemsOf = (session: SessionDetail): DraftItem[] =>
   session.items.map((item) =>
-    newLine({
+    newItem({
       id: item.id,
       kind: item.kind,
       title: item.title,
@@ -117,7 +119,7 @@ export function moved<T>(lines: readonly T[], from: number, by: number): T[] {
   return next;
 }
 
-export const total = (lines: readonly Line[]): number =>
+export const total = (lines: readonly DraftItem[]): number =>
   lines.reduce((sum, line) => sum + (Number.parseInt(line.minutes, 10) || 0), 0);
 
 export interface Draft {
@@ -129,7 +131,7 @@ export interface Draft {
   kind: (typeof KINDS)[number];
   /** Of a committee or a group; the first of a group presides. */
   participants: string[];
-  lines: Line[];
+  lines: DraftItem[];
 }
 
 export type Missing = 'title' | 'starts' | 'place' | 'items' | 'motion';
@@ -150,7 +152,7 @@ export function missing(draft: Draft): Missing | null {
 /** Only of a draft that lacks nothing. */
 export const bodyOf = (draft: Draft): SessionBody => ({
   title: draft.title.trim(),
-  starts_at: meant(draft.starts),
+  starts_at: toIso(draft.starts),
   place: draft.place.trim(),
   mode: draft.mode,
   kind: draft.kind,
@@ -173,7 +175,7 @@ export const localTime = (when: Date): string =>
 const moment = (local: string) => new Date(`${local}+0${OFFSET}:00`);
 
 /** The moment that a `When` field tells, in ISO 8601. */
-export const meant = (local: string): string => moment(local).toISOString();
+export const toIso = (local: string): string => moment(local).toISOString();
 
 /** What a `When` field holds, in words. */
 export const inWords = (local: string): string =>
@@ -188,5 +190,5 @@ export const dayInWords = (date: string): string =>
     : `${weekday(moment(`${date}T12:00`))} ${day(moment(`${date}T12:00`))}`;
 
 /** Whether the committee's leave to meet online still runs today. */
-export const holds = (permit: Authorisation): boolean =>
+export const isValidToday = (permit: Authorisation): boolean =>
   Date.parse(`${permit.valid_until}T23:59:59`) >= Date.now();

@@ -4,10 +4,10 @@
   import { Action } from '$lib/action.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import { t } from '$texts/vi/course';
-  import type { Desk } from '../chair/desk.svelte';
+  import type { ConsoleController } from '../chair/controller.svelte';
 
   interface Props {
-    desk: Desk;
+    controller: ConsoleController;
     title: string;
     command: string;
     /** What the command carries, or a sentence on what is missing. */
@@ -15,14 +15,14 @@
     onclose: () => void;
     children: Snippet;
   }
-  let { desk, title, command, body, onclose, children }: Props = $props();
+  let { controller, title, command, body, onclose, children }: Props = $props();
   const action = new Action();
 
   async function give() {
     const filled = body();
     if (typeof filled === 'string') action.error = filled;
-    else if (await desk.send(command, filled)) onclose();
-    else [action.error, desk.refused] = [desk.refused, ''];
+    else if (await controller.send(command, filled)) onclose();
+    else [action.error, controller.refused] = [controller.refused, ''];
   }
 </script>
 

@@ -1,4 +1,4 @@
-<!-- For a cell's leaders: what the calendar asks, the tasks that are open, petitions and their answers. -->
+<!-- A cell's calendar for its leaders: duties, open tasks, petitions and their answers. -->
 <script lang="ts">
   import { get } from '$lib/api/client';
   import { day } from '$lib/i18n/format';

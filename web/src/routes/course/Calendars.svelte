@@ -3,7 +3,7 @@
   import { get } from '$lib/api/client';
   import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import { t } from '$texts/vi/calendar';
   import Duties from './Duties.svelte';
@@ -12,7 +12,7 @@
 </script>
 
 <svelte:head><title>{t('title')}</title></svelte:head>
-<DeskHeader title={t('title')} who={self.me?.name ?? ''} back="/cap-tren" />
+<WorkHeader title={t('title')} who={self.me?.name ?? ''} back="/cap-tren" />
 <main>
   <Loaded of={calendars}>
     {#snippet children({ cells })}

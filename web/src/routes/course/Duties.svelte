@@ -1,4 +1,4 @@
-<!-- Lines of a calendar, each with how it stands. -->
+<!-- A calendar's duties, each with its state. -->
 <script lang="ts">
   import Chip from '$lib/ui/Chip.svelte';
   import Rows from '$lib/ui/Rows.svelte';

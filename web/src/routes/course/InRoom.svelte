@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { SessionView } from '$lib/api/types';
-  import type { Live } from '$lib/session/live.svelte';
+  import type { LiveSession } from '$lib/session/live.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
@@ -13,7 +13,7 @@
   import Score from './Score.svelte';
   import { isSecret } from './types';
 
-  let { live, view, above }: { live: Live; view: SessionView; above: Snippet } = $props();
+  let { live, view, above }: { live: LiveSession; view: SessionView; above: Snippet } = $props();
   const work = $derived(view.work);
   let open = $state<'' | 'work' | 'reserve'>('');
   let reserved = $state(false);

@@ -1,4 +1,4 @@
-<!-- Anybody on the session's roster. -->
+<!-- A select over the session's roster. -->
 <script lang="ts">
   import type { Person } from '$lib/api/types';
   import Select from '$lib/ui/Select.svelte';

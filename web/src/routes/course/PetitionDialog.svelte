@@ -1,18 +1,18 @@
-<!-- What a member, or the whole session, asks of the upper committee. -->
+<!-- The dialog that enters a petition to the upper committee. -->
 <script lang="ts">
   import Field from '$lib/ui/Field.svelte';
   import { t } from '$texts/vi/course';
-  import type { Desk } from '../chair/desk.svelte';
+  import type { ConsoleController } from '../chair/controller.svelte';
   import ActDialog from './ActDialog.svelte';
   import PersonSelect from './PersonSelect.svelte';
 
-  let { desk, onclose }: { desk: Desk; onclose: () => void } = $props();
+  let { controller, onclose }: { controller: ConsoleController; onclose: () => void } = $props();
   let text = $state('');
   let person = $state('');
   const body = () => ({ text, person: person || null });
 </script>
 
-<ActDialog {desk} title={t('petition.make')} command="petition" {body} {onclose}>
+<ActDialog {controller} title={t('petition.make')} command="petition" {body} {onclose}>
   <Field
     label={t('petition.text')}
     hint={t('petition.help')}
@@ -21,7 +21,7 @@
     maxlength={2000}
   />
   <PersonSelect
-    people={desk.view.people}
+    people={controller.view.people}
     label={t('petition.who')}
     empty={t('petition.all')}
     bind:value={person}

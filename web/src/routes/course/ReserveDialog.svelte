@@ -1,7 +1,7 @@
-<!-- A member who was outvoted keeps their opinion in the minutes, also after the chair has gone on. -->
+<!-- The dialog in which an outvoted member enters a reserved opinion. -->
 <script lang="ts">
   import type { AgendaItem, SessionView } from '$lib/api/types';
-  import type { Live } from '$lib/session/live.svelte';
+  import type { LiveSession } from '$lib/session/live.svelte';
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
@@ -9,7 +9,7 @@
   import { isSecret } from './types';
 
   interface Props {
-    live: Live;
+    live: LiveSession;
     view: SessionView;
     items: AgendaItem[];
     onclose: (done: boolean) => void;

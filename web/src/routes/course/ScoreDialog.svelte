@@ -1,18 +1,20 @@
-<!-- The criteria that the session judges itself, among those that the log has measured. -->
+<!-- The dialog that scores the criteria which the session judges itself. -->
 <script lang="ts">
   import { t } from '$texts/vi/course';
-  import type { Desk } from '../chair/desk.svelte';
+  import type { ConsoleController } from '../chair/controller.svelte';
   import ActDialog from './ActDialog.svelte';
   import ScoreLines from './ScoreLines.svelte';
 
-  let { desk, onclose }: { desk: Desk; onclose: () => void } = $props();
+  let { controller, onclose }: { controller: ConsoleController; onclose: () => void } = $props();
   // Nothing begins at full marks: each criterion is somebody's choice.
   // svelte-ignore state_referenced_locally
   const points = $state<Record<string, number | null>>(
-    Object.fromEntries(desk.view.work.score?.lines.map((one) => [one.key, one.points]) ?? []),
+    Object.fromEntries(controller.view.work.score?.lines.map((one) => [one.key, one.points]) ?? []),
   );
   const lines = $derived(
-    desk.view.work.sheet.map((one) => (one.whole ? one : { ...one, points: points[one.key] ?? 0 })),
+    controller.view.work.sheet.map((one) =>
+      one.whole ? one : { ...one, points: points[one.key] ?? 0 },
+    ),
   );
 
   function body() {
@@ -23,7 +25,7 @@
   }
 </script>
 
-<ActDialog {desk} title={t('score.claim')} command="claim-score" {body} {onclose}>
+<ActDialog {controller} title={t('score.claim')} command="claim-score" {body} {onclose}>
   <p class="second">{t('score.help')}</p>
   <ScoreLines {lines}>
     {#snippet judged({ key, label, most })}

@@ -1,26 +1,28 @@
-<!-- A task for somebody, with its deadline and the decision that it follows from. -->
+<!-- The dialog that assigns a task, with its deadline and the decision that it follows from. -->
 <script lang="ts">
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import When from '$lib/ui/When.svelte';
+  import DateField from '$lib/ui/DateField.svelte';
   import { t } from '$texts/vi/course';
-  import type { Desk } from '../chair/desk.svelte';
+  import type { ConsoleController } from '../chair/controller.svelte';
   import { dayInWords } from '../convene/agenda';
   import ActDialog from './ActDialog.svelte';
   import PersonSelect from './PersonSelect.svelte';
   import { isSecret } from './types';
 
   interface Props {
-    desk: Desk;
+    controller: ConsoleController;
     begun?: { text: string; person: string; due: string };
     onclose: () => void;
   }
-  let { desk, begun, onclose }: Props = $props();
+  let { controller, begun, onclose }: Props = $props();
   // svelte-ignore state_referenced_locally
   const task = $state({ text: '', person: '', due: '', motion: '', ...begun });
   const passed = $derived(
-    desk.view.motions
-      .filter((one) => one.state === 'announced' && one.passed && !isSecret(desk.view, one.item_id))
+    controller.view.motions
+      .filter(
+        (one) => one.state === 'announced' && one.passed && !isSecret(controller.view, one.item_id),
+      )
       .map((one) => ({ value: one.id, label: one.text })),
   );
   const body = () =>
@@ -29,15 +31,15 @@
       : t('task.missing');
 </script>
 
-<ActDialog {desk} title={t('task.give')} command="give-task" {body} {onclose}>
+<ActDialog {controller} title={t('task.give')} command="give-task" {body} {onclose}>
   <Field label={t('task.text')} bind:value={task.text} rows={2} maxlength={1000} />
   <PersonSelect
-    people={desk.view.people}
+    people={controller.view.people}
     label={t('task.who')}
     empty={t('choose')}
     bind:value={task.person}
   />
-  <When label={t('task.due')} hint={dayInWords(task.due)} bind:value={task.due} />
+  <DateField label={t('task.due')} hint={dayInWords(task.due)} bind:value={task.due} />
   {#if passed.length}
     <Select
       label={t('task.ground')}

@@ -1,4 +1,4 @@
-/** Tasks, petitions, the score and the calendar: in the console, in the room, and between sessions. */
+/** Types of tasks, petitions, the score and the calendar. */
 import type { components } from '$lib/api/schema';
 import type { SessionView } from '$lib/api/types';
 

@@ -1,4 +1,4 @@
-/** What the chair should know before the session ends. None of it forbids going on. */
+/** Warnings for the chair before the session ends. None of it forbids going on. */
 import { t } from '$texts/vi/course';
 import type { Work } from './types';
 

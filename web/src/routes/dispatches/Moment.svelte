@@ -1,11 +1,11 @@
-<!-- Leads to a moment in a recording: on its `page`, or in the player that is open here. -->
+<!-- A link to a moment in a recording: on its `page`, or in the player that is open here. -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import { texts } from '$lib/i18n';
   import { clockSeconds } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import { figures } from '$texts/vi/figures';
-  import { toHear } from '../dossier/link';
+  import { listenLink } from '../dossier/link';
   import type { Player } from '../dossier/player.svelte';
 
   let { at, page, player }: { at: string; page: string; player?: Player | null } = $props();
@@ -17,7 +17,7 @@
   }
 </script>
 
-<Button small kind="quiet" href={player ? undefined : toHear(page, at)} onclick={listen}>
+<Button small kind="quiet" href={player ? undefined : listenLink(page, at)} onclick={listen}>
   {#snippet icon()}<Play size={18} />{/snippet}
   {t('listen', { time: clockSeconds(at) })}
 </Button>

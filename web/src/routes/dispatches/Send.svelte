@@ -1,4 +1,5 @@
-<!-- Sends a notice, a paper or the permit to meet online: `to` one cell, or to those chosen. -->
+<!-- The dialog that sends a notice, a document or an authorisation: `to` one cell, or to those
+     chosen. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import { ApiError, get, post } from '$lib/api/client';
@@ -10,7 +11,7 @@
   import Field from '$lib/ui/Field.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import Select from '$lib/ui/Select.svelte';
-  import Ticks from '$lib/ui/Ticks.svelte';
+  import Checkboxes from '$lib/ui/Checkboxes.svelte';
   import { dispatches } from '$texts/vi/dispatches';
   import Loaded from '$lib/ui/Loaded.svelte';
   import StepUp from '../member/StepUp.svelte';
@@ -100,7 +101,7 @@
             bind:value={whom}
           />
           {#if whom === 'some'}
-            <Ticks
+            <Checkboxes
               label={t('send.cells')}
               options={cells.map((one) => ({ value: cellPath(one), label: one.name }))}
               bind:chosen

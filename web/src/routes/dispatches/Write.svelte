@@ -1,4 +1,4 @@
-<!-- Asks for the words of a dispatch. Those not sent are still there when it opens again. -->
+<!-- The dialog for a dispatch's text. An unsent text is still there when it opens again. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import { texts } from '$lib/i18n';

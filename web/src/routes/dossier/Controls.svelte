@@ -1,4 +1,4 @@
-<!-- The buttons under the pictures. -->
+<!-- The player's buttons. -->
 <script lang="ts">
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';

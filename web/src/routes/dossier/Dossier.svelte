@@ -1,4 +1,4 @@
-<!-- The upper committee's officer opens one session: plays, verifies, reads, accepts or returns. -->
+<!-- The officer's page of one dossier: playback, verdict, documents, acceptance or return. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import FileText from '@lucide/svelte/icons/file-text';
@@ -14,32 +14,32 @@
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import Dialog from '$lib/ui/Dialog.svelte';
   import Field from '$lib/ui/Field.svelte';
   import Unsaved from '$lib/ui/Unsaved.svelte';
   import FormDialog from '$lib/ui/FormDialog.svelte';
   import NextStepBar from '$lib/ui/NextStepBar.svelte';
-  import Paper from '$lib/ui/Paper.svelte';
+  import DocumentView from '$lib/ui/DocumentView.svelte';
   import { access } from '$texts/vi/access';
   import { desk } from '$texts/vi/desk';
-  import Keeping from '../keeping/Keeping.svelte';
-  import { joined, type Section } from '../issuing/sections';
+  import Retention from '../retention/Retention.svelte';
+  import { joinSections, type Section } from '../issuing/sections';
   import Sections from '../issuing/Sections.svelte';
-  import SessionPapers from '../archive/Papers.svelte';
+  import Attachments from '../archive/Attachments.svelte';
   import Signed from '../issuing/Signed.svelte';
   import Archive from '../archive/Archive.svelte';
-  import Asking from '../officer/Asking.svelte';
+  import AccessRequest from '../officer/AccessRequest.svelte';
   import { hourOrDay } from '../officer/board';
   import Findings from '../officer/Findings.svelte';
   import type { Player } from './player.svelte';
-  import Access from './Access.svelte';
-  import Copy from './Copy.svelte';
-  import { papersOf } from './papers';
+  import AccessLog from './AccessLog.svelte';
+  import RecordingCopy from './RecordingCopy.svelte';
+  import { groupDocuments } from './documents';
   import { pointsOf } from './points';
-  import Papers from './Papers.svelte';
+  import ReportDocuments from './ReportDocuments.svelte';
   import { doubtOf } from './verdict';
-  import TallySheets from '../paper/TallySheets.svelte';
+  import TallySheets from '../paper-ballot/TallySheets.svelte';
   import Versions from './Versions.svelte';
   import Viewer from './Viewer.svelte';
 
@@ -84,7 +84,7 @@
     clock(new Date(Date.parse(playing.recording.started_at) + ms));
   /** What the cell reported is read before its recording is opened: first its answer to a return. */
   const reported = $derived(
-    papersOf(dossier?.documents ?? []).filter(
+    groupDocuments(dossier?.documents ?? []).filter(
       (paper) => paper.page && ['addendum', 'report'].includes(paper.kind),
     ),
   );
@@ -123,7 +123,7 @@
 
   async function review() {
     const accept = reviewing === 'accept';
-    const written = joined(note, accept ? [] : sections);
+    const written = joinSections(note, accept ? [] : sections);
     missing = !accept && written.length < 3 ? t('dossier.note.missing') : '';
     if (missing || !dossier) return;
     const { sha256 } = dossier;
@@ -134,7 +134,7 @@
   }
 </script>
 
-<Unsaved when={() => !!joined(note, sections)} />
+<Unsaved when={() => !!joinSections(note, sections)} />
 
 {#snippet giveBack(kind?: 'primary')}
   <Button {kind} onclick={() => (reviewing = 'return')}>
@@ -164,7 +164,7 @@
     <Button href="/cap-tren">{t('dossier.back')}</Button>
   </main>
   {#if asking}
-    <Asking
+    <AccessRequest
       title={asks('grant.ask.session')}
       of={{ session_id: id }}
       onasked={() => {
@@ -177,7 +177,7 @@
 {:else if !dossier}
   <main class="page" aria-busy="true"><p>{t('board.loading')}</p></main>
 {:else}
-  <DeskHeader
+  <WorkHeader
     title={t('dossier.title', { cell: dossier.cell_name })}
     detail={when}
     who={self.me?.name ?? ''}
@@ -200,11 +200,11 @@
       {#if dossier}
         <Button small kind="quiet" onclick={() => (listing = true)}>
           {#snippet icon()}<FileText size={20} />{/snippet}
-          {t('dossier.documents', { n: papersOf(dossier.documents).length })}
+          {t('dossier.documents', { n: groupDocuments(dossier.documents).length })}
         </Button>
       {/if}
     {/snippet}
-  </DeskHeader>
+  </WorkHeader>
   <main>
     <Viewer {base} ask {unrecorded} bind:player bind:verdict>
       {#snippet first()}
@@ -219,18 +219,21 @@
       {#snippet before()}
         {#each reported as paper (paper.kind)}
           <div class="report">
-            <Paper url={paper.page!.url} label={lookUp(desk, `after.kind.${paper.kind}`) ?? ''} />
+            <DocumentView
+              url={paper.page!.url}
+              label={lookUp(desk, `after.kind.${paper.kind}`) ?? ''}
+            />
           </div>
         {/each}
       {/snippet}
       <Findings bind:this={findings} {base} {player} />
     </Viewer>
     <Signed {base} bind:lacking />
-    <SessionPapers {base} />
-    {#if !unrecorded}<Copy {base} recording={player?.recording ?? null} />{/if}
+    <Attachments {base} />
+    {#if !unrecorded}<RecordingCopy {base} recording={player?.recording ?? null} />{/if}
     <div class="archive"><Archive {base} recording={!!player} /></div>
-    {#key dossier.state}<Keeping {base} />{/key}
-    {#if dossier.access}<Access title={t('access.title')} record={dossier.access} />{/if}
+    {#key dossier.state}<Retention {base} />{/key}
+    {#if dossier.access}<AccessLog title={t('access.title')} record={dossier.access} />{/if}
   </main>
   {#if dossier.state === 'received'}
     <NextStepBar
@@ -272,16 +275,16 @@
       wide
       title={reading
         ? reading.name
-        : t('dossier.documents', { n: papersOf(dossier.documents).length })}
+        : t('dossier.documents', { n: groupDocuments(dossier.documents).length })}
       onclose={() => {
         if (reading) reading = null;
         else listing = false;
       }}
     >
       {#if reading}
-        <div class="desk"><Paper url={reading.url} label={reading.name} /></div>
+        <div class="desk"><DocumentView url={reading.url} label={reading.name} /></div>
       {:else}
-        <Papers
+        <ReportDocuments
           documents={dossier.documents}
           onread={(document, name) => (reading = { url: document.url, name })}
         />

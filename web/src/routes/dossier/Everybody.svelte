@@ -1,10 +1,10 @@
-<!-- All who have a picture now, as many at once as can be told apart and decoded; more by pages. -->
+<!-- The player's grid of all videos, in pages of as many as can be decoded. -->
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { untrack } from 'svelte';
   import { texts } from '$lib/i18n';
   import { desk } from '$texts/vi/desk';
-  import Face from './Face.svelte';
+  import Thumbnail from './Thumbnail.svelte';
   import { gridOf } from './grid';
   import type { Player } from './player.svelte';
 
@@ -41,7 +41,7 @@
   bind:clientWidth={width}
   bind:clientHeight={height}
 >
-  {#each shown as key (key)}<Face {player} {key} />{/each}
+  {#each shown as key (key)}<Thumbnail {player} {key} />{/each}
   {#if grid.pages > 1}
     <button class="more" onclick={() => (sought = ((at + 1) % grid.pages) * grid.each)}>
       <ChevronRight size={22} />{t('player.more')}

@@ -1,4 +1,4 @@
-<!-- The recording as one file: asked for, followed while it is made, played and taken away. -->
+<!-- Export of a recording as one audio or video file: request, progress, playback and download. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import { del, get, post } from '$lib/api/client';
@@ -10,7 +10,7 @@
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { film as words } from '$texts/vi/film';
-  import { save } from '../archive/save';
+  import { startDownload } from '../archive/download';
   import StepUp from '../member/StepUp.svelte';
 
   let { base, onplay }: { base: SessionUrl | DossierUrl; onplay: () => void } = $props();
@@ -60,7 +60,7 @@
               {t(`play.${kind}`)}
             </Button>
           {/if}
-          <Button small onclick={() => use(url, () => save(url))}>
+          <Button small onclick={() => use(url, () => startDownload(url))}>
             {t('download', { size: bytes(film.bytes) })}
           </Button>
           {#if film.left_out}<Button small onclick={() => ask(url)}>{t('again')}</Button>{/if}

@@ -1,4 +1,4 @@
-<!-- One row for each person and place, and for what went wrong. -->
+<!-- The timeline's rows: one for each person and place, and one for incidents. -->
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { texts } from '$lib/i18n';

@@ -1,4 +1,4 @@
-<!-- The vote of this moment as it was put: its text, and at its end the result. -->
+<!-- The vote at the playback position: its text, and at its end the result. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Vote from '@lucide/svelte/icons/vote';

@@ -1,4 +1,4 @@
-<!-- Why the picture or the sound of this moment is not there, and what can be done. -->
+<!-- The player's notice of missing video or audio, with what can be done. -->
 <script lang="ts">
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
   import { texts } from '$lib/i18n';

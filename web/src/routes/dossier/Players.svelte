@@ -1,21 +1,21 @@
-<!-- Picture and sound of a recording, and what lay before the session then. -->
+<!-- The player: video and audio of a recording, and what the session had before it then. -->
 <script lang="ts">
   import FileText from '@lucide/svelte/icons/file-text';
   import { texts } from '$lib/i18n';
   import { desk } from '$texts/vi/desk';
   import Controls from './Controls.svelte';
   import Everybody from './Everybody.svelte';
-  import Face from './Face.svelte';
-  import { pressed } from './keys';
+  import Thumbnail from './Thumbnail.svelte';
+  import { handleShortcut } from './shortcuts';
   import Matter from './Matter.svelte';
   import Notice from './Notice.svelte';
   import type { Player } from './player.svelte';
-  import Screen from './Screen.svelte';
-  import Sound from './Sound.svelte';
+  import VideoTrack from './VideoTrack.svelte';
+  import AudioTrack from './AudioTrack.svelte';
   import SpeedAndSize from './SpeedAndSize.svelte';
   import { seenAt, trackKey } from './timeline';
-  import Ways from './Ways.svelte';
-  import Who from './Who.svelte';
+  import ViewModes from './ViewModes.svelte';
+  import PersonPicker from './PersonPicker.svelte';
 
   let { player }: { player: Player } = $props();
   const t = texts(desk);
@@ -48,17 +48,17 @@
   });
 </script>
 
-<svelte:window onkeydown={(event) => pressed(event, player, fill)} />
+<svelte:window onkeydown={(event) => handleShortcut(event, player, fill)} />
 
 <section class="player on-stage" aria-label={t('player.title')} bind:this={stage}>
-  <div class="ways"><Ways {player} /></div>
+  <div class="ways"><ViewModes {player} /></div>
   <div class="pictures">
     <div class="main">
       {#if player.everybody}
         <Everybody {player} {seen} />
       {:else if main}
-        <Screen {player} track={mainTrack} name={player.nameOf(main)} large />
-        <Who {player} {main} />
+        <VideoTrack {player} track={mainTrack} name={player.nameOf(main)} large />
+        <PersonPicker {player} {main} />
       {:else}
         <p class="none">{t('player.no_picture')}</p>
       {/if}
@@ -68,7 +68,7 @@
       <div class="vote"><Matter {...player.vote} /></div>
     {:else if others.length && !player.everybody}
       <div class="others">
-        {#each others as key (key)}<Face {player} {key} />{/each}
+        {#each others as key (key)}<Thumbnail {player} {key} />{/each}
       </div>
     {/if}
   </div>
@@ -80,7 +80,7 @@
       {/each}
     </p>
   {/if}
-  {#each voices as track (track.id)}<Sound {player} {track} />{/each}
+  {#each voices as track (track.id)}<AudioTrack {player} {track} />{/each}
   <div class="buttons"><Controls {player} /></div>
   <div class="buttons more"><SpeedAndSize {player} fill={fills ? fill : undefined} /></div>
 </section>

@@ -1,4 +1,4 @@
-<!-- The moments that want listening to, each with one button. -->
+<!-- The moments that an officer should listen to, each with a button. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Play from '@lucide/svelte/icons/play';
@@ -9,7 +9,7 @@
   import { desk } from '$texts/vi/desk';
   import type { Player } from './player.svelte';
   import { pointsOf } from './points';
-  import { wordOf } from './verdict';
+  import { outcomeOf } from './verdict';
 
   let { player, verdict }: { player: Player; verdict: Verdict | null } = $props();
   const t = texts(desk);
@@ -43,7 +43,7 @@
       {/each}
     </ul>
   {:else}
-    {@const clean = verdict && wordOf(verdict) === 'intact'}
+    {@const clean = verdict && outcomeOf(verdict) === 'intact'}
     <p class="second">{t(clean ? 'dossier.points.none' : 'dossier.points.see')}</p>
   {/if}
 </section>

@@ -1,4 +1,4 @@
-<!-- Before a recording is opened its officer says what for: that stands in the record. -->
+<!-- The dialog in which an officer states why a recording is opened, for the access log. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';

@@ -1,4 +1,4 @@
-<!-- How fast it plays, and whether it fills the screen. -->
+<!-- The player's speed and full-screen buttons. -->
 <script lang="ts">
   import Gauge from '@lucide/svelte/icons/gauge';
   import Maximize from '@lucide/svelte/icons/maximize';

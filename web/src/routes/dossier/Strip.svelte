@@ -1,4 +1,4 @@
-<!-- All who spoke, a thin lane each: at one look who spoke when, however many they are. -->
+<!-- An overview of who spoke when, with a thin lane for each speaker. -->
 <script lang="ts">
   import type { Player } from './player.svelte';
   import { rowKey } from './timeline';

@@ -1,4 +1,5 @@
-<!-- Items, votes and speakers on one scale, which stays; a row for each person, which scrolls. -->
+<!-- The recording's timeline: items, votes and speakers on one scale, and a row for each
+     person. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Lock from '@lucide/svelte/icons/lock';
@@ -8,7 +9,7 @@
   import { clock } from '$lib/i18n/format';
   import { desk } from '$texts/vi/desk';
   import type { Player } from './player.svelte';
-  import Keys from './Keys.svelte';
+  import ShortcutHelp from './ShortcutHelp.svelte';
   import Lanes from './Lanes.svelte';
   import Marks from './Marks.svelte';
   import Strip from './Strip.svelte';
@@ -63,10 +64,10 @@
   }
 </script>
 
-{#snippet playhead(tell = false)}
+{#snippet playhead(labelled = false)}
   <div class="over" aria-hidden="true">
     <div class="head" style:left="{left(player.at)}%">
-      {#if tell}<span class={{ first: left(player.at) < 3 }}>{time(player.at)}</span>{/if}
+      {#if labelled}<span class={{ first: left(player.at) < 3 }}>{time(player.at)}</span>{/if}
     </div>
   </div>
 {/snippet}
@@ -127,7 +128,7 @@
     </div>
   </details>
   <Marks {player} />
-  <Keys />
+  <ShortcutHelp />
 </section>
 
 <style>

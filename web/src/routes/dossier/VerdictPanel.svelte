@@ -1,4 +1,4 @@
-<!-- The word first, then each check as a sentence. Notes are never hidden. -->
+<!-- A dossier's verdict: the outcome, then each check as a sentence. Notes are never hidden. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import ShieldAlert from '@lucide/svelte/icons/shield-alert';
@@ -12,7 +12,7 @@
   import Button from '$lib/ui/Button.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { desk } from '$texts/vi/desk';
-  import { linesOf, wordOf, worstFirst } from './verdict';
+  import { linesOf, outcomeOf, worstFirst } from './verdict';
 
   interface Props {
     verdict: Verdict | null;
@@ -25,7 +25,7 @@
   const t = texts(desk);
 
   const lines = $derived(worstFirst(linesOf(verdict)));
-  const word = $derived(verdict && wordOf(verdict));
+  const word = $derived(verdict && outcomeOf(verdict));
   const broken = $derived(word === 'broken');
 </script>
 

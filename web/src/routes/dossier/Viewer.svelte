@@ -11,12 +11,12 @@
   import type { Verdict } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { resource } from '$lib/resource.svelte';
-  import { place } from '$lib/router.svelte';
+  import { router } from '$lib/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import { desk } from '$texts/vi/desk';
   import FactorPrompt from '../member/FactorPrompt.svelte';
   import Films from './Films.svelte';
-  import Transcript from '../words/Transcript.svelte';
+  import Transcript from '../transcription/Transcript.svelte';
   import { momentOf } from './link';
   import { Player } from './player.svelte';
   import Players from './Players.svelte';
@@ -65,7 +65,7 @@
 
   let purpose = $state<'unasked' | 'asked' | 'stated'>('unasked');
 
-  const moment = $derived(momentOf(place.search));
+  const moment = $derived(momentOf(router.search));
 
   function begin() {
     if (ask && purpose !== 'stated') purpose = 'asked';

@@ -1,4 +1,4 @@
-/** How many pictures stand beside each other, and on which page. */
+/** The layout and paging of the player's video grid. */
 
 /** Pixels below which a face is not told from another. */
 const NARROWEST = 130;

@@ -1,7 +1,7 @@
 /** Addresses that lead to a moment of a recording, in milliseconds since 1970. */
 
 /** For a button that says "listen". A search hit names the moment alone: it may be there to be read. */
-export const toHear = (page: string, at: string) => `${page}?luc=${Date.parse(at)}&nghe`;
+export const listenLink = (page: string, at: string) => `${page}?luc=${Date.parse(at)}&nghe`;
 
 export function momentOf(search: string): { at: number; hear: boolean } | null {
   const asked = new URLSearchParams(search);

@@ -1,11 +1,11 @@
-/** What lay before the session at a moment of its recording: papers of the item, and a vote. */
+/** The attachments and the vote at a moment of a recording. */
 import type { Recording, TimelineMark } from '../../lib/api/types';
 import { covers } from './timeline';
 
 /** A result stays to be read for so long. */
 const RESULT_MS = 20_000;
 
-export const papersAt = (recording: Recording, ms: number): TimelineMark[] =>
+export const attachmentsAt = (recording: Recording, ms: number): TimelineMark[] =>
   recording.marks.filter((mark) => mark.kind === 'paper' && covers(mark, ms));
 
 /** The vote that runs, or ended a moment ago, and whether its result was known by then. */

@@ -1,7 +1,10 @@
-/** One clock for all tracks of a recording. It waits for what is loading, so that nothing runs ahead. */
+/**
+ * The player's state: one clock for all tracks of a recording. It waits for what is loading, so
+ * that nothing runs ahead.
+ */
 import type { Recording, TrackListed } from '$lib/api/types';
-import { playable, type Reel } from './reel';
-import { nextVote, papersAt, voteAt } from './matter';
+import { playable, type TrackPlayer } from './track-player';
+import { nextVote, attachmentsAt, voteAt } from './matter';
 import {
   itemAt,
   mainPerson,
@@ -48,7 +51,7 @@ export class Player {
   /** It played until its proof ended, and whoever follows plays on. */
   interrupted = false;
 
-  #reels = new Set<Reel>();
+  #reels = new Set<TrackPlayer>();
   #last: string | null = null;
   #frame = 0;
   #before = 0;
@@ -75,7 +78,7 @@ export class Player {
   speaker = $derived.by(() => speakerAt(this.recording, this.at));
   item = $derived.by(() => itemAt(this.recording, this.at));
   vote = $derived.by(() => voteAt(this.recording, this.at));
-  papers = $derived.by(() => (this.item ? papersAt(this.recording, this.item.at_ms) : []));
+  papers = $derived.by(() => (this.item ? attachmentsAt(this.recording, this.item.at_ms) : []));
   rows = $derived.by(() => personRows(this.recording));
   /** Whose row stands out: the person chosen, or whoever speaks. */
   followed = $derived.by(() => (this.everybody ? null : this.chosen) ?? this.speaker);
@@ -128,7 +131,7 @@ export class Player {
     this.#reels.clear();
   }
 
-  add(reel: Reel): () => void {
+  add(reel: TrackPlayer): () => void {
     this.#reels.add(reel);
     return () => {
       this.#reels.delete(reel);

@@ -1,4 +1,4 @@
-/** Reading a recording: which file plays at a moment, who speaks, what the scale shows. */
+/** Queries on a recording: which segment plays at a moment, who speaks, what the scale shows. */
 import type { Recording, SegmentListed, TimelineMark, TrackListed } from '../../lib/api/types';
 
 export interface Placed {

@@ -1,4 +1,4 @@
-/** What a verdict comes to, and what speaks against accepting the dossier. */
+/** The outcome of a verdict, and what speaks against accepting the dossier. */
 import type { Verdict } from '$lib/api/types';
 
 export interface Line {
@@ -18,9 +18,9 @@ const WEIGHT: Record<string, number> = { broken: 3, unchecked: 2, ok: 0 };
 export const worstFirst = (lines: Line[]): Line[] =>
   [...lines].sort((a, b) => (WEIGHT[b.level] ?? 1) - (WEIGHT[a.level] ?? 1));
 
-export type Word = 'broken' | 'erased' | 'unchecked' | 'unsigned' | 'noted' | 'intact';
+export type Outcome = 'broken' | 'erased' | 'unchecked' | 'unsigned' | 'noted' | 'intact';
 
-export function wordOf(verdict: Verdict): Word {
+export function outcomeOf(verdict: Verdict): Outcome {
   if (linesOf(verdict).some((line) => line.level === 'broken')) return 'broken';
   if (verdict.erased) return 'erased';
   if (!verdict.intact) return 'unchecked';

@@ -1,4 +1,4 @@
-<!-- The officer's seat in a cell's session, on the cell's server: waits, then sees and hears. -->
+<!-- The page on which an officer attends a cell's session as a guest, on the cell's server. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';

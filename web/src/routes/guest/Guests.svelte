@@ -1,4 +1,4 @@
-<!-- Who of the upper committee sits in, for as long as they may; the chair also sees who asks. -->
+<!-- The officers who attend as guests; the chair also sees who asks to. -->
 <script lang="ts">
   import Eye from '@lucide/svelte/icons/eye';
   import type { SessionView } from '$lib/api/types';

@@ -8,9 +8,9 @@
   import { untrack } from 'svelte';
   import { texts } from '$lib/i18n';
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
-  import type { MediaRoom, Seat } from '$lib/media/room.svelte';
-  import { part } from '$lib/part';
-  import { ticking } from '$lib/session/ticking.svelte';
+  import type { MediaRoom, MediaParticipant } from '$lib/media/room.svelte';
+  import { loadWithRetry } from '$lib/lazy-load';
+  import { reactiveNow } from '$lib/clock.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Digits from '$lib/ui/Digits.svelte';
@@ -40,7 +40,7 @@
     if (!session) return;
     let gone = false;
     let own: MediaRoom | null = null;
-    void part(() => import('$lib/media/room.svelte')).then((module) => {
+    void loadWithRetry(() => import('$lib/media/room.svelte')).then((module) => {
       if (gone) return;
       own = new module.MediaRoom(device.token);
       media = own;
@@ -57,10 +57,10 @@
     if (session) return keepAwake();
   });
 
-  const left = $derived(Math.max(0, Math.ceil((device.until - ticking()) / 1000)));
+  const left = $derived(Math.max(0, Math.ceil((device.until - reactiveNow()) / 1000)));
   const wrong = $derived(media && mediaNotice(media));
   const far = $derived((media?.seats ?? []).filter((seat) => !seat.own));
-  const shown = $derived<Seat | null>(
+  const shown = $derived<MediaParticipant | null>(
     far.find((seat) => seat.screen) ??
       far.find((seat) => seat.speaking) ??
       far.find((seat) => seat.camera) ??
@@ -68,7 +68,7 @@
   );
 
   /** In media rooms people go by pseudonyms; the server tells the paired device whose they are. */
-  const nameOf = (seat: Seat) => device.screen?.names[seat.person ?? ''] ?? '';
+  const nameOf = (seat: MediaParticipant) => device.screen?.names[seat.person ?? ''] ?? '';
 
   function pair(event: SubmitEvent) {
     event.preventDefault();

@@ -1,4 +1,4 @@
-/** The room's pairing, kept on this device, and its screen asked again before the code changes. */
+/** The hall device's pairing, stored on this device, and the renewal of its check-in code. */
 import { Action } from '$lib/action.svelte';
 import { post, ApiError, errorMessage } from '$lib/api/client';
 import type { MediaToken, RoomDevice } from '$lib/api/types';
@@ -31,7 +31,7 @@ export class HallDevice {
   until = $state(0);
   /** Also holds why a pairing has ended. */
   readonly pairing = new Action();
-  /** The line is away; what is shown may be old. */
+  /** The connection is away; what is shown may be old. */
   lost = $state(false);
   /** Requests are numbered, so that a late response neither replaces a newer one nor follows `stop`. */
   #requested = 0;

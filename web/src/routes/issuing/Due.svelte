@@ -1,4 +1,4 @@
-<!-- Until when the documents are to be signed, as long as one is owed. -->
+<!-- The deadline for signing, shown while a document is owed. -->
 <script lang="ts">
   import type { IssuedDocuments } from '$lib/api/types';
   import { clock, day } from '$lib/i18n/format';

@@ -1,4 +1,4 @@
-<!-- What the check of a signed document found, each with its word and not by colour alone. -->
+<!-- The results of a signed document's verification. -->
 <script lang="ts">
   import type { IssuedVersion } from '$lib/api/types';
   import { t } from './issued';

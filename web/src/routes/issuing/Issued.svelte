@@ -1,4 +1,4 @@
-<!-- A session's documents: the list of them, or with a name the one. -->
+<!-- The page of a session's issued documents: their list, or one of them by name. -->
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import { get } from '$lib/api/client';
@@ -7,11 +7,11 @@
   import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Card from '$lib/ui/Card.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
   import Due from './Due.svelte';
   import { named, standing, t } from './issued';
-  import One from './One.svelte';
+  import DocumentDetail from './DocumentDetail.svelte';
 
   let { id, name = '' }: { id: string; name?: string } = $props();
   const base = $derived(`/api/sessions/${id}/issued` as const);
@@ -42,7 +42,7 @@
 
 <svelte:head><title>{title}</title></svelte:head>
 
-<DeskHeader
+<WorkHeader
   {title}
   detail={all.value?.title ?? ''}
   who={self.me?.name ?? ''}
@@ -53,7 +53,13 @@
     {#snippet children(value)}
       {#if value.sealing}<Banner kind="quiet" title={t('sealing')} />{/if}
       {#if chosen}
-        <One one={chosen} all={value} {base} {list} onchange={(now) => (all.value = now)} />
+        <DocumentDetail
+          one={chosen}
+          all={value}
+          {base}
+          {list}
+          onchange={(now) => (all.value = now)}
+        />
       {:else}
         {#if name && !value.sealing}<Banner title={t('unknown')} />{/if}
         <Due of={value} />

@@ -1,4 +1,5 @@
-<!-- The officer names the parts of a dossier that are to be mended, each with its reason. -->
+<!-- The form in which an officer names the parts of a dossier to be corrected, each with its
+     reason. -->
 <script lang="ts">
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';

@@ -1,4 +1,4 @@
-/** How a document stands, in words; and which wait for somebody. */
+/** The state of an issued document in words, and whether it is lacking. */
 import type { IssuedDocument } from '$lib/api/types';
 import { texts } from '$lib/i18n';
 import { issuing } from '$texts/vi/issuing';

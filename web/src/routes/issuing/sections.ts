@@ -7,14 +7,14 @@ export interface Section {
   text: string;
 }
 
-export function joined(general: string, sections: readonly Section[]): string {
+export function joinSections(general: string, sections: readonly Section[]): string {
   const written = sections.filter(({ text }) => text.trim());
   return [general.trim(), ...written.map(({ name, text }) => `[${name}] ${text.trim()}`)]
     .filter(Boolean)
     .join('\n');
 }
 
-export function parted(note: string): { general: string; sections: Section[] } {
+export function splitSections(note: string): { general: string; sections: Section[] } {
   const [general = '', ...rest] = note.split(/^\[([^\]\n]{1,40})\] /m).map((one) => one.trim());
   const sections = rest.flatMap((name, i) => (i % 2 ? [] : [{ name, text: rest[i + 1] ?? '' }]));
   return { general, sections };

@@ -1,4 +1,4 @@
-<!-- Signed-in devices, password, second factors. -->
+<!-- The account page: signed-in devices, password, second factors. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Smartphone from '@lucide/svelte/icons/smartphone';

@@ -1,3 +1,4 @@
+<!-- The page that shows one document of a session. -->
 <script lang="ts">
   import { resource } from '$lib/resource.svelte';
   import Banner from '$lib/ui/Banner.svelte';

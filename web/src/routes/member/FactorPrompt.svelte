@@ -1,4 +1,4 @@
-<!-- The second factor once more: before a roll call, a device key, or an irreversible change. -->
+<!-- The step-up prompt: asks for the second factor again. -->
 <script lang="ts">
   import Sheet from '$lib/ui/Sheet.svelte';
   import type { FactorStep, Me } from '$lib/api/types';

@@ -1,4 +1,4 @@
-<!-- One's own second factors: which there are, what each device is called, one more, one fewer. -->
+<!-- The user's second factors: list, rename, add, remove. -->
 <script lang="ts">
   import Key from '@lucide/svelte/icons/key-round';
   import LockOpen from '@lucide/svelte/icons/lock-open';
@@ -8,7 +8,7 @@
   import type { FactorHeld, Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
-  import { hasLock } from '$lib/lock';
+  import { hasPlatformAuthenticator } from '$lib/passkey-support';
   import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -17,7 +17,7 @@
   import Field from '$lib/ui/Field.svelte';
   import { member } from '$texts/vi/member';
   import EnrolStep from '../sign-in/EnrolStep.svelte';
-  import RecordStep from '../sign-in/RecordStep.svelte';
+  import PasskeyStep from '../sign-in/PasskeyStep.svelte';
   import FactorPrompt from './FactorPrompt.svelte';
   import StepUp from './StepUp.svelte';
 
@@ -57,7 +57,7 @@
 </script>
 
 {#if adding === 'lock'}
-  <RecordStep onenter={added} onlater={() => (adding = null)} />
+  <PasskeyStep onenter={added} onlater={() => (adding = null)} />
 {:else if adding}
   <EnrolStep step={{ name: self.me?.name ?? '' }} onenter={added} />
 {:else}
@@ -106,7 +106,7 @@
     </ul>
   </Card>
   <ErrorText text={action.error || factors.error} />
-  {#await hasLock() then lock}
+  {#await hasPlatformAuthenticator() then lock}
     {#if lock}<Button wide onclick={() => (wanted = 'lock')}>{t('addLock')}</Button>{/if}
   {/await}
   <Button kind="quiet" wide onclick={() => (wanted = 'totp')}>{t('newFactor')}</Button>

@@ -1,4 +1,4 @@
-<!-- My sessions: the one to enter first, then the others, then what has been held. -->
+<!-- The home page: the session to enter first, then the others, then past ones. -->
 <script lang="ts">
   import FileText from '@lucide/svelte/icons/file-text';
   import MapPin from '@lucide/svelte/icons/map-pin';
@@ -26,9 +26,9 @@
   import { member } from '$texts/vi/member';
   import { stages } from '$texts/vi/stages';
   import { date } from './hour';
-  import { door, isOver, isRunning, order } from './sessions';
+  import { entryPath, isOver, isRunning, order } from './sessions';
   import { tasks } from '../tasks';
-  import Later from '$lib/ui/Later.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
 
   const t = texts(member);
   const say = texts(stages);
@@ -63,7 +63,8 @@
     if (task && mine.length === 1 && !self.me?.member_id) go(task.href, { replace: true });
   });
 
-  const enterAt = (one: SessionListed) => (one.i_chair ? `/phien/${one.id}/chu-tri` : door(one));
+  const enterAt = (one: SessionListed) =>
+    one.i_chair ? `/phien/${one.id}/chu-tri` : entryPath(one);
 
   /** One at a time: what has not been on the screen has not been read. */
   const seen = (id: string) =>
@@ -73,7 +74,7 @@
     });
 </script>
 
-{#snippet told()}
+{#snippet unread()}
   {#each notices.slice(0, 1) as notice (notice.id)}
     <Banner title={t('notices')}>
       {notice.text}
@@ -87,7 +88,7 @@
     </Banner>
   {/each}
 {/snippet}
-{#if !joining}{@render told()}{/if}
+{#if !joining}{@render unread()}{/if}
 {#if trouble}
   <Banner title={trouble} urgent>
     {#snippet action()}<Button small onclick={load}>{t('retry')}</Button>{/snippet}
@@ -147,8 +148,8 @@
       </div>
     </Card>
   {/if}
-  {#if joining}{@render told()}{/if}
-  {#if given.length}<Later
+  {#if joining}{@render unread()}{/if}
+  {#if given.length}<Lazy
       of={() => import('../course/OpenTasks.svelte')}
       given={{ tasks: given }}
     />{/if}

@@ -1,22 +1,22 @@
 <!-- The member's room: what happens now, who speaks, and one main act. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
-  import Later from '$lib/ui/Later.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import { untrack, type Component } from 'svelte';
-  import { part } from '$lib/part';
+  import { loadWithRetry } from '$lib/lazy-load';
   import Header from '$lib/ui/Header.svelte';
   import RecordingChip from '$lib/ui/RecordingChip.svelte';
   import { ApiError, errorMessage } from '$lib/api/client';
   import type { Document, Motion } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
-  import { keepJoining, recallJoining, tokens } from '$lib/media/joining';
+  import { saveJoinOptions, loadJoinOptions, tokenSource } from '$lib/media/join-options';
   import type { MediaRoom } from '$lib/media/room.svelte';
-  import { go, place } from '$lib/router.svelte';
-  import { checkIn, NotYetSeen } from '$lib/session/acts';
+  import { go, router } from '$lib/router.svelte';
+  import { checkIn, LogNotLoaded } from '$lib/session/signed-commands';
   import { certifiedKey } from '$lib/session/keys';
   import KeyChange from '$lib/session/KeyChange.svelte';
-  import { enter } from '$lib/session/rooms.svelte';
+  import { acquireSession } from '$lib/session/connections.svelte';
   import { keepAwake } from '$lib/wake-lock';
   import { room } from '$texts/vi/room';
   import { vote } from '$texts/vi/vote';
@@ -30,15 +30,15 @@
   const t = texts(room);
   const v = texts(vote);
   // svelte-ignore state_referenced_locally
-  const { live, leave } = enter(id, self.me?.account_id ?? '');
+  const { live, leave } = acquireSession(id, self.me?.account_id ?? '');
   /** The code scanned from the meeting room's screen: who has it needs no camera. */
-  const scanned = new URLSearchParams(place.search).get('ma') ?? '';
+  const scanned = new URLSearchParams(router.search).get('ma') ?? '';
   if (scanned) {
     // svelte-ignore state_referenced_locally
-    keepJoining(id, { camera: false, microphone: false, pictures: false, here: true });
+    saveJoinOptions(id, { camera: false, microphone: false, pictures: false, here: true });
   }
   // svelte-ignore state_referenced_locally
-  const joining = recallJoining(id);
+  const joining = loadJoinOptions(id);
   const here = !!joining?.here;
   let media = $state.raw<MediaRoom | null>(null);
   let wrong = $state.raw<((media: MediaRoom, down: boolean) => Notice | null) | null>(null);
@@ -50,7 +50,7 @@
   const action = new Action({
     stepUp: true,
     concurrent: true,
-    describe: (error) => (error instanceof NotYetSeen ? v('notYet') : errorMessage(error)),
+    describe: (error) => (error instanceof LogNotLoaded ? v('notYet') : errorMessage(error)),
   });
   /** The vote shown, and the one put aside, each as motion and attempt. */
   let voting = $state('');
@@ -65,7 +65,7 @@
 
   $effect(() => {
     if (!joining) {
-      // Came by a link: the camera and the line want a look first.
+      // Came by a link: the camera and the connection want a look first.
       go(`/phien/${id}/vao`, { replace: true });
       return;
     }
@@ -73,11 +73,11 @@
     let gone = false;
     let own: MediaRoom | null = null;
     if (here) return () => (sleep(), leave());
-    const token = untrack(() => tokens(id));
+    const token = untrack(() => tokenSource(id));
     // Documents, roll call and votes work before this has arrived.
     const code = () =>
       Promise.all([import('$lib/media/room.svelte'), import('./room/media-notice')]);
-    void part(code).then(([module, { stageNotice }]) => {
+    void loadWithRetry(code).then(([module, { stageNotice }]) => {
       if (gone) return;
       wrong = stageNotice;
       own = new module.MediaRoom(token, id);
@@ -98,9 +98,9 @@
     untrack(() => own?.signalled(open));
   });
 
-  // The line as media sees it; without media, the socket's own state.
+  // The connection as media sees it; without media, the socket's own state.
   $effect(() => {
-    const line = media?.state === 'on' && media.line !== 'none' ? media.line : 'good';
+    const line = media?.state === 'on' && media.quality !== 'none' ? media.quality : 'good';
     const shown = media?.sent ?? { microphone: false, camera: false };
     untrack(() => live.report({ line, ...shown }));
   });
@@ -121,7 +121,7 @@
   });
 
   $effect(() => {
-    if (joining && !ended) return place.hold(() => (sheet = 'leave'));
+    if (joining && !ended) return router.hold(() => (sheet = 'leave'));
   });
 
   // The device's key is made in the waiting room, so that the roll call is one tap.
@@ -175,7 +175,7 @@
     code: () => import('./room/CodeSheet.svelte'),
   };
   const close = () => {
-    if (sheet === 'code' && scanned) go(place.path, { replace: true });
+    if (sheet === 'code' && scanned) go(router.path, { replace: true });
     sheet = '';
     reading = null;
   };
@@ -202,8 +202,8 @@
 {#snippet above()}
   <div class="above">
     {#if view && view.mode !== 'in_room'}<RecordingChip state={view.recorder.state} plain />{/if}
-    <Later
-      of={() => import('./room/Talker.svelte')}
+    <Lazy
+      of={() => import('./room/SpeakerStrip.svelte')}
       given={{ view, media, hearing }}
       children={hearing}
     />
@@ -211,19 +211,19 @@
 {/snippet}
 
 {#if live.refused || media?.state === 'removed'}
-  <Later
+  <Lazy
     of={() => import('./room/Removed.svelte')}
     given={{ why: live.refused || media?.trouble }}
   />
 {:else if view && now?.kind === 'over'}
-  <Later of={() => import('./room/Over.svelte')} given={{ view, live }} />
+  <Lazy of={() => import('./room/Ended.svelte')} given={{ view, live }} />
 {:else if view && now}
   <main class="room">
     <div class="head"><RoomHead {view} onleave={() => (sheet = 'leave')} /></div>
     <div class="banner">
       <KeyChange {live} />
-      <Later
-        of={() => import('./room/Said.svelte')}
+      <Lazy
+        of={() => import('./room/RoomBanner.svelte')}
         given={{
           live,
           view,
@@ -234,13 +234,13 @@
         }}
       />
       {#if view.chair_away_since && (view.opened_at || view.leaderless)}
-        <Later
+        <Lazy
           of={() => import('./room/ChairAway.svelte')}
-          given={{ since: view.chair_away_since, told: view.leaderless }}
+          given={{ since: view.chair_away_since, leaderless: view.leaderless }}
         />
       {/if}
-      <Later
-        of={() => import('./room/Office.svelte')}
+      <Lazy
+        of={() => import('./room/RolePrompts.svelte')}
         given={{
           live,
           above,
@@ -256,14 +256,14 @@
     </div>
     <div class="stage">
       {#if here}
-        <Later of={() => import('./room/Here.svelte')} given={{ view }} />
+        <Lazy of={() => import('./room/Here.svelte')} given={{ view }} />
       {:else}
-        <Later
+        <Lazy
           of={() => import('./room/Stage.svelte')}
           given={{
             view,
             seats: media?.seats ?? [],
-            line: media?.state === 'on' ? media.line : null,
+            line: media?.state === 'on' ? media.quality : null,
           }}
         />
       {/if}
@@ -285,17 +285,17 @@
         ongive={give}
         onmicrophone={() => media?.setMicrophone(true)}
       />
-      <Later
+      <Lazy
         of={() => import('./room/Controls.svelte')}
         given={{ view, media, here, onopen: (name: typeof sheet) => (sheet = name) }}
       >
         <div class="coming"></div>
-      </Later>
+      </Lazy>
     </div>
   </main>
 
   {#if action.awaitingStepUp}
-    <Later
+    <Lazy
       of={() => import('./FactorPrompt.svelte')}
       given={{
         above,
@@ -320,7 +320,7 @@
     {/key}
   {/if}
   {#if sheet}
-    <Later of={sheets[sheet]!} given={sheetProps} />
+    <Lazy of={sheets[sheet]!} given={sheetProps} />
   {/if}
 {:else}
   <main class="page">

@@ -20,11 +20,11 @@
   import { member } from '$texts/vi/member';
   import { stages } from '$texts/vi/stages';
   import { vote } from '$texts/vi/vote';
-  import Told from '../words/Told.svelte';
+  import TranscriptionNotice from '../transcription/TranscriptionNotice.svelte';
   import Outcome from './session/Outcome.svelte';
   import Withdrawn from './session/Withdrawn.svelte';
   import { date } from './hour';
-  import { door, isOver } from './sessions';
+  import { entryPath, isOver } from './sessions';
   import DeviceKeys from './session/DeviceKeys.svelte';
   import DocumentRow from './session/DocumentRow.svelte';
   import Earlier from '../course/Earlier.svelte';
@@ -171,7 +171,7 @@
           {t('enterAsChair')}
         </Button>
       {/if}
-      <Button kind={chairs || asked ? 'quiet' : 'primary'} wide href={door(session)}>
+      <Button kind={chairs || asked ? 'quiet' : 'primary'} wide href={entryPath(session)}>
         {t('enter')}
       </Button>
     {:else if session.cancelled}
@@ -186,7 +186,7 @@
     {/if}
 
     {#if !asked}{@render summons()}{/if}
-    {#if !isOver(session) && session.stage !== 'draft'}<Told {id} />{/if}
+    {#if !isOver(session) && session.stage !== 'draft'}<TranscriptionNotice {id} />{/if}
 
     <section>
       <h2>{t('documents')}</h2>

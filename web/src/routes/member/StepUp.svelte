@@ -1,4 +1,4 @@
-<!-- Asks for the second factor when an act needs it, and then does the act. -->
+<!-- Shows the step-up prompt when an Action needs it, and then retries the action. -->
 <script lang="ts">
   import type { Action } from '$lib/action.svelte';
   import FactorPrompt from './FactorPrompt.svelte';

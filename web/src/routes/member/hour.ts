@@ -1,3 +1,4 @@
+/** Formats a session's time, with the device's own time when it is abroad. */
 import { texts } from '$lib/i18n';
 import { clock, day, deviceClock, weekday } from '$lib/i18n/format';
 import { member } from '$texts/vi/member';

@@ -22,5 +22,5 @@ export function order(sessions: readonly SessionListed[]): SessionListed[] {
 
 export const ONE_ROOM = 'tap-trung';
 /** The way in; for a session in one room it switches no camera on. */
-export const door = ({ id, mode }: { id: string; mode: string }): string =>
+export const entryPath = ({ id, mode }: { id: string; mode: string }): string =>
   `/phien/${id}/vao${mode === 'in_room' ? `?${ONE_ROOM}` : ''}`;

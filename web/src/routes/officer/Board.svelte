@@ -13,26 +13,26 @@
   import { clock, day } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
   import { resource } from '$lib/resource.svelte';
-  import { ticking } from '$lib/session/ticking.svelte';
+  import { reactiveNow } from '$lib/clock.svelte';
   import Banner from '$lib/ui/Banner.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Chip from '$lib/ui/Chip.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import type { CellTile } from '$lib/api/types';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { access } from '$texts/vi/access';
   import { desk } from '$texts/vi/desk';
   import { figures } from '$texts/vi/figures';
   import Notices from '../admin/Notices.svelte';
-  import ToAccount from '../admin/ToAccount.svelte';
-  import Asking from './Asking.svelte';
+  import AccountLink from '../admin/AccountLink.svelte';
+  import AccessRequest from './AccessRequest.svelte';
   import { closed, countOf, search, shortName, stands, stateOf, STATES, type State } from './board';
   import { BoardFeed } from './feed.svelte';
   import GrantList from './GrantList.svelte';
   import { cellPath } from './measures';
   import Running from './Running.svelte';
   import Tasks from './Tasks.svelte';
-  import Ways from './Ways.svelte';
+  import Navigation from './Navigation.svelte';
 
   const t = texts(desk);
   const asks = texts(access);
@@ -112,7 +112,7 @@
     {#if feed.error}<Banner urgent title={feed.error} />{:else}<p>{t('board.loading')}</p>{/if}
   </main>
 {:else}
-  <DeskHeader
+  <WorkHeader
     title={board.committee}
     detail={t('board.page')}
     who={self.me?.name ?? ''}
@@ -130,10 +130,10 @@
           {t('board.lost', { time: clock(board.updated_at) })}
         </Chip>
       {/if}
-      <span class="clock">{clock(new Date(ticking()))}</span>
+      <span class="clock">{clock(new Date(reactiveNow()))}</span>
     {/snippet}
-    {#snippet end()}<ToAccount />{/snippet}
-  </DeskHeader>
+    {#snippet end()}<AccountLink />{/snippet}
+  </WorkHeader>
   <Notices />
   <main class="board">
     <aside aria-label={t('board.running')}>
@@ -147,7 +147,7 @@
       <Button small kind="quiet" href="/quy-dinh">{t('board.rules')}</Button>
     </aside>
     <section class="cells" aria-labelledby="board-title">
-      <Ways />
+      <Navigation />
       <header>
         <h2 id="board-title">
           {t('board.title', { month: board.month, n: board.tiles.length })}
@@ -223,12 +223,12 @@
 {/if}
 {#if asking}
   {@const { peer_id, cell_id } = asking}
-  <Asking
+  <AccessRequest
     title={asks('grant.ask.cell', { name: asking.name })}
     of={{ peer_id, cell_id }}
     followers={asking.followers}
-    onasked={(told) => {
-      grants.value = told;
+    onasked={(response) => {
+      grants.value = response;
       asking = null;
     }}
     onclose={() => (asking = null)}

@@ -9,7 +9,7 @@
   import Loaded from '$lib/ui/Loaded.svelte';
   import Send from '../dispatches/Send.svelte';
   import ThreadList from '../dispatches/ThreadList.svelte';
-  import DeskPage from './DeskPage.svelte';
+  import OfficerPage from './OfficerPage.svelte';
   import { cellPath, CHARTS } from './measures';
   import Summaries from './Summaries.svelte';
   import Trend from './Trend.svelte';
@@ -24,7 +24,7 @@
   sent.poll(10_000);
 </script>
 
-<DeskPage title={found.value?.name ?? t('history')} detail={found.value ? t('history') : ''}>
+<OfficerPage title={found.value?.name ?? t('history')} detail={found.value ? t('history') : ''}>
   <Loaded of={found}>
     {#snippet children({ sessions })}
       <div><Send {to} onsent={sent.reload} /></div>
@@ -43,7 +43,7 @@
       <Summaries {path} sessions={[...sessions].reverse()} />
     {/snippet}
   </Loaded>
-</DeskPage>
+</OfficerPage>
 
 <style>
   .trends {

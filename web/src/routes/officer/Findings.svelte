@@ -6,7 +6,7 @@
   import { texts } from '$lib/i18n';
   import { clockSeconds } from '$lib/i18n/format';
   import { resource } from '$lib/resource.svelte';
-  import { place } from '$lib/router.svelte';
+  import { router } from '$lib/router.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Rows from '$lib/ui/Rows.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
@@ -31,7 +31,7 @@
   }
 
   const threads = $derived(sent.value?.threads ?? []);
-  const wanted = $derived(!!sent.value && place.search.includes('nhan-xet'));
+  const wanted = $derived(!!sent.value && router.search.includes('nhan-xet'));
   $effect(() => {
     if (wanted) section.scrollIntoView();
   });

@@ -1,4 +1,4 @@
-<!-- Who asked to see dossiers of cells that others follow, and how that stands. -->
+<!-- Requests for access to dossiers, with their state and the decision on them. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import { post } from '$lib/api/client';

@@ -4,22 +4,22 @@
   import { texts } from '$lib/i18n';
   import { day } from '$lib/i18n/format';
   import { resource } from '$lib/resource.svelte';
-  import { go, place } from '$lib/router.svelte';
+  import { go, router } from '$lib/router.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { figures } from '$texts/vi/figures';
   import Loaded from '$lib/ui/Loaded.svelte';
-  import DeskPage from './DeskPage.svelte';
+  import OfficerPage from './OfficerPage.svelte';
   import Summaries from './Summaries.svelte';
 
   const t = texts(figures);
   const FIRST_YEAR = 2022; // of any rules
   const [, thisMonth, thisYear] = day(new Date()).split('/');
-  const period = $derived(/ky=([\d-]+)/.exec(place.search)?.[1] ?? `${thisYear}-${thisMonth}`);
+  const period = $derived(/ky=([\d-]+)/.exec(router.search)?.[1] ?? `${thisYear}-${thisMonth}`);
   const [year = '', month = 'all'] = $derived(period.split('-'));
   const path = $derived(`/api/officer/periods/${period}/figures` as const);
   const found = resource(() => get(path), { clear: true });
   const show = (year: string, month: string) =>
-    go(`${place.path}?ky=${month === 'all' ? year : `${year}-${month}`}`, { replace: true });
+    go(`${router.path}?ky=${month === 'all' ? year : `${year}-${month}`}`, { replace: true });
 
   const months = Array.from({ length: 13 }, (_, n) =>
     n
@@ -31,7 +31,7 @@
   ).map((value) => ({ value, label: value }));
 </script>
 
-<DeskPage title={t('title')} detail={found.value?.name}>
+<OfficerPage title={t('title')} detail={found.value?.name}>
   <div>
     <Select label={t('month')} options={months} bind:value={() => month, (to) => show(year, to)} />
     <Select label={t('year')} options={years} bind:value={() => year, (to) => show(to, month)} />
@@ -46,7 +46,7 @@
       />
     {/snippet}
   </Loaded>
-</DeskPage>
+</OfficerPage>
 
 <style>
   div {

@@ -1,4 +1,4 @@
-<!-- The sessions held now: who is there, what they are at, whether it is recorded. -->
+<!-- The sessions in progress: attendance, agenda item, recording. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';

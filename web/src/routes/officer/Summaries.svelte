@@ -1,4 +1,4 @@
-<!-- Sessions with their figures, and the same as sheets from `path`. -->
+<!-- Sessions with their figures, and their download as spreadsheets from `path`. -->
 <script lang="ts">
   import type { SessionSummary } from '$lib/api/types';
   import { texts } from '$lib/i18n';

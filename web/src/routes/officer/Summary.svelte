@@ -18,7 +18,7 @@
       {#if measure.value(session.figures) !== null}
         <div>
           <dt class="meta">{measure.title}</dt>
-          <dd>{measure.told(session.figures)}</dd>
+          <dd>{measure.describe(session.figures)}</dd>
         </div>
       {/if}
     {/each}

@@ -1,4 +1,4 @@
-<!-- What waits for the officer, the first of it to be opened next. -->
+<!-- The officer's to-do list. -->
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone';
   import { resource } from '$lib/resource.svelte';

@@ -1,4 +1,5 @@
-<!-- One measure over a cell's sessions, in ink alone: lines differ by dash and by mark. -->
+<!-- A chart of one measure over a cell's sessions; its lines differ by dash and mark, not
+     colour. -->
 <script lang="ts">
   import type { SessionSummary } from '$lib/api/types';
   import { texts } from '$lib/i18n';
@@ -31,7 +32,7 @@
   const x = (at: string) => `${since(last) ? 2 + (96 * since(at)) / since(last) : 50}%`;
   const y = (value: number) => 12 + (96 * (top - value)) / (top - bottom);
 
-  function told({ title, unit, points }: (typeof lines)[number]): string {
+  function describe({ title, unit, points }: (typeof lines)[number]): string {
     const all = points.map((point) => point.value);
     const ends = { least: Math.min(...all) + unit, most: Math.max(...all) + unit };
     return all.length ? t('trend.told', { title, ...ends, last: all.pop() + unit }) : '';
@@ -57,7 +58,7 @@
   {#if values.length}
     <div class="plot">
       <div class="scale meta"><span>{top}</span><span>{bottom}</span></div>
-      <svg width="100%" height="120" role="img" aria-label={lines.map(told).join('. ')}>
+      <svg width="100%" height="120" role="img" aria-label={lines.map(describe).join('. ')}>
         {#each [top, (top + bottom) / 2, bottom] as level (level)}
           <line class="level" x2="100%" y1={y(level)} y2={y(level)} />
         {/each}

@@ -1,6 +1,8 @@
-/** Words and lists of the board. The server sends tiles by urgency, and they stay in that order. */
+/**
+ * Labels and filters of the board. The server sends tiles by urgency, and they stay in that order.
+ */
 import { clock, day } from '$lib/i18n/format';
-import { finds } from '$lib/i18n/plain';
+import { matchesText } from '$lib/i18n/search';
 import type { CellBoard, CellTile } from '$lib/api/types';
 
 export type State = CellTile['state'] | 'overdue';
@@ -30,7 +32,7 @@ export const countOf = (board: CellBoard, state: State): number =>
 
 export function search(tiles: readonly CellTile[], text: string): CellTile[] {
   return tiles.filter((tile) =>
-    finds(`${tile.name} ${tile.title} ${tile.item} ${tile.number}`, text),
+    matchesText(`${tile.name} ${tile.title} ${tile.item} ${tile.number}`, text),
   );
 }
 

@@ -1,4 +1,4 @@
-/** The board as it changes: a socket sends it whole; without the socket it is asked for again. */
+/** The board's live data: a WebSocket with reconnection, and polling while that is down. */
 import { get } from '$lib/api/client';
 import type { CellBoard } from '$lib/api/types';
 import { Resource } from '$lib/resource.svelte';

@@ -12,7 +12,7 @@ export interface Measure {
   /** The scale reaches at least so far. */
   top: number;
   value: (of: SessionFigures) => number | null;
-  told: (of: SessionFigures) => string;
+  describe: (of: SessionFigures) => string;
 }
 
 const plain = (title: string, key: keyof SessionFigures, unit = '', top = 2): Measure => ({
@@ -20,7 +20,7 @@ const plain = (title: string, key: keyof SessionFigures, unit = '', top = 2): Me
   unit,
   top,
   value: (of) => of[key] ?? null,
-  told: (of) => `${of[key]}${unit}`,
+  describe: (of) => `${of[key]}${unit}`,
 });
 
 const percent = (part: Figure, whole: Figure) =>
@@ -35,7 +35,7 @@ const share = (
   unit: '%',
   top: 100,
   value: (of) => percent(of[part], of[whole]),
-  told: (of) => `${of[part]}/${of[whole]}`,
+  describe: (of) => `${of[part]}/${of[whole]}`,
 });
 
 /** One chart each; a second measure is drawn dashed. */

@@ -1,8 +1,8 @@
-<!-- The rules in force to whoever must follow or watch over them; nothing is set here. -->
+<!-- The read-only page of the rules in force. -->
 <script lang="ts">
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
-  import DeskHeader from '$lib/ui/DeskHeader.svelte';
+  import WorkHeader from '$lib/ui/WorkHeader.svelte';
   import { admin } from '$texts/vi/admin';
   import RulesPart from '../admin/RulesPart.svelte';
 
@@ -11,7 +11,7 @@
 
 <svelte:head><title>{t('tab.rules')}</title></svelte:head>
 
-<DeskHeader
+<WorkHeader
   title={t('tab.rules')}
   detail={self.installation?.name ?? ''}
   who={self.me?.name ?? ''}

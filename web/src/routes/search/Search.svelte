@@ -12,7 +12,7 @@
   import Select from '$lib/ui/Select.svelte';
   import ErrorText from '$lib/ui/ErrorText.svelte';
   import { search } from '$texts/vi/search';
-  import Spoken from '../words/Spoken.svelte';
+  import SpeechSearch from '../transcription/SpeechSearch.svelte';
 
   const KINDS = [
     'all',
@@ -97,7 +97,7 @@
   {#if more}
     <Button busy={action.busy} onclick={() => find(asked, askedKind, hits)}>{t('more')}</Button>
   {/if}
-  {#if asked}{#key asked}<Spoken text={asked} />{/key}{/if}
+  {#if asked}{#key asked}<SpeechSearch text={asked} />{/key}{/if}
 </main>
 
 <style>

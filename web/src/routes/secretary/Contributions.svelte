@@ -6,21 +6,21 @@
   import Button from '$lib/ui/Button.svelte';
   import Panel from '../chair/panels/Panel.svelte';
   import { t } from '$texts/vi/chair';
-  import type { Desk } from '../chair/desk.svelte';
+  import type { ConsoleController } from '../chair/controller.svelte';
   import NoteForm from './NoteForm.svelte';
   import { notesOfNoItem, sectionsOf } from './notes';
   import { isSecret } from '../course/types';
-  import NoteLine from './NoteLine.svelte';
+  import NoteRow from './NoteRow.svelte';
 
-  let { desk }: { desk: Desk } = $props();
+  let { controller }: { controller: ConsoleController } = $props();
   /** Which place is being written at: a turn's key, or an item's id. */
   let writing = $state('');
   const sections = $derived(
-    sectionsOf(desk.view)
-      .filter((one) => !isSecret(desk.view, one.state.item.id))
+    sectionsOf(controller.view)
+      .filter((one) => !isSecret(controller.view, one.state.item.id))
       .reverse(),
   );
-  const outside = $derived(notesOfNoItem(desk.view));
+  const outside = $derived(notesOfNoItem(controller.view));
   const OUTSIDE = 'outside';
 </script>
 
@@ -28,25 +28,25 @@
   {#if notes.length}
     <ul class="notes">
       {#each notes as note (note.id)}
-        <NoteLine {desk} {note} />
+        <NoteRow {controller} {note} />
       {/each}
     </ul>
   {/if}
 {/snippet}
 
 <Panel title={t('notes.title')}>
-  {#if outside.length || (desk.view.stage === 'minutes' && desk.may('note'))}
+  {#if outside.length || (controller.view.stage === 'minutes' && controller.may('note'))}
     <section>
       <header>
         <h3>{t('notes.outside.title')}</h3>
-        {#if desk.may('note')}
+        {#if controller.may('note')}
           <Button small kind="quiet" onclick={() => (writing = OUTSIDE)}>
             {t('notes.outside')}
           </Button>
         {/if}
       </header>
       {#if writing === OUTSIDE}
-        <NoteForm {desk} item={null} onclose={() => (writing = '')} />
+        <NoteForm {controller} item={null} onclose={() => (writing = '')} />
       {/if}
       {@render written(outside)}
     </section>
@@ -56,12 +56,12 @@
     <section>
       <header>
         <h3>{t('notes.by_item', { number: item.number, title: item.title })}</h3>
-        {#if desk.may('note')}
+        {#if controller.may('note')}
           <Button small kind="quiet" onclick={() => (writing = item.id)}>{t('notes.item')}</Button>
         {/if}
       </header>
       {#if writing === item.id}
-        <NoteForm {desk} item={item.id} onclose={() => (writing = '')} />
+        <NoteForm {controller} item={item.id} onclose={() => (writing = '')} />
       {/if}
       {@render written(section.notes)}
       {#if section.turns.length}
@@ -70,24 +70,24 @@
             <li class="turn">
               <div class="row">
                 <div>
-                  <b>{desk.name(turn.person)}</b>
+                  <b>{controller.name(turn.person)}</b>
                   <span class="meta">
                     {turn.ended
                       ? t('notes.span', { from: clock(turn.began), to: clock(turn.ended) })
                       : t('notes.span.now', { from: clock(turn.began) })}
                   </span>
                 </div>
-                {#if desk.may('note')}
+                {#if controller.may('note')}
                   <Button small onclick={() => (writing = turn.key)}>
                     {#snippet icon()}<NotebookPen size={20} />{/snippet}
-                    {t('notes.write')}<span class="sr"> {desk.name(turn.person)}</span>
+                    {t('notes.write')}<span class="sr"> {controller.name(turn.person)}</span>
                   </Button>
                 {/if}
               </div>
               {@render written(turn.notes)}
               {#if writing === turn.key}
                 <NoteForm
-                  {desk}
+                  {controller}
                   item={item.id}
                   person={turn.person}
                   onclose={() => (writing = '')}

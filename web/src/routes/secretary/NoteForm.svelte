@@ -1,4 +1,4 @@
-<!-- One note. What is typed stays on this device until it is in the log. -->
+<!-- The form for one note. What is typed stays on this device until it is in the log. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Note } from '$lib/api/types';
@@ -6,20 +6,20 @@
   import Field from '$lib/ui/Field.svelte';
   import Select from '$lib/ui/Select.svelte';
   import { t } from '$texts/vi/chair';
-  import type { Desk } from '../chair/desk.svelte';
+  import type { ConsoleController } from '../chair/controller.svelte';
   import { t as course } from '$texts/vi/course';
   import PersonSelect from '../course/PersonSelect.svelte';
 
   interface Props {
-    desk: Desk;
+    controller: ConsoleController;
     /** None: it belongs to the session as a whole. */
     item: string | null;
     person?: string | null;
     onclose: () => void;
   }
-  let { desk, item, person = null, onclose }: Props = $props();
+  let { controller, item, person = null, onclose }: Props = $props();
 
-  const key = untrack(() => `note/${desk.view.id}/${item ?? ''}/${person ?? ''}`);
+  const key = untrack(() => `note/${controller.view.id}/${item ?? ''}/${person ?? ''}`);
   let text = $state(kept());
   const USUAL = {
     discussion: 'opinion',
@@ -27,7 +27,9 @@
     self_criticism: 'self_criticism',
   } as const;
   let kind = $state<Note['kind']>(
-    untrack(() => (item === desk.view.current_item ? USUAL[desk.view.work.step] : 'opinion')),
+    untrack(() =>
+      item === controller.view.current_item ? USUAL[controller.view.work.step] : 'opinion',
+    ),
   );
   /** Who spoke in the meeting room without having the floor, or asks for an opinion to be kept. */
   let named = $state('');
@@ -54,7 +56,12 @@
     missing = text.trim() ? '' : t('notes.missing');
     if (missing) return;
     if (
-      await desk.send('note', { item, person: person ?? (named || null), text: text.trim(), kind })
+      await controller.send('note', {
+        item,
+        person: person ?? (named || null),
+        text: text.trim(),
+        kind,
+      })
     ) {
       text = '';
       onclose();
@@ -85,7 +92,7 @@
 >
   <Field
     label={person
-      ? t('notes.write.for', { name: desk.name(person) })
+      ? t('notes.write.for', { name: controller.name(person) })
       : t(item ? 'notes.item' : 'notes.outside')}
     bind:value={text}
     rows={3}
@@ -94,15 +101,15 @@
   />
   <Select label={t('notes.kind')} bind:value={kind} options={kinds} small />
   {#if !person}<PersonSelect
-      people={desk.view.people}
+      people={controller.view.people}
       label={course('note.who')}
       empty={course('note.nobody')}
       bind:value={named}
     />{/if}
-  {#if desk.refused}<p class="warn" role="alert">{desk.refused}</p>{/if}
+  {#if controller.refused}<p class="warn" role="alert">{controller.refused}</p>{/if}
   <div class="foot">
     <Button small onclick={onclose} kind="quiet">{t('ask.cancel')}</Button>
-    <Button small type="submit" busy={desk.sending === 'note'}>{t('notes.save')}</Button>
+    <Button small type="submit" busy={controller.sending === 'note'}>{t('notes.save')}</Button>
   </div>
 </form>
 

@@ -3,19 +3,21 @@
   import Console from '../chair/Console.svelte';
   import Minutes from '../chair/panels/Minutes.svelte';
   import RollCall from '../chair/panels/RollCall.svelte';
-  import Heard from '../words/Heard.svelte';
+  import LiveTranscript from '../transcription/LiveTranscript.svelte';
   import Contributions from './Contributions.svelte';
-  import AtDesk from '../course/AtDesk.svelte';
+  import InConsole from '../course/InConsole.svelte';
 
   let { id }: { id: string } = $props();
 </script>
 
 <Console {id} secretary>
-  {#snippet centre(desk)}
-    {#if desk.view.stage === 'roll_call' || desk.view.stage === 'open'}<RollCall {desk} />{/if}
-    <Contributions {desk} />
-    <AtDesk {desk} />
-    <Heard {id} {desk} />
-    <Minutes {desk} />
+  {#snippet centre(controller)}
+    {#if controller.view.stage === 'roll_call' || controller.view.stage === 'open'}<RollCall
+        {controller}
+      />{/if}
+    <Contributions {controller} />
+    <InConsole {controller} />
+    <LiveTranscript {id} {controller} />
+    <Minutes {controller} />
   {/snippet}
 </Console>

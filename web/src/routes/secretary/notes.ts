@@ -1,4 +1,4 @@
-/** Who spoke and what was written of it, item by item. */
+/** Groups turns at the floor and their notes by agenda item. */
 import type { ItemState, Note, SessionView } from '$lib/api/types';
 
 export interface Turn {

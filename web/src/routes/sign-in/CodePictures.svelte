@@ -1,4 +1,4 @@
-<!-- Three drawings: open the app, find the line, type the digits. -->
+<!-- Three drawings that explain an authenticator app. -->
 <script lang="ts">
   import { texts } from '$lib/i18n';
   import { entry } from '$texts/vi/entry';

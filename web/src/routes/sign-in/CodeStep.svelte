@@ -1,8 +1,8 @@
-<!-- The second factor: this device's lock, a code from the app or of the printed card, or a recovery
+<!-- The second step of signing in: a passkey, a code from the app or the card, or a recovery
      code. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
-  import Later from '$lib/ui/Later.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import Clock from '@lucide/svelte/icons/clock';
   import User from '@lucide/svelte/icons/user-round';
   import Button from '$lib/ui/Button.svelte';
@@ -12,7 +12,7 @@
   import type { FactorKind, FactorStep, Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { self } from '$lib/me.svelte';
-  import { ticking } from '$lib/session/ticking.svelte';
+  import { reactiveNow } from '$lib/clock.svelte';
   import { signIn } from '$texts/vi/sign-in';
 
   const LAST = 'factor';
@@ -37,7 +37,7 @@
   let code = $state('');
   const action = new Action();
 
-  const left = $derived(30 - (Math.floor(ticking() / 1000) % 30));
+  const left = $derived(30 - (Math.floor(reactiveNow() / 1000) % 30));
 
   /** This browser has no lock to ask for. */
   function onnone() {
@@ -79,7 +79,7 @@
   </div>
 {/if}
 {#if kind && kind !== 'totp'}
-  <Later of={() => import('./OtherWay.svelte')} given={{ kind, ways, path, onenter, onnone }} />
+  <Lazy of={() => import('./OtherFactor.svelte')} given={{ kind, ways, path, onenter, onnone }} />
 {/if}
 {#if kind && kind !== 'passkey'}
   <form onsubmit={submit} novalidate>
@@ -111,7 +111,7 @@
     {/if}
   </form>
 {/if}
-<Later of={() => import('./NoCode.svelte')} given={{ kind, ways, onuse: use }} />
+<Lazy of={() => import('./NoCode.svelte')} given={{ kind, ways, onuse: use }} />
 
 <style>
   .person {

@@ -1,4 +1,4 @@
-<!-- The fictional people, each with an address, a password and the code of this moment. -->
+<!-- The demo's page of fictional people, each with an address, a password and the current code. -->
 <script lang="ts">
   import { resource } from '$lib/resource.svelte';
   import Button from '$lib/ui/Button.svelte';
@@ -7,7 +7,7 @@
   import { get } from '$lib/api/client';
   import { texts } from '$lib/i18n';
   import { phone } from '$lib/i18n/phone';
-  import { ticking } from '$lib/session/ticking.svelte';
+  import { reactiveNow } from '$lib/clock.svelte';
   import { entry } from '$texts/vi/entry';
   import EntryPage from './EntryPage.svelte';
 
@@ -18,7 +18,7 @@
   });
   const people = $derived(demo.value?.people ?? []);
   const trouble = $derived(demo.error || (demo.value && !people.length ? e('demoEmpty') : ''));
-  const left = $derived(Math.max(0, Math.ceil(((demo.value?.until ?? 0) - ticking()) / 1000)));
+  const left = $derived(Math.max(0, Math.ceil(((demo.value?.until ?? 0) - reactiveNow()) / 1000)));
 
   demo.poll(() => !!demo.error && 5000);
   $effect(() => {

@@ -1,4 +1,4 @@
-<!-- First time: install an authenticator, scan, type the first code, copy the recovery codes. -->
+<!-- Enrolment of an authenticator app: QR code, first code, recovery codes. -->
 <script lang="ts">
   import { resource } from '$lib/resource.svelte';
   import { Action } from '$lib/action.svelte';

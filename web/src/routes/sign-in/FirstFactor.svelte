@@ -1,14 +1,14 @@
-<!-- Nobody's second factor yet: this device's lock where there is one, else the printed card. An
-     authenticator app is for whoever wants one. -->
+<!-- The choice of a first second factor: a passkey where there is one, else the printed card.
+     An authenticator app is for whoever wants one. -->
 <script lang="ts">
-  import Later from '$lib/ui/Later.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Key from '@lucide/svelte/icons/key-round';
   import Smartphone from '@lucide/svelte/icons/smartphone';
   import Button from '$lib/ui/Button.svelte';
   import type { FactorStep, Me } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import { hasLock } from '$lib/lock';
+  import { hasPlatformAuthenticator } from '$lib/passkey-support';
   import { entry } from '$texts/vi/entry';
   import { signIn } from '$texts/vi/sign-in';
   import CodeStep from './CodeStep.svelte';
@@ -31,7 +31,7 @@
 </script>
 
 {#if way === 'totp'}
-  <Later
+  <Lazy
     of={() => import('./EnrolStep.svelte')}
     given={{ step, onenter, onback: () => (way = null) }}
   />
@@ -39,9 +39,9 @@
   <CodeStep step={byCard} {onback} {onenter} />
   <Button kind="quiet" wide onclick={() => (way = null)}>{e('otherWays')}</Button>
 {:else}
-  {#await hasLock() then lock}
+  {#await hasPlatformAuthenticator() then lock}
     {#if lock}
-      <Later of={() => import('./RecordStep.svelte')} given={{ onenter }} />
+      <Lazy of={() => import('./PasskeyStep.svelte')} given={{ onenter }} />
       <hr class="rule" />
       <h2>{e('otherWays')}</h2>
     {:else}

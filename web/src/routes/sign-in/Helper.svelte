@@ -1,4 +1,4 @@
-<!-- Whom to call, always in the same words. -->
+<!-- The helper to call when signing in fails. -->
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone';
   import { texts } from '$lib/i18n';

@@ -1,7 +1,7 @@
-<!-- Whoever has no code from the app, or cannot unlock: pictures that help, another factor, somebody to call. It comes
-     after the step itself, which needs none of it. -->
+<!-- Help for somebody without a code or passkey: pictures, another factor, whom to call. It is
+     loaded after the step itself. -->
 <script lang="ts">
-  import Later from '$lib/ui/Later.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Image from '@lucide/svelte/icons/image';
   import Key from '@lucide/svelte/icons/key-round';
@@ -39,7 +39,7 @@
           <Image size={24} /><span>{t('seePictures')}</span><ChevronRight size={20} />
         </button>
         {#if pictures}
-          <Later of={() => import('./CodePictures.svelte')} given={{}} />
+          <Lazy of={() => import('./CodePictures.svelte')} given={{}} />
         {/if}
       </li>
     {/if}

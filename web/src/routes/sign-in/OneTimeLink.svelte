@@ -1,4 +1,4 @@
-<!-- A link used once: first administrator, new member, or a reset that two people approved. -->
+<!-- The page of a one-time link: first administrator, new member, or an approved reset. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';

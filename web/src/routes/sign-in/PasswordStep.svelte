@@ -1,3 +1,4 @@
+<!-- The first step of signing in: phone number and password. -->
 <script lang="ts">
   import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';

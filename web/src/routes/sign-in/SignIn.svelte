@@ -1,12 +1,12 @@
 <!-- Phone and password, then the second factor. A reload in between comes back to the same step. -->
 <script lang="ts">
-  import Later from '$lib/ui/Later.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import CodeStep from './CodeStep.svelte';
   import EntryPage from './EntryPage.svelte';
   import PasswordStep from './PasswordStep.svelte';
   import type { FactorStep, Me } from '$lib/api/types';
   import { self } from '$lib/me.svelte';
-  import { go, place } from '$lib/router.svelte';
+  import { go, router } from '$lib/router.svelte';
 
   const KEPT = 'factor-step';
   /** Has typed a code: perhaps there is something to offer before they go on. */
@@ -36,15 +36,15 @@
     keep(null);
     entering = null;
     self.take(me);
-    const wanted = new URLSearchParams(place.search).get('ve') ?? '/';
+    const wanted = new URLSearchParams(router.search).get('ve') ?? '/';
     // Only ever a path of this site.
     go(/^\/(?!\/)/.test(wanted) ? wanted : '/', { replace: true });
   }
 </script>
 
 <EntryPage>
-  <Later
-    of={() => import('./Beyond.svelte')}
+  <Lazy
+    of={() => import('./ExtraSteps.svelte')}
     given={{ step, entering, onback: () => keep(null), onenter: enter }}
   />
   {#if !step && !entering}

@@ -1,4 +1,4 @@
-/** The demo's person of this address or name, so that nobody has to type. */
+/** Finds the demo's person of this address or name, to fill in the sign-in form. */
 import { get } from '$lib/api/client';
 import type { DemoPerson } from '$lib/api/types';
 

@@ -1,15 +1,15 @@
 <!-- The agenda as it is put to the cell for approval. -->
 <script lang="ts">
   import { t } from '$texts/vi/chair';
-  import type { Desk } from '../desk.svelte';
+  import type { ConsoleController } from '../controller.svelte';
   import Panel from './Panel.svelte';
 
-  let { desk }: { desk: Desk } = $props();
+  let { controller }: { controller: ConsoleController } = $props();
 </script>
 
 <Panel title={t('agree.title')}>
   <ol>
-    {#each desk.view.items as { item } (item.id)}
+    {#each controller.view.items as { item } (item.id)}
       <li>
         <b>{item.number}. {item.title}</b>
         <span class="meta">{t('agenda.planned', { minutes: item.minutes })}</span>

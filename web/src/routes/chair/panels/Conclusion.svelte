@@ -1,16 +1,18 @@
 <!-- Towards the end: what was decided in each item, before the chair concludes. -->
 <script lang="ts">
   import { t } from '$texts/vi/chair';
-  import type { Desk } from '../desk.svelte';
+  import type { ConsoleController } from '../controller.svelte';
   import Panel from './Panel.svelte';
 
-  let { desk }: { desk: Desk } = $props();
-  const results = $derived(desk.view.motions.filter((motion) => motion.state === 'announced'));
+  let { controller }: { controller: ConsoleController } = $props();
+  const results = $derived(
+    controller.view.motions.filter((motion) => motion.state === 'announced'),
+  );
 </script>
 
 <Panel title={t('conclusion.title')}>
   <dl>
-    {#each desk.view.items as { item, conclusion, state, postponed_why } (item.id)}
+    {#each controller.view.items as { item, conclusion, state, postponed_why } (item.id)}
       <dt>{item.number}. {item.title}</dt>
       <dd>
         {#each results.filter((motion) => motion.item_id === item.id) as motion (motion.id)}

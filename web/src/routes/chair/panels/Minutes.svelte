@@ -2,27 +2,27 @@
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Chip from '$lib/ui/Chip.svelte';
-  import { beginning } from '$lib/ui/fingerprint';
+  import { shortHash } from '$lib/ui/fingerprint';
   import { t } from '$texts/vi/chair';
-  import type { Desk } from '../desk.svelte';
+  import type { ConsoleController } from '../controller.svelte';
   import Panel from './Panel.svelte';
 
-  let { desk }: { desk: Desk } = $props();
-  const reading = $derived(desk.view.stage === 'minutes');
+  let { controller }: { controller: ConsoleController } = $props();
+  const reading = $derived(controller.view.stage === 'minutes');
 </script>
 
 <Panel title={reading ? t('minutes.read') : t('minutes.title')}>
-  {#if desk.view.minutes_agreed}
+  {#if controller.view.minutes_agreed}
     <Chip kind="ok">
       {#snippet icon()}<Check size={18} />{/snippet}
       {t('minutes.agreed')}
     </Chip>
   {/if}
-  {#if desk.view.minutes_draft}
-    <div class="paper">{desk.view.minutes_draft}</div>
-    {#if reading && desk.view.minutes_hash}
+  {#if controller.view.minutes_draft}
+    <div class="paper">{controller.view.minutes_draft}</div>
+    {#if reading && controller.view.minutes_hash}
       <p class="meta">
-        {t('minutes.hash', { hash: beginning(desk.view.minutes_hash) })}
+        {t('minutes.hash', { hash: shortHash(controller.view.minutes_hash) })}
       </p>
     {/if}
   {:else}

@@ -3,17 +3,17 @@
   import { clock, day, weekday } from '$lib/i18n/format';
   import Button from '$lib/ui/Button.svelte';
   import { t } from '$texts/vi/chair';
-  import type { Desk } from '../desk.svelte';
+  import type { ConsoleController } from '../controller.svelte';
   import Panel from './Panel.svelte';
   import { t as course } from '$texts/vi/course';
 
-  let { desk }: { desk: Desk } = $props();
-  const stage = $derived(desk.view.stage);
+  let { controller }: { controller: ConsoleController } = $props();
+  const stage = $derived(controller.view.stage);
   const words = $derived(
     stage === 'recess'
       ? {
           title: t('recess.title'),
-          help: desk.view.mode === 'in_room' ? course('room.recess') : t('recess.help'),
+          help: controller.view.mode === 'in_room' ? course('room.recess') : t('recess.help'),
         }
       : stage === 'adjourned'
         ? { title: t('ended.adjourned'), help: t('ended.adjourned.help') }
@@ -25,19 +25,21 @@
 
 <Panel title={words.title}>
   <p>{words.help}</p>
-  {#if desk.view.end_reason}<p>{t('ended.reason', { reason: desk.view.end_reason })}</p>{/if}
-  {#if desk.view.adjourned_until}
+  {#if controller.view.end_reason}<p>
+      {t('ended.reason', { reason: controller.view.end_reason })}
+    </p>{/if}
+  {#if controller.view.adjourned_until}
     <p>
       {t('ended.until', {
-        time: clock(desk.view.adjourned_until),
-        day: `${weekday(desk.view.adjourned_until)} ${day(desk.view.adjourned_until)}`,
+        time: clock(controller.view.adjourned_until),
+        day: `${weekday(controller.view.adjourned_until)} ${day(controller.view.adjourned_until)}`,
       })}
     </p>
   {/if}
   {#if stage !== 'recess'}
     <div class="links">
-      {#if desk.view.opened_at}
-        <Button kind="primary" href="/phien/{desk.view.id}/sau-hop">{t('ended.open')}</Button>
+      {#if controller.view.opened_at}
+        <Button kind="primary" href="/phien/{controller.view.id}/sau-hop">{t('ended.open')}</Button>
       {/if}
       {#if stage !== 'closed'}<Button href="/">{t('ended.home')}</Button>{/if}
     </div>

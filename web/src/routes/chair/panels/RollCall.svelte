@@ -1,29 +1,31 @@
 <!-- The roll: everybody who is still unknown, those who have come first, with the acts beside. -->
 <script lang="ts">
   import { t } from '$texts/vi/chair';
-  import type { Desk } from '../desk.svelte';
+  import type { ConsoleController } from '../controller.svelte';
   import { groupPeople, UNKNOWN } from '../groups';
-  import PersonLine from '../PersonLine.svelte';
+  import RosterRow from '../RosterRow.svelte';
   import Panel from './Panel.svelte';
   import { t as course } from '$texts/vi/course';
 
-  let { desk }: { desk: Desk } = $props();
-  const unknown = $derived(groupPeople(desk.view).filter((group) => UNKNOWN.includes(group.key)));
+  let { controller }: { controller: ConsoleController } = $props();
+  const unknown = $derived(
+    groupPeople(controller.view).filter((group) => UNKNOWN.includes(group.key)),
+  );
 </script>
 
 <Panel title={t('roll.title')}>
-  <p class="second">{desk.view.mode === 'in_room' ? course('room.roll') : t('roll.help')}</p>
-  {#if desk.view.room_code && desk.view.mode !== 'online'}
+  <p class="second">{controller.view.mode === 'in_room' ? course('room.roll') : t('roll.help')}</p>
+  {#if controller.view.room_code && controller.view.mode !== 'online'}
     <p>
       <span class="second">{t('waiting.room_code')}:</span>
-      <b class="code">{desk.view.room_code}</b>
+      <b class="code">{controller.view.room_code}</b>
     </p>
   {/if}
   <p class="all" role="status">{unknown.length ? '' : t('roll.all_known')}</p>
   {#each unknown as group (group.key)}
     <h3>{t(`group.${group.key}`, { n: group.people.length })}</h3>
     <ul>
-      {#each group.people as person (person.id)}<PersonLine {desk} {person} roll />{/each}
+      {#each group.people as person (person.id)}<RosterRow {controller} {person} roll />{/each}
     </ul>
   {/each}
 </Panel>

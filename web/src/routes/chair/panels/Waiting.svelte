@@ -8,21 +8,21 @@
   import { Action } from '$lib/action.svelte';
   import { t } from '$texts/vi/chair';
   import StepUp from '../../member/StepUp.svelte';
-  import type { Desk } from '../desk.svelte';
+  import type { ConsoleController } from '../controller.svelte';
   import RoomDevices from '../RoomDevices.svelte';
   import Panel from './Panel.svelte';
   import { t as course } from '$texts/vi/course';
 
-  let { desk }: { desk: Desk } = $props();
-  const here = $derived(desk.view.people.filter((person) => person.connected).length);
-  const ready = $derived(desk.view.recorder.state === 'recording');
+  let { controller }: { controller: ConsoleController } = $props();
+  const here = $derived(controller.view.people.filter((person) => person.connected).length);
+  const ready = $derived(controller.view.recorder.state === 'recording');
   const action = new Action({ stepUp: true });
 </script>
 
 <Panel title={t('waiting.title')}>
   <ul>
     <li><Users size={22} /><span>{t('waiting.here', { n: here })}</span></li>
-    {#if desk.view.mode === 'in_room'}<li>
+    {#if controller.view.mode === 'in_room'}<li>
         <MapPin size={22} /><span>{course('room.unrecorded')}</span>
       </li>{:else}
       <li class={ready ? 'ok' : 'warn'}>
@@ -32,18 +32,20 @@
           {ready
             ? t('waiting.recorder.ready')
             : t('waiting.recorder.not', {
-                reason: desk.view.recorder.reason || t('banner.recorder.unknown'),
+                reason: controller.view.recorder.reason || t('banner.recorder.unknown'),
               })}
         </span>
       </li>
     {/if}
     <li>
-      <FileText size={22} /><span>{t('waiting.documents', { n: desk.view.documents.length })}</span>
+      <FileText size={22} /><span
+        >{t('waiting.documents', { n: controller.view.documents.length })}</span
+      >
     </li>
-    {#if desk.view.mode === 'hybrid'}
+    {#if controller.view.mode === 'hybrid'}
       <li>
         <MapPin size={22} />
-        <RoomDevices session={desk.view.id} {action} />
+        <RoomDevices session={controller.view.id} {action} />
       </li>
     {/if}
   </ul>

@@ -1,4 +1,4 @@
-<!-- The chair's line is gone: said below whatever else is wrong, for somebody may have to take over. -->
+<!-- The notice that the chair has lost the connection, shown whatever else is wrong. -->
 <script lang="ts">
   import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
   import { texts } from '$lib/i18n';
@@ -9,16 +9,16 @@
   interface Props {
     since: string;
     /** What happens, and when, if nobody else may take the chair either. */
-    told: string;
+    leaderless: string;
   }
-  let { since, told }: Props = $props();
+  let { since, leaderless }: Props = $props();
   const s = texts(roomSheets);
 </script>
 
 <div>
-  <Banner title={s(told ? 'leaderless' : 'chairAway', { time: clock(since) })}>
+  <Banner title={s(leaderless ? 'leaderless' : 'chairAway', { time: clock(since) })}>
     {#snippet icon()}<TriangleAlert size={24} />{/snippet}
-    {told || s('chairAwayWhy')}
+    {leaderless || s('chairAwayWhy')}
   </Banner>
 </div>
 

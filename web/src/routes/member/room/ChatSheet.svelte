@@ -1,3 +1,4 @@
+<!-- The room's chat. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Clock from '@lucide/svelte/icons/clock';
@@ -8,12 +9,12 @@
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { clock } from '$lib/i18n/format';
-  import type { Live } from '$lib/session/live.svelte';
+  import type { LiveSession } from '$lib/session/live.svelte';
   import { roomStage } from '$texts/vi/room-stage';
   import { roomSheets } from '$texts/vi/room-sheets';
 
   interface Props {
-    live: Live;
+    live: LiveSession;
     view: SessionView;
     above: Snippet;
     onclose: () => void;

@@ -1,5 +1,5 @@
-<!-- In the meeting room with one's own phone: the code on the big screen is the check-in. Whoever
-     scanned it only confirms; whoever came otherwise, or too slowly, types it. -->
+<!-- Check-in by the code on the meeting room's screen. Whoever scanned it only confirms;
+     whoever came otherwise, or too slowly, types it. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { Action } from '$lib/action.svelte';
@@ -7,13 +7,13 @@
   import Field from '$lib/ui/Field.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
   import { texts } from '$lib/i18n';
-  import type { Live } from '$lib/session/live.svelte';
+  import type { LiveSession } from '$lib/session/live.svelte';
   import { room } from '$texts/vi/room';
   import { roomSheets } from '$texts/vi/room-sheets';
   import { t as course } from '$texts/vi/course';
 
   interface Props {
-    live: Live;
+    live: LiveSession;
     above: Snippet;
     onclose: () => void;
     /** Asks for the second factor, then goes on. */

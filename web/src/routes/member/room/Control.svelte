@@ -1,4 +1,4 @@
-<!-- One of the row below: what it is, and how it stands now, as two words. -->
+<!-- One button of the room's control row: its name and its state. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 

@@ -1,4 +1,4 @@
-<!-- Sound, picture, documents, chat, people: each with its state as a second word. -->
+<!-- The room's control row: microphone, camera, documents, chat, people. -->
 <script lang="ts">
   import FileText from '@lucide/svelte/icons/file-text';
   import MessageSquare from '@lucide/svelte/icons/message-square-text';
@@ -7,15 +7,15 @@
   import Users from '@lucide/svelte/icons/users-round';
   import Video from '@lucide/svelte/icons/video';
   import VideoOff from '@lucide/svelte/icons/video-off';
-  import { part } from '$lib/part';
+  import { loadWithRetry } from '$lib/lazy-load';
   import Button from '$lib/ui/Button.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import DeviceChoice from '$lib/media/DeviceChoice.svelte';
   import type { MediaRoom } from '$lib/media/room.svelte';
   import { roomStage } from '$texts/vi/room-stage';
-  import CaptionsControl from '../../words/CaptionsControl.svelte';
-  import { offer } from '../../words/offer.svelte';
+  import CaptionsControl from '../../transcription/CaptionsControl.svelte';
+  import { availability } from '../../transcription/availability.svelte';
   import Control from './Control.svelte';
 
   interface Props {
@@ -46,7 +46,7 @@
     return t('enteredCount', { count: view.people.filter((one) => one.connected).length });
   });
   /** More than the four that fit into one row of a phone. */
-  const many = $derived(!here && (view.chat_allowed || offer.of(view.id)?.captions));
+  const many = $derived(!here && (view.chat_allowed || availability.of(view.id)?.captions));
 </script>
 
 <nav class={{ many }}>
@@ -100,7 +100,7 @@
   <CaptionsControl id={view.id} />
 </nav>
 {#if matchMedia('(min-width: 1100px)').matches}
-  {#await part(() => import('./AgendaList.svelte')) then { default: AgendaList }}
+  {#await loadWithRetry(() => import('./AgendaList.svelte')) then { default: AgendaList }}
     <div class="wide"><AgendaList {view} /></div>
   {/await}
 {/if}

@@ -1,3 +1,4 @@
+<!-- The session's documents, read inside the room. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Button from '$lib/ui/Button.svelte';

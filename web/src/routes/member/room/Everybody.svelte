@@ -5,14 +5,14 @@
   import { MediaQuery } from 'svelte/reactivity';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import type { Seat } from '$lib/media/room.svelte';
+  import type { MediaParticipant } from '$lib/media/room.svelte';
   import { roomStage } from '$texts/vi/room-stage';
-  import Face from './Face.svelte';
+  import PersonTile from './PersonTile.svelte';
   import { columns, everybody } from './stage';
 
   interface Props {
     view: SessionView;
-    seats: readonly Seat[];
+    seats: readonly MediaParticipant[];
     /** Keeps the pressed picture large. */
     onkeep: (key: string) => void;
     /** Where nothing else leads back. */
@@ -33,7 +33,7 @@
 <section aria-label={t('everybodyTitle')}>
   <div class="faces" style:--columns={columns(Math.min(most, all.length), wide.current)}>
     {#each shown as spot (spot.key)}
-      <Face {view} {spot} as="full" onpress={() => onkeep(spot.key)} />
+      <PersonTile {view} {spot} as="full" onpress={() => onkeep(spot.key)} />
     {/each}
   </div>
   <nav>

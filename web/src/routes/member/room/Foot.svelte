@@ -1,4 +1,4 @@
-<!-- The one main act of this moment, and what has become of the last one. -->
+<!-- The room's footer: the main action of this moment, and the result of the last one. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Clock from '@lucide/svelte/icons/clock';
@@ -9,14 +9,14 @@
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
   import { duration } from '$lib/i18n/format';
-  import type { Live } from '$lib/session/live.svelte';
-  import { ticking } from '$lib/session/ticking.svelte';
+  import type { LiveSession } from '$lib/session/live.svelte';
+  import { reactiveNow } from '$lib/clock.svelte';
   import { room } from '$texts/vi/room';
   import { vote } from '$texts/vi/vote';
   import type { Moment } from './moment';
 
   interface Props {
-    live: Live;
+    live: LiveSession;
     view: SessionView;
     now: Moment;
     busy: boolean;
@@ -134,7 +134,7 @@
   const vacant = $derived(view.next.others.some((one) => one.command === 'take-chair'));
   const spent = $derived.by(() => {
     if (!view.floor) return 0;
-    ticking();
+    reactiveNow();
     return (live.now() - new Date(view.floor.since).getTime()) / 1000;
   });
 </script>

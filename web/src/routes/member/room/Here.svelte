@@ -1,4 +1,4 @@
-<!-- In place of the stage for whoever sits in the meeting room: its own screen shows the pictures. -->
+<!-- Replaces the stage for a member who sits in the meeting room. -->
 <script lang="ts">
   import Users from '@lucide/svelte/icons/users-round';
   import { texts } from '$lib/i18n';

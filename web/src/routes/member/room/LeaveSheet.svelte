@@ -1,3 +1,4 @@
+<!-- Confirms that a member leaves the session. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Button from '$lib/ui/Button.svelte';

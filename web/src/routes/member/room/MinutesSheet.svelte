@@ -1,3 +1,4 @@
+<!-- The draft minutes, as members read them before they agree. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Sheet from '$lib/ui/Sheet.svelte';

@@ -1,9 +1,10 @@
+<!-- The list of the session's people. -->
 <script lang="ts">
   import MapPin from '@lucide/svelte/icons/map-pin';
   import type { Snippet } from 'svelte';
   import Button from '$lib/ui/Button.svelte';
   import { inGroups } from '$lib/ui/fingerprint';
-  import LineQuality from '$lib/ui/LineQuality.svelte';
+  import ConnectionQuality from '$lib/ui/ConnectionQuality.svelte';
   import PersonRow from '$lib/ui/PersonRow.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
   import type { Person, SessionView } from '$lib/api/types';
@@ -63,7 +64,7 @@
               {#if person.place === 'in_room'}
                 <span class="place"><MapPin size={18} />{s('inRoom')}</span>
               {:else if person.connected}
-                <LineQuality line={person.line} />
+                <ConnectionQuality line={person.line} />
               {/if}
             {/snippet}
           </PersonRow>

@@ -1,4 +1,4 @@
-<!-- Whoever was sent out of the room, or is not let in, is told why. -->
+<!-- The screen for somebody who was removed from the room or is not admitted, with the reason. -->
 <script lang="ts">
   import Button from '$lib/ui/Button.svelte';
   import Header from '$lib/ui/Header.svelte';

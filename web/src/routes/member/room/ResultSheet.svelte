@@ -7,21 +7,21 @@
   import { Action } from '$lib/action.svelte';
   import Button from '$lib/ui/Button.svelte';
   import Field from '$lib/ui/Field.svelte';
-  import Later from '$lib/ui/Later.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
   import PersonRow from '$lib/ui/PersonRow.svelte';
   import Sheet from '$lib/ui/Sheet.svelte';
   import type { Motion } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import type { Live } from '$lib/session/live.svelte';
+  import type { LiveSession } from '$lib/session/live.svelte';
   import { roomSheets } from '$texts/vi/room-sheets';
   import { vote } from '$texts/vi/vote';
   import { isSecret } from '../../course/types';
   import { t as course } from '$texts/vi/course';
   import { t as p } from '$texts/vi/paper';
-  import { onPaper } from '../../paper/paper';
+  import { onPaper } from '../../paper-ballot/paper';
 
   interface Props {
-    live: Live;
+    live: LiveSession;
     motion: Motion;
     above: Snippet;
     onclose: () => void;
@@ -71,7 +71,7 @@
 >
   <p class="second">{motion.text}</p>
   {#if onPaper(motion)}
-    <Later of={() => import('../../paper/PaperVote.svelte')} given={{ live, motion }} />
+    <Lazy of={() => import('../../paper-ballot/PaperVote.svelte')} given={{ live, motion }} />
   {:else}
     <p class="why">{s('resultWhy')}</p>
     <div class="rows">

@@ -1,4 +1,4 @@
-<!-- Always in view: recording, agenda item, present and needed. -->
+<!-- The room's header: recording, agenda item, present and needed. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import LogOut from '@lucide/svelte/icons/log-out';

@@ -3,20 +3,20 @@
   import LayoutGrid from '@lucide/svelte/icons/layout-grid';
   import Pin from '@lucide/svelte/icons/pin';
   import { MediaQuery } from 'svelte/reactivity';
-  import LineBars, { type Line } from '$lib/ui/LineBars.svelte';
+  import ConnectionBars, { type Quality } from '$lib/ui/ConnectionBars.svelte';
   import type { SessionView } from '$lib/api/types';
   import { texts } from '$lib/i18n';
-  import type { Seat } from '$lib/media/room.svelte';
+  import type { MediaParticipant } from '$lib/media/room.svelte';
   import { roomStage } from '$texts/vi/room-stage';
   import Everybody from './Everybody.svelte';
-  import Face from './Face.svelte';
+  import PersonTile from './PersonTile.svelte';
   import { layout } from './stage';
 
   interface Props {
     view: SessionView;
-    seats: readonly Seat[];
-    /** This device's line; null before media has joined. */
-    line: Line | null;
+    seats: readonly MediaParticipant[];
+    /** This device's connection; null before media has joined. */
+    line: Quality | null;
   }
   let { view, seats, line }: Props = $props();
   const t = texts(roomStage);
@@ -52,7 +52,7 @@
     <div class="large">
       {#if shown.large}
         {@const spot = shown.large}
-        <Face
+        <PersonTile
           {view}
           {spot}
           as="large"
@@ -60,17 +60,18 @@
           onpress={() => (pinned = kept ? '' : spot.key)}
         >
           {#snippet corner()}
-            {#if line}<span class="chip"><LineBars {line} size={18} />{words[line]}</span>{/if}
+            {#if line}<span class="chip"><ConnectionBars {line} size={18} />{words[line]}</span
+              >{/if}
             {#if kept}<span class="chip"><Pin size={18} />{t('kept')}</span>{/if}
           {/snippet}
-        </Face>
+        </PersonTile>
       {:else}
         <p>{t('nobody')}</p>
       {/if}
     </div>
     <div class="strip">
       {#each shown.strip as spot (spot.key)}
-        <Face {view} {spot} onpress={() => keep(spot.key)} />
+        <PersonTile {view} {spot} onpress={() => keep(spot.key)} />
       {/each}
       <button
         onclick={() => (everybody = true)}

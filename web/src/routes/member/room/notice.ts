@@ -1,7 +1,7 @@
-/** The one banner of the member's room: of all that is wrong, the worst. */
+/** Chooses the room's one banner: the most important problem. */
 import type { SessionView } from '$lib/api/types';
 import { texts } from '$lib/i18n';
-import type { Live } from '$lib/session/live.svelte';
+import type { LiveSession } from '$lib/session/live.svelte';
 import { roomNotice } from '$texts/vi/room-notice';
 
 export interface Notice {
@@ -35,7 +35,7 @@ const quiet = (title: string, text = '', more: Partial<Notice> = {}): Notice => 
 });
 
 export function notice(
-  live: Pick<Live, 'alarm' | 'link'>,
+  live: Pick<LiveSession, 'alarm' | 'link'>,
   view: SessionView,
   /** What is wrong with picture and sound, if anything. */
   media: Notice | null,

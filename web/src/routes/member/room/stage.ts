@@ -1,5 +1,5 @@
-/** Whose picture is where: one large and a few beside, or everybody in pages. */
-import type { Seat } from '$lib/media/room.svelte';
+/** The stage's layout: one large video and a few beside, or everybody in pages. */
+import type { MediaParticipant } from '$lib/media/room.svelte';
 import type { Person, SessionView } from '$lib/api/types';
 import { isGuest } from '$lib/media/identity';
 
@@ -8,7 +8,7 @@ export interface Spot {
   /** The same on every device of theirs, so that a picture that is kept large outlives a reload. */
   key: string;
   person: Person | null;
-  seat: Seat | null;
+  seat: MediaParticipant | null;
   room: boolean;
   own: boolean;
   screen: boolean;
@@ -21,7 +21,12 @@ export interface Layout {
 
 const SCREEN = '/screen';
 
-function spot(view: SessionView, seat: Seat | null, id: string | null, screen = false): Spot {
+function spot(
+  view: SessionView,
+  seat: MediaParticipant | null,
+  id: string | null,
+  screen = false,
+): Spot {
   const person = view.people.find((one) => one.id === (id ?? seat?.person)) ?? null;
   const own = !!person && person.id === view.me;
   const key = `${person?.id ?? seat?.identity ?? 'none'}${screen ? SCREEN : ''}`;
@@ -29,19 +34,19 @@ function spot(view: SessionView, seat: Seat | null, id: string | null, screen = 
 }
 
 /** This device for oneself; of others the one that shows most. */
-function seatOf(seats: readonly Seat[], person: string): Seat | null {
+function seatOf(seats: readonly MediaParticipant[], person: string): MediaParticipant | null {
   const theirs = seats.filter((seat) => seat.person === person);
   return theirs.find((seat) => seat.own) ?? theirs.find((seat) => seat.camera) ?? theirs[0] ?? null;
 }
 
-const ofPerson = (view: SessionView, seats: readonly Seat[], person: string) =>
+const ofPerson = (view: SessionView, seats: readonly MediaParticipant[], person: string) =>
   spot(view, seatOf(seats, person), person);
 
 export const speaks = (view: SessionView, { person, seat }: Spot): boolean =>
   (!!person && view.floor?.person === person.id) || (seat?.speaking ?? false);
 
 /** Somebody whose picture was pressed stays large for as long as they are here. */
-function kept(view: SessionView, seats: readonly Seat[], key: string): Spot | null {
+function kept(view: SessionView, seats: readonly MediaParticipant[], key: string): Spot | null {
   if (key.endsWith(SCREEN)) {
     const sharing = seats.find((seat) => seat.screen);
     return sharing ? spot(view, sharing, null, true) : null;
@@ -53,7 +58,12 @@ function kept(view: SessionView, seats: readonly Seat[], key: string): Spot | nu
 }
 
 /** `beside`: how many small pictures there is room for. */
-export function layout(view: SessionView, seats: readonly Seat[], beside = 4, pinned = ''): Layout {
+export function layout(
+  view: SessionView,
+  seats: readonly MediaParticipant[],
+  beside = 4,
+  pinned = '',
+): Layout {
   const others = seats.filter(
     (seat) => !seat.own && !isGuest(seat.identity) && (seat.room || seat.person !== view.me),
   );
@@ -107,10 +117,10 @@ function rank(view: SessionView, person: Person): number {
 }
 
 /**
- * Everybody's place, the meeting room first. Speaking or losing the line moves nobody: a face is
+ * Everybody's place, the meeting room first. Speaking or losing the connection moves nobody: a face is
  * found where it was.
  */
-export function everybody(view: SessionView, seats: readonly Seat[]): Spot[] {
+export function everybody(view: SessionView, seats: readonly MediaParticipant[]): Spot[] {
   return [
     ...seats.filter((seat) => seat.room).map((seat) => spot(view, seat, null)),
     ...view.people

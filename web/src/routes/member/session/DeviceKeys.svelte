@@ -1,4 +1,4 @@
-<!-- My device keys in this session's log: what they sign is said to be by me. A lost one is ended here. -->
+<!-- The user's device keys in this session's log, and the revocation of a lost one. -->
 <script lang="ts">
   import KeyRound from '@lucide/svelte/icons/key-round';
   import { resource } from '$lib/resource.svelte';

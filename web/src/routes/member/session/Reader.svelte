@@ -36,7 +36,7 @@
     if (page <= reached) return;
     reached = page;
     onread?.(page);
-    // The mark can wait for a better line: it is sent again with the next page.
+    // The mark can wait for a better connection: it is sent again with the next page.
     await post(`${base}/read`, { page }).catch(() => (reached = Math.min(reached, page - 1)));
   }
 </script>

@@ -1,4 +1,4 @@
-<!-- Papers taken back after the convening: what they were, by whom, why. -->
+<!-- Documents withdrawn after the convening: which, by whom, why. -->
 <script lang="ts">
   import type { WithdrawnDocument } from '$lib/api/types';
   import { texts } from '$lib/i18n';

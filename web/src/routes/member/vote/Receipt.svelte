@@ -1,4 +1,4 @@
-<!-- What was chosen, when, and how far it has come: device, server, log. -->
+<!-- A ballot's receipt: the choice, its time, and whether device, server and log have it. -->
 <script lang="ts">
   import BookCheck from '@lucide/svelte/icons/book-check';
   import Check from '@lucide/svelte/icons/check';

@@ -1,4 +1,4 @@
-<!-- Three equal options, one send; then the receipt, which is done only when the log has it. -->
+<!-- The ballot form, then its receipt, which is final only when the log has the ballot. -->
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
   import Check from '@lucide/svelte/icons/check';
@@ -16,15 +16,15 @@
   import { texts } from '$lib/i18n';
   import { duration } from '$lib/i18n/format';
   import { self } from '$lib/me.svelte';
-  import { castBallot, NotYetSeen } from '$lib/session/acts';
-  import type { Live } from '$lib/session/live.svelte';
+  import { castBallot, LogNotLoaded } from '$lib/session/signed-commands';
+  import type { LiveSession } from '$lib/session/live.svelte';
   import { receiptOf, sentElsewhere, type Receipt } from '$lib/session/receipts';
-  import { ticking } from '$lib/session/ticking.svelte';
+  import { reactiveNow } from '$lib/clock.svelte';
   import { vote } from '$texts/vi/vote';
   import ReceiptView from './Receipt.svelte';
 
   interface Props {
-    live: Live;
+    live: LiveSession;
     motion: Motion;
     above: Snippet;
     /** Opened by a press: it may be left without a vote, as it may after one. */
@@ -43,16 +43,16 @@
 
   let chosen = $state<Choice | null>(null);
   let receipt = $state.raw<Receipt | null>(null);
-  let looked = $state(false);
+  let receiptLoaded = $state(false);
   const action = new Action({
     stepUp: (retry) => onfactor(retry),
-    describe: (error) => (error instanceof NotYetSeen ? t('notYet') : errorMessage(error)),
+    describe: (error) => (error instanceof LogNotLoaded ? t('notYet') : errorMessage(error)),
   });
 
   const left = $derived.by(() => {
     if (!motion.closes_at) return null;
     // The subscription makes it move; the server's clock decides.
-    ticking();
+    reactiveNow();
     return Math.max(0, Math.ceil((new Date(motion.closes_at).getTime() - live.now()) / 1000));
   });
   const documents = $derived(
@@ -66,9 +66,9 @@
     receiptOf(live.account, live.session, motion).then(
       (kept) => {
         if (kept && kept.command_id !== changing && !lost(kept)) receipt = kept;
-        looked = live.outbox.resumed;
+        receiptLoaded = live.outbox.resumed;
       },
-      () => (looked = true),
+      () => (receiptLoaded = true),
     );
   });
 
@@ -81,7 +81,7 @@
 
   // Over before anything was sent from here: the room says what happens next.
   $effect(() => {
-    if (looked && !shown && !action.busy && motion.state !== 'open') onclose();
+    if (receiptLoaded && !shown && !action.busy && motion.state !== 'open') onclose();
   });
 
   /** The ballot that is being replaced: its receipt must not come back over the options. */
@@ -163,7 +163,7 @@
       receipt={shown}
       note={!later ? '' : !later.hash ? t('byHand') : receipt ? t('replaced') : t('elsewhere')}
     />
-  {:else if looked}
+  {:else if receiptLoaded}
     {#if step === 'choosing'}
       <button class="link" onclick={() => (choosing = false)}>{t('toMatter')}</button>
     {/if}
@@ -215,7 +215,7 @@
       {/if}
       <div class="gap"></div>
       <Button kind="primary" wide onclick={onclose}>{t('back')}</Button>
-    {:else if looked}
+    {:else if receiptLoaded}
       {#if stands}
         <p class="second">
           {t('stands', { choice: t(stands) })}

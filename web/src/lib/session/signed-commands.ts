@@ -1,0 +1,68 @@
+/** The two commands that a member's device signs: check-in and ballot. */
+import { ApiError } from '$lib/api/client';
+import type { Ack, Choice, Motion } from '$lib/api/types';
+import { texts } from '$lib/i18n';
+import { errors } from '$texts/vi/errors';
+import { ballotStatement, checkInStatement, signStatement } from './ballot';
+import { certifiedKey, saveKey, type DeviceKey } from './keys';
+import type { LiveSession } from './live.svelte';
+import { entryOf, type Receipt } from './receipts';
+
+/** The log must have been seen before anything can be signed over it. */
+export class LogNotLoaded extends Error {}
+
+const t = texts(errors);
+
+/** Nothing is signed over a history that has changed. */
+export function requireIntactLog(live: LiveSession) {
+  if (live.broken) throw new ApiError('history_changed', t('historyChanged'), 400);
+}
+
+/** The counter is kept before the signature leaves, so that it can never be used twice. */
+async function counted(key: DeviceKey, counter: number): Promise<void> {
+  await saveKey({ ...key, counter });
+}
+
+export async function checkIn(live: LiveSession, installation: string): Promise<Ack> {
+  requireIntactLog(live);
+  const { view, seen } = live;
+  if (!view || !seen) throw new LogNotLoaded();
+  const key = await certifiedKey(live.session, live.account, view.my_keys);
+  const statement = checkInStatement(installation, view, key, seen);
+  await counted(key, statement.counter);
+  const { signature } = await signStatement(key, statement);
+  return live.give('check-in', { statement, signature });
+}
+
+/** Resolves once the ballot is kept on this device; `sent` once it is in the log. */
+export async function castBallot(
+  live: LiveSession,
+  installation: string,
+  motion: Motion,
+  choice: Choice,
+): Promise<{ receipt: Receipt; sent: Promise<Ack> }> {
+  requireIntactLog(live);
+  const { view, seen } = live;
+  if (!view || !seen) throw new LogNotLoaded();
+  const key = await certifiedKey(live.session, live.account, view.my_keys);
+  const statement = ballotStatement(installation, view, motion, choice, key, seen);
+  await counted(key, statement.counter);
+  const { signature, hash } = await signStatement(key, statement);
+  const item = live.outbox.item('cast-ballot', { ballot: statement, signature });
+  const receipt: Receipt = {
+    account: live.account,
+    session: live.session,
+    motion: motion.id,
+    attempt: motion.attempt,
+    command_id: item.command_id,
+    text: motion.text,
+    choice,
+    hash,
+    kept: item.kept,
+    ack: null,
+    refused: '',
+  };
+  // A receipt whose ballot was lost would say that it is on its way.
+  await live.outbox.keep(item, entryOf(receipt));
+  return { receipt, sent: live.outbox.send(item) };
+}

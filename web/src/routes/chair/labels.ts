@@ -1,0 +1,95 @@
+/** The labels of a command: button, headline and description, filled in from the view. */
+import { interpolate } from '$lib/i18n';
+import { givenName } from '$lib/i18n/written';
+import type { Act, Motion, Person } from '$lib/api/types';
+import { acts, t } from '$texts/vi/chair';
+import { codeOf } from './acts';
+import type { ConsoleController } from './controller.svelte';
+import { t as course } from '$texts/vi/course';
+
+export interface ActLabels {
+  button: string;
+  head: string;
+  line: string;
+}
+
+const text = (value: unknown): string => (typeof value === 'string' ? value : '');
+
+/** More names than this are a list, not a sentence: the people column has them. */
+const MOST_NAMES = 6;
+
+/** Whose ballot is missing: the reader's own first, the others by name while they are few. */
+function missing(people: readonly Person[], me: string | null): string {
+  const others = people.filter((one) => one.id !== me);
+  const names = others.map((one) => `đồng chí ${givenName(one.name)}`).join(', ');
+  const rest = others.length > MOST_NAMES ? t('step.not_voted.many', { n: others.length }) : '';
+  if (others.length === people.length) {
+    return rest || (names ? t('step.not_voted', { names }) : t('step.all_voted'));
+  }
+  const then = names ? tidy(t('step.not_voted', { names })) : t('step.not_voted.then');
+  return `${t('vote.mine.none')} ${rest || then}`;
+}
+
+/** Before the announcement the server judges nothing yet, so only the count is said. */
+const counted = (motion: Motion): string =>
+  t('step.counted', { approve: motion.approve ?? 0, base: motion.base, needed: motion.needed });
+
+/** Parameters come from the view; what the server names in the act wins. */
+function parameters(controller: ConsoleController, act: Pick<Act, 'body'> & Partial<Act>) {
+  const { view } = controller;
+  const motionId = text(act.body.motion);
+  const motion = view.motions.find((one) => one.id === motionId) ?? view.motion;
+  const item = controller.item(text(act.body.item) || motion?.item_id || view.current_item)?.item;
+  const person = controller.person(text(act.body.person));
+  const present = view.people.filter((one) => one.attendance === 'present');
+  const late = present.filter(
+    (one) => one.votes && !motion?.ballots.some((ballot) => ballot.person === one.id),
+  );
+  const own: Record<string, string | number> = {
+    number: item?.number ?? '',
+    title: item?.title ?? '',
+    minutes: item?.minutes ?? '',
+    items: view.items.length,
+    present: present.length,
+    absent: view.people.length - present.length,
+    name: person?.name ?? '',
+    given: person ? givenName(person.name) : '',
+    rule: motion?.rule ?? '',
+    arithmetic: motion ? motion.arithmetic || counted(motion) : '',
+    not_voted_line: missing(late, view.me),
+  };
+  for (const [key, value] of Object.entries(act.params ?? {})) {
+    if (value !== null) own[key] = value;
+  }
+  return own;
+}
+
+const tidy = (sentence: string) => {
+  const trimmed = sentence.replace(/\s+/g, ' ').trim();
+  return trimmed.charAt(0).toUpperCase() + trimmed.slice(1);
+};
+
+export function labelsOf(
+  controller: ConsoleController,
+  act: Pick<Act, 'code' | 'command' | 'body'> & Partial<Act>,
+): ActLabels {
+  const code = codeOf(act);
+  const objected = code === 'announce' && act.params?.objections ? 'announce_objected' : code;
+  const wrong = act.body.standing === 'as_convened' ? 'note_standing_wrong' : objected;
+  const found = acts[wrong] ?? acts[act.command.replaceAll('-', '_')];
+  const params = parameters(controller, act);
+  if (!found) return { button: t('step.unknown'), head: t('step.unknown'), line: act.command };
+  return {
+    button: tidy(interpolate(found.button, params)),
+    head: tidy(interpolate(found.head, params)),
+    line: tidy(
+      act.params?.recount
+        ? t('step.recount', params)
+        : act.params?.postponed
+          ? t('step.postponed', params)
+          : code === 'open' && controller.view.mode === 'in_room'
+            ? course('room.open')
+            : interpolate(found.line, params),
+    ),
+  };
+}

@@ -1,0 +1,93 @@
+<!-- The console's part for steps of an item, tasks, petitions and the score. -->
+<script lang="ts">
+  import Button from '$lib/ui/Button.svelte';
+  import { t } from '$texts/vi/course';
+  import type { ConsoleController } from '../chair/controller.svelte';
+  import Panel from '../chair/panels/Panel.svelte';
+  import Earlier from './Earlier.svelte';
+  import Entered from './Entered.svelte';
+  import PetitionDialog from './PetitionDialog.svelte';
+  import ReviewDialog from './ReviewDialog.svelte';
+  import Score from './Score.svelte';
+  import ScoreDialog from './ScoreDialog.svelte';
+  import TaskDialog from './TaskDialog.svelte';
+  import { isSecret, type Reviewed } from './types';
+
+  let { controller }: { controller: ConsoleController } = $props();
+  const work = $derived(controller.view.work);
+  const writes = $derived(controller.may('give-task') && !isSecret(controller.view));
+  const STEPS = ['discussion', 'questions', 'self_criticism'] as const;
+  const review = (task: Reviewed) => (controller.form = { Form: ReviewDialog, given: { task } });
+</script>
+
+{#if controller.may('claim-score')}
+  <Panel title={t('score.title')}>
+    {#if work.score}<Score score={work.score} />{:else}<p class="second">{t('score.help')}</p>{/if}
+    <div class="acts">
+      {#if work.score && controller.may('agree-score')}
+        {@const { total } = work.score}
+        <Button small onclick={() => controller.do('agree-score', { total })}
+          >{t('score.agree', { total })}</Button
+        >
+      {/if}
+      <Button
+        small
+        kind={work.score ? 'quiet' : 'second'}
+        onclick={() => (controller.form = { Form: ScoreDialog })}
+      >
+        {t(work.score ? 'score.again' : 'score.claim')}
+      </Button>
+    </div>
+  </Panel>
+{/if}
+{#if (writes || controller.view.stage === 'agenda') && work.reviewed.length + work.answers.length}<div
+    class="earlier"
+  >
+    <Earlier tasks={work.reviewed} answers={work.answers} onreview={writes ? review : undefined} />
+  </div>{/if}
+{#if controller.may('begin-step')}
+  <Panel title={t('step.now', { step: t(`step.${work.step}`) })}>
+    <p class="second">{t(`step.${work.step}.help`)}</p>
+    <div class="acts">
+      {#each STEPS.filter((step) => step !== work.step) as step (step)}
+        <Button
+          small
+          kind="quiet"
+          onclick={() => controller.do('begin-step', { item: controller.view.current_item, step })}
+        >
+          {t(`step.${step}`)}
+        </Button>
+      {/each}
+    </div>
+  </Panel>
+{/if}
+{#if writes}
+  <Panel title={t('work.title')}>
+    <Entered {work} onremove={(what, id) => controller.do(`withdraw-${what}`, { [what]: id })} />
+    <div class="acts">
+      <Button small onclick={() => (controller.form = { Form: TaskDialog })}
+        >{t('task.give')}</Button
+      >
+      <Button small onclick={() => (controller.form = { Form: PetitionDialog })}
+        >{t('petition.make')}</Button
+      >
+    </div>
+  </Panel>
+{/if}
+
+<style>
+  .earlier {
+    display: grid;
+    gap: 10px;
+  }
+  @media (max-width: 1099px) {
+    .earlier {
+      padding: 8px 16px;
+    }
+  }
+  .acts {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 10px;
+  }
+</style>

@@ -1,0 +1,69 @@
+<!-- The documents of a report, with the hash of each format and the way to open it. -->
+<script lang="ts">
+  import type { DossierDocument } from '$lib/api/types';
+  import { lookUp, texts } from '$lib/i18n';
+  import Button from '$lib/ui/Button.svelte';
+  import { shortHash } from '$lib/ui/fingerprint';
+  import { desk } from '$texts/vi/desk';
+  import { formOf, groupDocuments } from './documents';
+
+  interface Props {
+    documents: readonly DossierDocument[];
+    onread: (document: DossierDocument, name: string) => void;
+  }
+  let { documents, onread }: Props = $props();
+  const t = texts(desk);
+  const nameOf = (kind: string) => lookUp(desk, `after.kind.${kind}`) ?? kind;
+  const form = (document: DossierDocument) =>
+    formOf(document) === 'pdf' ? t('dossier.pdf') : t('dossier.data');
+  const seal = (document: DossierDocument) =>
+    t('dossier.seal', { hash: shortHash(document.sha256) });
+</script>
+
+<ul>
+  {#each groupDocuments(documents) as paper (paper.kind)}
+    {@const name = nameOf(paper.kind)}
+    <li>
+      <div>
+        <b
+          >{name}{#if paper.number}, {paper.number}{/if}</b
+        >
+        {#if paper.page}
+          <span class="meta">{t('dossier.page')}: {seal(paper.page)}</span>
+        {/if}
+        {#each paper.files as file (file.url)}
+          <span class="meta">
+            {form(file)}{#if file.pages}, {t('dossier.pages', { n: file.pages })}{/if}: {seal(file)}
+          </span>
+        {/each}
+      </div>
+      {#if paper.page}
+        {@const page = paper.page}
+        <Button small onclick={() => onread(page, name)}>
+          {t('dossier.read')}<span class="sr"> {name}</span>
+        </Button>
+      {/if}
+      {#each paper.files as file (file.url)}
+        <Button small kind="quiet" href={file.url} target="_blank">
+          {form(file)}<span class="sr"> {name}</span>
+        </Button>
+      {/each}
+    </li>
+  {/each}
+</ul>
+
+<style>
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+    padding: 12px 0;
+    border-bottom: 1px solid var(--line);
+  }
+  div {
+    flex: 1 1 240px;
+    display: flex;
+    flex-direction: column;
+  }
+</style>

@@ -1,0 +1,51 @@
+<!-- A person's small video; a press makes it large. -->
+<script lang="ts">
+  import { givenName } from '$lib/i18n/written';
+  import { texts } from '$lib/i18n';
+  import { desk } from '$texts/vi/desk';
+  import type { Player } from './player.svelte';
+  import VideoTrack from './VideoTrack.svelte';
+
+  let { player, key }: { player: Player; key: string } = $props();
+  const t = texts(desk);
+  const name = $derived(player.nameOf(key));
+  /** A given name leaves more of a small picture to be seen; a place keeps its own. */
+  const short = $derived(key.startsWith('place:') ? name : givenName(name));
+</script>
+
+<button class={{ speaks: player.speaker === key }} onclick={() => player.watch(key)}>
+  <VideoTrack {player} track={player.pictureOf(key)} {name} />
+  <span class="foot">
+    <span class="sr">{t('player.watch')} {name}</span><span aria-hidden="true">{short}</span>
+  </span>
+</button>
+
+<style>
+  button {
+    position: relative;
+    overflow: hidden;
+    min-width: 0;
+    min-height: 56px;
+    padding: 0;
+    border: 0;
+    border-radius: var(--r-tile);
+    background: var(--stage-2);
+    color: var(--on-stage);
+  }
+  .speaks::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+    border: 3px solid var(--on-stage);
+    border-radius: inherit;
+  }
+  .foot {
+    position: absolute;
+    inset: auto 0 0;
+    padding: 3px 8px;
+    background: rgba(22, 23, 26, 0.86);
+    font-size: 1rem;
+    line-height: 1.3;
+    text-align: left;
+  }
+</style>

@@ -1,0 +1,50 @@
+<!-- The room's one banner. Its code is loaded after that of the buttons. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import TriangleAlert from '@lucide/svelte/icons/triangle-alert';
+  import WifiOff from '@lucide/svelte/icons/wifi-off';
+  import type { SessionView } from '$lib/api/types';
+  import { texts } from '$lib/i18n';
+  import type { LiveSession } from '$lib/session/live.svelte';
+  import Banner from '$lib/ui/Banner.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import Lazy from '$lib/ui/Lazy.svelte';
+  import ConnectionBars from '$lib/ui/ConnectionBars.svelte';
+  import { room } from '$texts/vi/room';
+  import { notice, type Notice } from './notice';
+
+  interface Props {
+    live: LiveSession;
+    view: SessionView;
+    /** What is wrong with picture and sound, if anything. */
+    media: Notice | null;
+    trouble: string;
+    above: Snippet;
+    onresult: () => void;
+  }
+  let { live, view, media, trouble, above, onresult }: Props = $props();
+  const t = texts(room);
+  const said = $derived(notice(live, view, media, trouble));
+</script>
+
+{#if said}
+  <Banner title={said.title} kind={said.quiet ? 'quiet' : 'warn'} urgent={said.urgent}>
+    {#snippet icon()}
+      {#if said.icon === 'warn'}<TriangleAlert size={24} />
+      {:else if said.icon === 'offline'}<WifiOff size={24} />
+      {:else if said.icon}<ConnectionBars line="poor" size={24} />{/if}
+    {/snippet}
+    {said.text}
+    {#snippet action()}
+      {#if said.act === 'result'}
+        <Button small onclick={onresult}>{t('seeResult')}</Button>
+      {:else if said.act}
+        <Button small onclick={said.press}>{said.act}</Button>
+      {/if}
+    {/snippet}
+  </Banner>
+{/if}
+<Lazy of={() => import('../../transcription/ReadAlong.svelte')} given={{ live, above }} />
+{#if view.motions.some((one) => one.paper)}
+  <Lazy of={() => import('../../paper-ballot/PaperNotice.svelte')} given={{ live, view, above }} />
+{/if}

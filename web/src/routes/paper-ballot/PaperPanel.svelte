@@ -1,0 +1,52 @@
+<!-- The paper vote's panel on the consoles of chair and secretary. An open vote that prepares
+     it takes its place. -->
+<script lang="ts">
+  import type { LiveSession } from '$lib/session/live.svelte';
+  import Button from '$lib/ui/Button.svelte';
+  import { t as chair } from '$texts/vi/chair';
+  import { t } from '$texts/vi/paper';
+  import type { ConsoleController } from '../chair/controller.svelte';
+  import Panel from '../chair/panels/Panel.svelte';
+  import { paperAtHand } from './paper';
+  import PaperVote from './PaperVote.svelte';
+
+  let { controller, live }: { controller: ConsoleController; live: LiveSession } = $props();
+  const latest = $derived(controller.view.motion);
+  const motion = $derived(
+    latest?.paper || latest?.state === 'announced' ? paperAtHand(controller.view) : undefined,
+  );
+</script>
+
+{#if motion && controller.view.stage === 'items'}
+  <Panel title="{t(`state.${motion.state}`)}: {motion.text}">
+    <PaperVote {live} {motion} />
+    {#if motion.objections.length}
+      <h3>{chair('vote.objections')}</h3>
+      {#each motion.objections as words, at (at)}<p>{words}</p>{/each}
+    {/if}
+    {#if motion.state === 'proposed' && motion.paper.seats && controller.may('propose-matter')}
+      <div>
+        {#each ['nominate', 'withdraw'] as const as purpose (purpose)}
+          <Button
+            small
+            onclick={() => controller.do('propose-matter', { item: motion.item_id, purpose })}
+          >
+            {t(purpose)}
+          </Button>
+        {/each}
+      </div>
+    {/if}
+  </Panel>
+{/if}
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  h3 {
+    font-size: 1.0625rem;
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,38 @@
+/** Selects the paper vote that a screen shows, and what it means for the user. */
+import type { Motion, PaperVote, SessionView } from '$lib/api/types';
+import { t } from '$texts/vi/paper';
+
+export type OnPaper = Motion & { paper: PaperVote };
+
+export const onPaper = (motion: Motion | null | undefined): motion is OnPaper => !!motion?.paper;
+
+/** Also while the votes that prepare it are taken. */
+export function paperAtHand(view: SessionView): OnPaper | undefined {
+  if (onPaper(view.motion)) return view.motion;
+  return view.motions
+    .filter(onPaper)
+    .filter((one) => one.item_id === view.current_item && !one.paper.replaced)
+    .filter((one) => one.state === 'proposed' || one.state === 'void')
+    .at(-1);
+}
+
+export function forMe(motion: OnPaper, me: string | null): string {
+  const { paper, state } = motion;
+  const among = (people: string[]) => !!me && people.includes(me);
+  if (state === 'announced') return `${motion.arithmetic}.`;
+  if (state === 'void') return motion.void_reason;
+  if (state === 'closed') {
+    if (paper.confirmed_by.length >= paper.confirmations) return t('mine.counted');
+    return among(paper.board) ? t('mine.board') : t('mine.wait');
+  }
+  if (among(paper.without)) return t('mine.afar', { base: motion.base });
+  return among(paper.voters) ? t('mine.voter') : t('mine.outside');
+}
+
+export const elected = ({ state, paper }: OnPaper): string[] =>
+  paper.names.filter((_, at) => state === 'announced' && paper.rows[at]?.verdict === 'elected');
+
+export const PAPERS = ['issued', 'returned', 'valid', 'invalid'] as const;
+
+export const photoOf = (session: string, paper: PaperVote) =>
+  `/api/sessions/${session}/tally-sheets/${paper.photo}`;

@@ -1,0 +1,25 @@
+import { expect, test, vi } from 'vitest';
+
+let stopped = 0;
+vi.mock('../src/lib/session/live.svelte', () => ({
+  LiveSession: class {
+    start = () => Promise.resolve();
+    stop = () => void stopped++;
+  },
+}));
+vi.stubGlobal('window', globalThis);
+
+const { acquireSession } = await import('../src/lib/session/connections.svelte');
+
+test('a page that leaves twice does not take the connection from the next one', () => {
+  vi.useFakeTimers();
+  const check = acquireSession('s1', 'sen');
+  const room = acquireSession('s1', 'sen');
+  check.leave();
+  check.leave();
+  vi.advanceTimersByTime(60_000);
+  expect(stopped).toBe(0);
+  room.leave();
+  vi.advanceTimersByTime(60_000);
+  expect(stopped).toBe(1);
+});

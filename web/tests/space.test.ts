@@ -1,7 +1,0 @@
-import { expect, test } from 'vitest';
-import { minutesLeft } from '../src/routes/keeping/space';
-
-test('the chair is told how long the disk lasts once that is short', () => {
-  const told = [40e9, 5e9, 1e8, 0].map((free) => minutesLeft(free, 25));
-  expect(told).toEqual([null, 50, 0, null]);
-});
