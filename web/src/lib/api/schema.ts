@@ -115,7 +115,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** ask to unlock */
+        /** authentication options */
         post: operations["post_sign_in_passkey_question"];
         delete?: never;
         options?: never;
@@ -149,7 +149,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** ask to make */
+        /** registration options */
         post: operations["post_sign_in_new_passkey_question"];
         delete?: never;
         options?: never;
@@ -166,7 +166,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** make */
+        /** register passkey */
         post: operations["post_sign_in_new_passkey"];
         delete?: never;
         options?: never;
@@ -2347,7 +2347,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** give sound */
+        /** read audio segment */
         post: operations["post_scribe_session_id_sound"];
         delete?: never;
         options?: never;
@@ -2364,7 +2364,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take text */
+        /** receive track text */
         post: operations["post_scribe_session_id_text"];
         delete?: never;
         options?: never;
@@ -2381,7 +2381,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take lines */
+        /** receive captions */
         post: operations["post_scribe_session_id_captions"];
         delete?: never;
         options?: never;
@@ -2398,7 +2398,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** finish */
+        /** finish transcription */
         post: operations["post_scribe_session_id_finished"];
         delete?: never;
         options?: never;
@@ -2413,7 +2413,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show offer */
+        /** show transcription status */
         get: operations["get_sessions_session_id_recognition"];
         put?: never;
         post?: never;
@@ -2447,7 +2447,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show missed */
+        /** show missed speech */
         get: operations["get_sessions_session_id_missed"];
         put?: never;
         post?: never;
@@ -2464,7 +2464,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show words at the desk */
+        /** show transcript at the desk */
         get: operations["get_sessions_session_id_heard"];
         put?: never;
         post?: never;
@@ -2499,7 +2499,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** mend at the desk */
+        /** correct utterance at the desk */
         put: operations["put_sessions_session_id_heard_lines_line"];
         post?: never;
         delete?: never;
@@ -2515,7 +2515,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** play at the desk */
+        /** play utterance at the desk */
         get: operations["get_sessions_session_id_heard_lines_line_sound"];
         put?: never;
         post?: never;
@@ -2532,7 +2532,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show words */
+        /** show transcript */
         get: operations["get_sessions_session_id_words"];
         put?: never;
         post?: never;
@@ -2567,7 +2567,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** mend */
+        /** correct utterance */
         put: operations["put_sessions_session_id_words_lines_line"];
         post?: never;
         delete?: never;
@@ -2602,7 +2602,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take words */
+        /** receive transcript */
         post: operations["post_peer_words_session_id"];
         delete?: never;
         options?: never;
@@ -2617,7 +2617,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show handed words */
+        /** show received transcript */
         get: operations["get_officer_sessions_session_id_words"];
         put?: never;
         post?: never;
@@ -2653,7 +2653,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take checkpoint */
+        /** receive checkpoint */
         post: operations["post_recorder_checkpoints"];
         delete?: never;
         options?: never;
@@ -2670,7 +2670,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** finish */
+        /** finish recording */
         post: operations["post_recorder_finished"];
         delete?: never;
         options?: never;
@@ -2770,7 +2770,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** take dossier */
+        /** download dossier */
         get: operations["get_sessions_session_id_dossier"];
         put?: never;
         post?: never;
@@ -2787,7 +2787,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show */
+        /** show archive status */
         get: operations["get_sessions_session_id_archive"];
         put?: never;
         post?: never;
@@ -2806,7 +2806,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** note filing */
+        /** record filing */
         post: operations["post_sessions_session_id_filings"];
         delete?: never;
         options?: never;
@@ -2821,7 +2821,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** take package */
+        /** download filing package */
         get: operations["get_sessions_session_id_package"];
         put?: never;
         post?: never;
@@ -2838,7 +2838,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** take transfer list */
+        /** download transfer list */
         get: operations["get_cells_cell_id_transfer_list"];
         put?: never;
         post?: never;
@@ -2855,7 +2855,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** take dossier */
+        /** download dossier */
         get: operations["get_officer_sessions_session_id_dossier"];
         put?: never;
         post?: never;
@@ -2872,7 +2872,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show */
+        /** show archive status */
         get: operations["get_officer_sessions_session_id_archive"];
         put?: never;
         post?: never;
@@ -2891,7 +2891,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** note filing */
+        /** record filing */
         post: operations["post_officer_sessions_session_id_filings"];
         delete?: never;
         options?: never;
@@ -2906,7 +2906,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** list held */
+        /** list stored attachments */
         get: operations["get_peer_papers"];
         put?: never;
         post?: never;
@@ -2925,7 +2925,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take paper */
+        /** receive attachment */
         post: operations["post_peer_papers_session_id"];
         delete?: never;
         options?: never;
@@ -2940,7 +2940,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** list papers */
+        /** list reported attachments */
         get: operations["get_officer_sessions_session_id_papers"];
         put?: never;
         post?: never;
@@ -2957,7 +2957,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** read paper */
+        /** read reported attachment */
         get: operations["get_officer_sessions_session_id_papers_name"];
         put?: never;
         post?: never;
@@ -2974,7 +2974,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** take transfer list */
+        /** download transfer list */
         get: operations["get_officer_transfer_list"];
         put?: never;
         post?: never;
@@ -3027,7 +3027,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** second disposal */
+        /** decide disposal as admin */
         post: operations["post_admin_archive_session_id"];
         delete?: never;
         options?: never;
@@ -3042,10 +3042,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show checks */
+        /** show fixity status */
         get: operations["get_admin_archive"];
         put?: never;
-        /** check now */
+        /** request fixity check */
         post: operations["post_admin_archive"];
         delete?: never;
         options?: never;
@@ -3060,7 +3060,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show */
+        /** list films */
         get: operations["get_sessions_session_id_films"];
         put?: never;
         post?: never;
@@ -3077,12 +3077,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** read */
+        /** read film */
         get: operations["get_sessions_session_id_films_kind"];
         put?: never;
-        /** ask */
+        /** request film */
         post: operations["post_sessions_session_id_films_kind"];
-        /** stop */
+        /** stop film */
         delete: operations["delete_sessions_session_id_films_kind"];
         options?: never;
         head?: never;
@@ -3096,7 +3096,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** read parentage */
+        /** read provenance */
         get: operations["get_sessions_session_id_films_kind_parentage"];
         put?: never;
         post?: never;
@@ -3113,7 +3113,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show */
+        /** list films */
         get: operations["get_officer_sessions_session_id_films"];
         put?: never;
         post?: never;
@@ -3130,12 +3130,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** read */
+        /** read film */
         get: operations["get_officer_sessions_session_id_films_kind"];
         put?: never;
-        /** ask */
+        /** request film */
         post: operations["post_officer_sessions_session_id_films_kind"];
-        /** stop */
+        /** stop film */
         delete: operations["delete_officer_sessions_session_id_films_kind"];
         options?: never;
         head?: never;
@@ -3149,7 +3149,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** read parentage */
+        /** read provenance */
         get: operations["get_officer_sessions_session_id_films_kind_parentage"];
         put?: never;
         post?: never;
@@ -3166,7 +3166,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show space */
+        /** show disk space */
         get: operations["get_sessions_session_id_space"];
         put?: never;
         post?: never;
@@ -3183,10 +3183,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show keeping */
+        /** show retention */
         get: operations["get_sessions_session_id_keeping"];
         put?: never;
-        /** change keeping */
+        /** change retention */
         post: operations["post_sessions_session_id_keeping"];
         delete?: never;
         options?: never;
@@ -3201,10 +3201,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show keeping of copy */
+        /** show replica retention */
         get: operations["get_officer_sessions_session_id_keeping"];
         put?: never;
-        /** change keeping of copy */
+        /** change replica retention */
         post: operations["post_officer_sessions_session_id_keeping"];
         delete?: never;
         options?: never;
@@ -3219,7 +3219,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** list keepings */
+        /** list retentions */
         get: operations["get_admin_recordings"];
         put?: never;
         post?: never;
@@ -3272,7 +3272,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take deposit */
+        /** receive key deposit */
         post: operations["post_peer_vault_session_id"];
         delete?: never;
         options?: never;
@@ -3289,7 +3289,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** give consent */
+        /** approve cell destruction */
         post: operations["post_peer_vault_session_id_destruction"];
         delete?: never;
         options?: never;
@@ -3340,7 +3340,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take note */
+        /** receive worker event */
         post: operations["post_worker_notes"];
         delete?: never;
         options?: never;
@@ -3530,7 +3530,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** make code */
+        /** create enrolment code */
         post: operations["post_admin_peers_code"];
         delete?: never;
         options?: never;
@@ -3547,7 +3547,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** confirm */
+        /** confirm peer fingerprint */
         post: operations["post_admin_peers_peer_id_confirm"];
         delete?: never;
         options?: never;
@@ -3598,7 +3598,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** name contact */
+        /** set peer contact */
         post: operations["post_admin_peers_peer_id_contact"];
         delete?: never;
         options?: never;
@@ -3649,7 +3649,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take rotation */
+        /** receive key rotation */
         post: operations["post_peer_key"];
         delete?: never;
         options?: never;
@@ -3683,7 +3683,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take schedule */
+        /** receive schedule */
         post: operations["post_peer_schedule"];
         delete?: never;
         options?: never;
@@ -3700,7 +3700,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take running */
+        /** receive live status */
         post: operations["post_peer_running"];
         delete?: never;
         options?: never;
@@ -3715,7 +3715,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** list pieces */
+        /** list chunks */
         get: operations["get_peer_parcels_sha256"];
         put?: never;
         post?: never;
@@ -3734,7 +3734,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take piece */
+        /** receive chunk */
         post: operations["post_peer_parcels_sha256_place"];
         delete?: never;
         options?: never;
@@ -3752,7 +3752,7 @@ export interface paths {
         /** show holdings */
         get: operations["get_peer_holdings"];
         put?: never;
-        /** take own words */
+        /** restore signed statements */
         post: operations["post_peer_holdings"];
         delete?: never;
         options?: never;
@@ -3769,7 +3769,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take report */
+        /** receive report */
         post: operations["post_peer_reports"];
         delete?: never;
         options?: never;
@@ -3818,7 +3818,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** peer readings */
+        /** peer access log */
         get: operations["get_peer_reports_session_id_readings"];
         put?: never;
         post?: never;
@@ -3835,7 +3835,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** peer unusual */
+        /** peer unusual access */
         get: operations["get_peer_readings"];
         put?: never;
         post?: never;
@@ -3852,7 +3852,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** list wanted */
+        /** list requested recordings */
         get: operations["get_peer_recordings"];
         put?: never;
         post?: never;
@@ -3871,7 +3871,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take offer */
+        /** receive recording offer */
         post: operations["post_peer_recordings_session_id"];
         delete?: never;
         options?: never;
@@ -3888,7 +3888,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take file */
+        /** receive recording file */
         post: operations["post_peer_recordings_session_id_file"];
         delete?: never;
         options?: never;
@@ -4007,7 +4007,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take enclosure */
+        /** upload enclosure */
         post: operations["post_officer_enclosures"];
         delete?: never;
         options?: never;
@@ -4059,7 +4059,7 @@ export interface paths {
         /** list of session */
         get: operations["get_officer_sessions_session_id_dispatches"];
         put?: never;
-        /** remark */
+        /** send remark */
         post: operations["post_officer_sessions_session_id_dispatches"];
         delete?: never;
         options?: never;
@@ -4076,7 +4076,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** compare */
+        /** compare dispatches */
         post: operations["post_peer_dispatches"];
         delete?: never;
         options?: never;
@@ -4110,7 +4110,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** take reply */
+        /** receive reply */
         post: operations["post_peer_replies"];
         delete?: never;
         options?: never;
@@ -4161,7 +4161,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** answer */
+        /** answer finding */
         post: operations["post_cells_cell_id_dispatches_dispatch_id_answer"];
         delete?: never;
         options?: never;
@@ -4178,7 +4178,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** announce */
+        /** announce visit */
         post: operations["post_officer_visits"];
         delete?: never;
         options?: never;
@@ -4363,7 +4363,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** live */
+        /** board socket */
         get: operations["ws_officer_live"];
         put?: never;
         post?: never;
@@ -4468,7 +4468,7 @@ export interface paths {
         /** show verdict */
         get: operations["get_officer_sessions_session_id_verdict"];
         put?: never;
-        /** go on checking */
+        /** continue verification */
         post: operations["post_officer_sessions_session_id_verdict"];
         delete?: never;
         options?: never;
@@ -4534,10 +4534,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** show copy */
+        /** show replica status */
         get: operations["get_officer_sessions_session_id_copy"];
         put?: never;
-        /** ask for all */
+        /** request full recording */
         post: operations["post_officer_sessions_session_id_copy"];
         delete?: never;
         options?: never;
@@ -4572,7 +4572,7 @@ export interface paths {
         /** list grants */
         get: operations["get_officer_grants"];
         put?: never;
-        /** ask */
+        /** request grant */
         post: operations["post_officer_grants"];
         delete?: never;
         options?: never;
@@ -4589,7 +4589,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** decide */
+        /** decide grant */
         post: operations["post_grants_grant_id_decision"];
         delete?: never;
         options?: never;
@@ -4606,7 +4606,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** end */
+        /** revoke grant */
         post: operations["post_grants_grant_id_end"];
         delete?: never;
         options?: never;
@@ -4640,7 +4640,7 @@ export interface paths {
         };
         /** list followers */
         get: operations["get_admin_followers"];
-        /** assign */
+        /** assign followers */
         put: operations["put_admin_followers"];
         post?: never;
         delete?: never;
@@ -4656,7 +4656,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** list unusual */
+        /** list unusual access */
         get: operations["get_admin_readings"];
         put?: never;
         post?: never;
@@ -5875,7 +5875,9 @@ export interface components {
         };
         /**
          * DestructionCertificate
-         * @description See docs/keeping.md.
+         * @description A signed statement that a recording is destroyed.
+         *
+         *     A cell's certificate also carries the committee's consent.
          */
         DestructionCertificate: {
             /** Statement */
@@ -6806,7 +6808,7 @@ export interface components {
         };
         /**
          * Holdings
-         * @description All that the committee has of who asks, by SHA-256; reports with their state.
+         * @description What the committee holds of the caller, by SHA-256; reports come with their state.
          */
         Holdings: {
             /** Reports */
@@ -7584,7 +7586,7 @@ export interface components {
         };
         /**
          * OwnWords
-         * @description What the committee signed about a report, handed back to it.
+         * @description The receipt and review that the committee signed for a report, sent back to it.
          */
         OwnWords: {
             receipt: components["schemas"]["ReportReceipt"];
@@ -7664,7 +7666,7 @@ export interface components {
         };
         /**
          * PapersHeld
-         * @description The papers that who asks need not send: session and SHA-256 of each.
+         * @description Attachments that the caller need not send, each as session id and SHA-256.
          */
         PapersHeld: {
             /** Papers */
@@ -8039,7 +8041,7 @@ export interface components {
         };
         /**
          * ReadingRecord
-         * @description Every look at a dossier and its recording, told as an AccessRecord.
+         * @description The access log of a dossier and its recording, with every kind of access.
          */
         ReadingRecord: {
             /** Lines */
@@ -9665,8 +9667,10 @@ export interface components {
         };
         /**
          * ToldGap
-         * @description A gap is told until it is acknowledged, so it may come twice: `id` counts a recording's
-         *     gaps from 1. Without a track it means that everything was missing.
+         * @description A gap as the recorder reports it.
+         *
+         *     It is resent until acknowledged, so it may arrive twice; `id` numbers a recording's gaps
+         *     from 1. Without a track, all tracks were missing.
          */
         ToldGap: {
             /** From Ms */
@@ -9830,7 +9834,7 @@ export interface components {
         };
         /**
          * Verdict
-         * @description Word first, then each check as a sentence.
+         * @description The overall result of a verification, and each check as a sentence.
          */
         Verdict: {
             /** Intact */
