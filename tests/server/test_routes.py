@@ -344,8 +344,8 @@ async def test_other_cells_sessions_are_closed_to_us(
     leaders = {"sibling secretary"} & participants
     for who, allowed in ((Who.PARTICIPANT, participants), (Who.SESSION_LEADER, leaders)):
         routes = [r for r in ROUTES if r.who is who]
-        # Of a session that is none, the first few tell as much as all.
-        found = await let_in_by(world, routes[: None if participants else 12], session=session)
+        found = await let_in_by(world, routes, session=session)
+        assert len(found) == len(routes) > 0
         assert set(map(frozenset, found.values())) == {frozenset(allowed)}
 
 

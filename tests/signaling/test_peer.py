@@ -18,6 +18,8 @@ from signaling.wire import rtp
 
 pytestmark = pytest.mark.usefixtures("media_path")
 
+DTLS_HANDSHAKE = 22  # the content type of a record
+
 
 class Wire:
     """What one peer sends, delivered to the other; `lose` drops datagrams, `seen` keeps them."""
@@ -110,14 +112,21 @@ async def test_a_retransmission_is_accepted_by_a_receiver_that_missed_it() -> No
 
 
 async def test_the_handshake_survives_loss() -> None:
-    lost = 2
+    lost: list[bytes] = []
 
     def lose(data: bytes) -> bool:
-        nonlocal lost
-        lost -= 1
-        return lost >= 0
+        if len(lost) == 2:
+            return False
+        lost.append(data)
+        return True
 
     server, client, _, _ = await connect(lose)
+    assert [data[0] for data in lost] == [DTLS_HANDSHAKE] * 2
+    got: list[bytes] = []
+    client.on_rtp = lambda data, now: got.append(data)
+    packet = rtp.build(rtp.Packet(96, 0, 7, 9, 11, {}, b"picture"))
+    server.send_rtp(packet)
+    await until(lambda: got == [packet])  # both derived the same keys
     for peer in (server, client):
         await peer.close()
 

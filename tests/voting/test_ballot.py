@@ -149,7 +149,16 @@ def test_a_ballot_after_the_close_is_refused_in_plain_words(room: Room) -> None:
 
 
 def test_every_refusal_has_words_for_the_member() -> None:
-    assert all(code.text_vi.endswith(".") for code in Refusal)
+    assert len({code.text_vi for code in Refusal}) == len(Refusal), "two refusals read the same"
+    for code in Refusal:
+        text = code.text_vi
+        words = text.removesuffix(".").lower().split()
+        assert text[0].isupper(), code
+        assert text.endswith("."), code
+        assert len(words) >= 5, code
+        assert not text.isascii(), f"{code} is not in Vietnamese"
+        assert all(word.isalpha() for word in words), f"{code} shows a code or a placeholder"
+        assert not set(words) & set(code.value.split("_")), f"{code} shows its English name"
 
 
 def test_a_member_outside_the_base_is_refused(room: Room) -> None:

@@ -1,5 +1,6 @@
 import json
 import re
+from collections import Counter
 from dataclasses import replace
 from datetime import date, timedelta
 from fractions import Fraction
@@ -53,8 +54,12 @@ def test_every_rule_tells_its_source_and_a_person_what_it_means() -> None:
 
 
 def test_no_key_has_two_values_on_one_day() -> None:
-    for day in {entry.effective_from for entry in ENTRIES} | {date(2026, 11, 22)}:
-        rules_at(day)
+    for day in {entry.effective_from for entry in ENTRIES}:  # any overlap begins on such a day
+        keys = Counter(entry.key for entry in ENTRIES if entry.in_force(day))
+        assert [key for key, count in keys.items() if count > 1] == [], day
+        assert {rule.key for rule in rules_at(day).entries} == set(keys)
+    with pytest.raises(ValueError, match="each key once"):
+        RuleSet.of("twice", [ENTRIES[0], replace(ENTRIES[0], value=99)])
 
 
 # From which day each document is in force, and until which; None: it still is.

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from server.base.texts import UnknownText, catalogue, say
+from voting.ballot import Refusal
 
 SERVER = Path(__file__).parents[3] / "server"
 REFUSALS = ("BadInput", "NotSignedIn", "Forbidden", "NotFound", "Conflict", "TooLarge", "TooMany")
@@ -45,6 +46,13 @@ def test_every_refusal_has_its_sentence() -> None:
         if text is None or ("*" not in given and not wanted <= given):
             missing.append(f"{file}: {code} {sorted(wanted - given)}")
     assert not missing
+
+
+@pytest.mark.parametrize("refusal", Refusal)
+def test_a_refused_ballot_gets_a_reason_and_a_remedy(refusal: Refusal) -> None:
+    reason, remedy = (say(f"session.refused.ballot_{refusal}.{of}") for of in ("reason", "remedy"))
+    assert reason != remedy
+    assert "đồng chí" in remedy.lower(), "the remedy does not address the member"
 
 
 REQUEST = re.compile(r"\b(mời|đề nghị|không cần)\b", re.I)
