@@ -10,8 +10,9 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from tests.e2e.stack import ROOT
-from tests.faults.meeting import Keeper
+from tests.e2e.aftermath import OFFICER
+from tests.e2e.stack import ROOT, Stack
+from tests.faults.meeting import Keeper, until
 
 
 class Lost(AssertionError):
@@ -25,6 +26,26 @@ async def exported(chair: Keeper, folder: Path) -> Path:
     answer.raise_for_status()
     path.write_bytes(answer.content)
     return path
+
+
+async def audited_at_committee(stack: Stack, folder: Path, session_id: str) -> tuple[Any, Path]:
+    """Once the committee has the whole recording: its verdict, and its export."""
+    officer, path = await stack.account(OFFICER), f"/api/officer/sessions/{session_id}"
+
+    async def copied() -> bool:
+        await asyncio.sleep(3)  # officers may not ask more often
+        copy = await officer.post(f"{path}/copy")
+        return bool(copy["files"]) and copy["files_here"] == copy["files"]
+
+    try:
+        await until(copied, 120, "the recording was not handed over")
+        verdict = await officer.post(f"{path}/verdict")
+        answer = await officer.http.get(f"{path}/export?recording=1", timeout=180)
+    finally:
+        await officer.close()
+    export = folder / "export.zip"
+    export.write_bytes(answer.raise_for_status().content)
+    return verdict, export
 
 
 def read_log(export: Path) -> list[dict[str, Any]]:

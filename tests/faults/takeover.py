@@ -14,11 +14,10 @@ from random import Random
 
 from recording.playback import timeline
 from server.demo.headless import HeadlessMember
-from tests.e2e.aftermath import OFFICER
 from tests.e2e.drive import run_session
 from tests.e2e.stack import ROOT, Stack
 from tests.faults.meeting import gathered, until
-from tests.faults.proof import check_verified
+from tests.faults.proof import audited_at_committee, check_verified
 
 PATIENCE = 120.0  # seconds
 
@@ -56,23 +55,12 @@ async def held(stack: Stack, folder: Path, doomed: subprocess.Popen[bytes]) -> s
 
 
 async def audited(stack: Stack, folder: Path, session_id: str) -> None:
-    officer, base = await stack.account(OFFICER), f"/api/officer/sessions/{session_id}"
-
-    async def all_here() -> bool:
-        await asyncio.sleep(3)  # officers may not ask more often
-        copy = await officer.post(f"{base}/copy")
-        return bool(copy["files"]) and copy["files_here"] == copy["files"]
-
-    await until(all_here, PATIENCE, "the recording was not handed over")
-    verdict = await officer.post(f"{base}/verdict")
+    verdict, export = await audited_at_committee(stack, folder, session_id)
     told = [one["sentence"] for one in verdict["checks"] if not one["ok"]]
     print(*told, sep="\n")
     assert verdict["intact"]
     assert any("gián đoạn 1 lần" in sentence for sentence in told)
-    export = await officer.http.get(f"{base}/export?recording=1")
-    await officer.close()
-    (folder / "export.zip").write_bytes(export.content)
-    assert "gián đoạn 1 lần" in await check_verified(folder / "export.zip")
+    assert "gián đoạn 1 lần" in await check_verified(export)
 
 
 def run(folder: Path) -> None:
