@@ -4,7 +4,7 @@ SHELL := /bin/bash
 .ONESHELL:
 .SILENT:
 .DEFAULT_GOAL := help
-.PHONY: help run test wheel native lint types unit web browser interop fuzz bench faults faults-short ahead soak packages lock clean
+.PHONY: help run test test-all test-rest wheel native lint types web unit postgres programs browser interop fuzz bench faults faults-short ahead soak packages lock clean
 
 # Kept, also where the machine is told not to: compiling everything at each start doubles the tests.
 export PYTHONDONTWRITEBYTECODE :=
@@ -23,12 +23,16 @@ WEB_SOURCES := $(shell find web/src web/public web/scripts web/index.html web/vi
 LIVEKIT_VERSION := v1.13.5
 MINIO_RELEASE := 2025.01.20.14.49.07
 MINIO_VERSION := v0.0.0-20260212201848-7aac2a2c5b7c
+# Without debugging information, which takes a good part of the time to compile and link.
+GO_FLAGS := -gcflags=all=-dwarf=false -ldflags='-s -w'
 PYTEST := $(BIN)/pytest -q
 
 help:
 	@echo 'make run       chạy thử trên máy này (chibo demo)'
-	@echo 'make test      mọi kiểm tra: định dạng, kiểu, đơn vị, tích hợp, trình duyệt'
-	@echo 'make lint types unit web browser interop   từng phần của make test'
+	@echo 'make test      kiểm tra nhanh, chỉ cần những gì make run cần'
+	@echo 'make test-all  make test, rồi PostgreSQL, trình duyệt, LiveKit, proxy, S3, sự cố'
+	@echo 'make lint types web unit                   từng phần của make test'
+	@echo 'make postgres programs browser interop faults-short   từng phần của make test-rest, phần còn lại của make test-all'
 	@echo 'make fuzz bench faults ahead soak          dữ liệu ngẫu nhiên mới, đo, làm hỏng, đồng hồ chạy trước, chạy dài'
 	@echo 'make wheel                                 tệp cài đặt cho máy khác, vào build/'
 	@echo 'make packages                              cài lên một Debian trống, nâng cấp, quay lại'
@@ -37,25 +41,44 @@ help:
 	@echo 'make lock                                  ghim lại các thư viện Python'
 
 run: .venv/installed web/dist/index.html native
+	echo 'Khởi động; các địa chỉ sẽ hiện ở dưới...'
 	exec $(BIN)/chibo demo $(ARGS)
 
-# `make test` installs what it needs: system packages, libraries, the browser. It runs all parts and
-# fails if one did, so that a run tells of every failure.
-test: system
-	$(MAKE) --no-print-directory --jobs 3 tools
-	$(MAKE) --no-print-directory native
-	rm -f build/failed
-	code=0
-	for part in 'lint types web' unit browser interop faults-short; do
-		$(MAKE) --no-print-directory --jobs 2 --keep-going $$part ||
-			{ code=1; echo "HỎNG  make $$part" >> build/failed; }
-	done
-	[ ! -e build/failed ] || { echo; cat build/failed; } >&2
-	exit $$code
+# Runs make once for each quoted list of targets. All of them run, so that one run reports every
+# failure; build/failed collects the failures, and is printed at the end.
+define RUN_PARTS
+mkdir -p build
+rm -f build/failed
+code=0
+for targets in $(1); do
+	SECONDS=0
+	$(MAKE) --no-print-directory --jobs 2 --keep-going $$targets ||
+		{ code=1; echo "HỎNG  make $$targets" >> build/failed; }
+	echo "make $$targets: $$SECONDS giây"
+done
+[ ! -e build/failed ] || { echo; cat build/failed; } >&2
+exit $$code
+endef
 
-# What tests drive. Some of it is downloaded while other parts are compiled.
+# The static checks compute while the tests of `unit` wait.
+FAST_PARTS := 'unit lint types web'
+OTHER_PARTS := 'postgres programs' browser interop faults-short
+
+# Needs only what `make run` needs, and no root.
+test: .venv/installed-dev web/dist/index.html native
+	$(call RUN_PARTS,$(FAST_PARTS))
+
+# Installs system packages if run as root on Debian or Ubuntu, and builds the Go programs.
+test-all: tools .venv/installed-dev web/dist/index.html native
+	$(call RUN_PARTS,$(FAST_PARTS) $(OTHER_PARTS))
+
+# `make test-all` without `make test`.
+test-rest: tools .venv/installed-dev web/dist/index.html native
+	$(call RUN_PARTS,$(OTHER_PARTS))
+
+# The outside programs that tests start. `make test` needs none of them.
 .PHONY: tools
-tools: .venv/installed-dev web/dist/index.html build/livekit-server build/pion-client build/bench-load build/minio
+tools: system build/minio build/livekit-server build/pion-client build/bench-load
 
 # What `pip install` takes on another machine: one file with the web pages and the C part in it.
 wheel: .venv/bin/python web/dist/index.html
@@ -65,6 +88,7 @@ wheel: .venv/bin/python web/dist/index.html
 
 # The C part of the media engine; without a compiler it says so and Python does the same work.
 native: .venv/installed
+	compgen -G 'signaling/native/_media-*' > /dev/null || echo '[5/5] Biên dịch phần hình tiếng...'
 	$(BIN)/python -m signaling.native.build
 
 lint: .venv/installed-dev
@@ -75,9 +99,16 @@ lint: .venv/installed-dev
 types: .venv/installed-dev
 	$(BIN)/mypy
 
-# These mostly wait, so that several at once spare time; those of a file share what they start.
-unit: .venv/installed-dev
-	tests/run --numprocesses 4 --dist loadfile --ignore=tests/e2e --ignore=tests/interop --ignore=tests/bench --ignore=tests/faults --ignore=tests/install --ignore=tests/models
+# tests/parts.py says which test is in which part. Tests often wait, so that there are more
+# processes than cores; the tests of a file share their fixtures.
+unit: .venv/installed-dev web/dist/index.html native
+	tests/run --part unit --numprocesses 4 --dist loadfile
+
+postgres: .venv/installed-dev
+	tests/run --part postgres --numprocesses 2 --dist loadfile
+
+programs: .venv/installed-dev web/dist/index.html native build/livekit-server
+	tests/run --part programs --numprocesses 3 --dist loadfile
 
 # Inputs that no run has drawn before; what they find names the seed that finds it again.
 fuzz: .venv/installed-dev
@@ -85,13 +116,13 @@ fuzz: .venv/installed-dev
 		$$(grep -rlE 'hypothesis|random.Random' tests --include='test_*.py' | grep -vE 'tests/(e2e|interop|bench|faults)/')
 
 interop: .venv/installed-dev build/livekit-server build/pion-client build/minio
-	tests/run --numprocesses 2 --dist loadfile tests/interop
+	tests/run --numprocesses 2 --dist loadfile --part interop
 
 # Browsers that send or play pictures need the machine; the others run two at a time.
 WITH_MEDIA := $(patsubst %,tests/e2e/test_%.py,in_step media_returns real_use spoken trouble whole_path)
 browser: .venv/installed-dev web/dist/index.html native
 	code=0
-	tests/run --numprocesses 2 --dist loadfile tests/e2e $(addprefix --ignore=,$(WITH_MEDIA)) || code=1
+	tests/run --numprocesses 2 --dist loadfile --part browser $(addprefix --ignore=,$(WITH_MEDIA)) || code=1
 	tests/run $(WITH_MEDIA) || code=1
 	exit $$code
 
@@ -110,7 +141,7 @@ faults: .venv/installed-dev web/dist/index.html
 	$(BIN)/python -m tests.faults.takeover
 
 faults-short: .venv/installed-dev web/dist/index.html native build/bench-load
-	tests/run tests/faults
+	tests/run --part faults-short
 
 # No test may depend on today: as they would run in forty days and in thirteen months.
 ahead: system .venv/installed-dev native
@@ -173,6 +204,7 @@ clean:
 		echo "Nếu máy có bản khác: make run PYTHON=python3.12" >&2
 		exit 1
 	}
+	echo '[1/5] Tạo môi trường Python...'
 	$(PYTHON) -m venv .venv || {
 		echo "Không tạo được môi trường Python. Trên Debian, Ubuntu: apt install python3-venv" >&2
 		exit 1
@@ -190,28 +222,36 @@ script.chmod(0o755)
 END
 endef
 
+# Installs the libraries of a file, and prints a dot for each.
+define INSTALL
+echo '[2/5] Cài thư viện Python (một đến hai phút)...'
+$(BIN)/pip --disable-pip-version-check install --require-hashes -r $(1) |
+	while read -r word _; do [ "$$word" != Collecting ] || printf .; done
+echo
+$(LINK_PACKAGE)
+endef
+
 .venv/installed: requirements.txt | .venv/bin/python
-	echo 'Cài thư viện Python...'
-	$(PIP) install --require-hashes -r requirements.txt
-	$(LINK_PACKAGE)
+	$(call INSTALL,$<)
 	touch $@
 
 .venv/installed-dev: requirements-dev.txt requirements.txt | .venv/bin/python
-	$(PIP) install --require-hashes -r requirements-dev.txt
-	$(LINK_PACKAGE)
+	$(call INSTALL,$<)
 	touch $@ .venv/installed
 
 # The web bundle, built only when something of it changed.
 web/node_modules/.installed: web/package-lock.json
-	@node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null || {
-		echo "Cần Node.js 20 trở lên và npm: https://nodejs.org" >&2
+	node -e 'const [major, minor] = process.versions.node.split(".").map(Number);
+		process.exit(major > 22 || minor >= { 20: 19, 22: 12 }[major] ? 0 : 1)' 2>/dev/null || {
+		echo "Cần Node.js 20.19 trở lên (bản 22: từ 22.12; không dùng bản 21) và npm: https://nodejs.org" >&2
 		exit 1
 	}
+	echo '[3/5] Cài thư viện giao diện...'
 	cd web && npm ci --no-audit --no-fund --loglevel=error
 	touch node_modules/.installed
 
 web/dist/index.html: web/node_modules/.installed web/package.json requirements.txt $(WEB_SOURCES) | .venv/bin/python
-	echo 'Dựng giao diện...'
+	echo '[4/5] Dựng giao diện...'
 	cd web && npm run --silent build
 	touch dist/index.html
 
@@ -219,7 +259,7 @@ web/dist/index.html: web/node_modules/.installed web/package.json requirements.t
 build/livekit-server:
 	mkdir -p build
 	if command -v go > /dev/null; then
-		GOBIN=$(CURDIR)/build go install github.com/livekit/livekit-server/cmd/server@$(LIVEKIT_VERSION)
+		GOBIN=$(CURDIR)/build go install $(GO_FLAGS) github.com/livekit/livekit-server/cmd/server@$(LIVEKIT_VERSION)
 		mv build/server build/livekit-server
 	else
 		echo 'Không có Go nên không dựng được LiveKit; các kiểm tra đối chiếu cần nó sẽ báo thiếu.' >&2
@@ -229,7 +269,7 @@ build/livekit-server:
 build/bench-load: $(wildcard tests/bench/load/*.go) tests/bench/load/go.sum
 	mkdir -p build
 	if command -v go > /dev/null; then
-		cd tests/bench/load && go build -o $(CURDIR)/build/bench-load .
+		cd tests/bench/load && go build $(GO_FLAGS) -o $(CURDIR)/build/bench-load .
 	else
 		echo 'Không có Go nên không dựng được bên tạo tải; các phép đo hình tiếng sẽ báo thiếu.' >&2
 	fi
@@ -238,7 +278,7 @@ build/bench-load: $(wildcard tests/bench/load/*.go) tests/bench/load/go.sum
 build/pion-client: $(wildcard tests/interop/pion/*)
 	mkdir -p build
 	if command -v go > /dev/null; then
-		cd tests/interop/pion && go build -o $(CURDIR)/build/pion-client .
+		cd tests/interop/pion && go build $(GO_FLAGS) -o $(CURDIR)/build/pion-client .
 	else
 		echo 'Không có Go nên không dựng được máy khách pion; các kiểm tra cần nó sẽ báo thiếu.' >&2
 	fi
@@ -253,7 +293,7 @@ build/minio:
 		rm -r build/minio-server
 	elif command -v go > /dev/null; then
 		echo 'Dựng MinIO để thử kho S3, chỉ một lần, mất vài phút...'
-		GOBIN=$(CURDIR)/build go install -ldflags='-s -w' github.com/minio/minio@$(MINIO_VERSION)
+		GOBIN=$(CURDIR)/build go install $(GO_FLAGS) github.com/minio/minio@$(MINIO_VERSION)
 	else
 		echo 'Không có micromamba hay Go để lấy MinIO; các kiểm tra kho S3 sẽ báo thiếu.' >&2
 	fi

@@ -1,53 +1,22 @@
-"""Which tests `make test` may try a second time, and the list of failures that it ends with.
+"""A pytest plugin that decides what a failure means, and lists the failures for `tests/run`.
 
-A test that waits for real processes, lines or browsers can fail because the machine was busy. It
-is marked `real_time`, here by its path or fixtures, or where it stands. Any other failure is a
-finding, and so is whatever random inputs bring about.
+A test that waits on a real browser or on real-time media can fail because the machine was busy. It
+is marked `real_time` and gets a second try. No other test does, and none that draws random inputs.
+In continuous integration (`CI` is set) a skipped test is a failure.
 """
 
 import os
+from collections.abc import Generator
 from fnmatch import fnmatch
 from pathlib import Path
+from typing import TypeVar
 
 import pytest
 
-REAL_TIME = (
-    "e2e/*",
-    "faults/*",
-    "interop/*",
-    "recording/test_client_on_a_bad_link.py",
-    "recording/test_job.py",
-    "recording/test_recorder_against_engines.py",
-    "recording/test_service.py",
-    "server/http/test_rate_limits.py",
-    "server/http/test_client_addresses.py",
-    "server/documents/issuing/test_two_installations.py",
-    "server/accounts/messages/test_gateway.py",
-    "server/accounts/messages/test_mail.py",
-    "server/oversight/portal/test_hostile_cell.py",
-    "server/meeting/live/test_append.py",
-    "server/meeting/live/test_instances.py",
-    "server/meeting/live/test_socket.py",
-    "server/meeting/live/test_media.py",
-    "server/meeting/live/test_outage.py",
-    "server/meeting/live/test_presence.py",
-    "server/session/test_screens.py",
-    "server/ops/setup/test_media_check.py",
-    "server/ops/setup/test_proxies.py",
-    "server/federation/*",
-    "server/demo/test_demo.py",
-    "server/base/test_priority.py",
-    "server/ops/test_serve.py",
-    "server/ops/test_supervisor.py",
-    "server/recordings/retention/test_destruction.py",
-    "server/recordings/retention/test_encryption.py",
-    "signaling/test_forwarding.py",
-    "signaling/test_leaks.py",
-    "signaling/test_mux.py",
-    "signaling/test_peer.py",
-    "signaling/test_metrics_auth.py",
-)
-SERVERS = {"pair", "town"}  # fixtures: installations on real ports, with their own timers
+REAL_TIME_PATHS = ("e2e/*", "faults/*", "interop/test_engine_*")
+REAL_TIME_MARKERS = ("browser", "interop")
+
+Report = TypeVar("Report", pytest.TestReport, pytest.CollectReport)
 
 
 def pytest_itemcollected(item: pytest.Function) -> None:
@@ -55,8 +24,26 @@ def pytest_itemcollected(item: pytest.Function) -> None:
     test = item.obj
     if hasattr(test, "is_hypothesis_test") or "Random" in test.__code__.co_names:
         return
-    if SERVERS & set(item.fixturenames) or any(fnmatch(path, one) for one in REAL_TIME):
+    marked = any(item.get_closest_marker(name) for name in REAL_TIME_MARKERS)
+    if marked or any(fnmatch(path, pattern) for pattern in REAL_TIME_PATHS):
         item.add_marker("real_time")
+
+
+def fail_skip_in_ci(report: Report) -> Report:
+    if os.environ.get("CI") and report.skipped and isinstance(report.longrepr, tuple):
+        report.outcome = "failed"
+        report.longrepr = f"no test may be skipped in CI. {report.longrepr[2]}"
+    return report
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport() -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    return fail_skip_in_ci((yield))
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report() -> Generator[None, pytest.CollectReport, pytest.CollectReport]:
+    return fail_skip_in_ci((yield))
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:

@@ -25,7 +25,6 @@ async def recorded_in(record: Record, width: int) -> None:
     await asyncio.to_thread(until, so, what=f"no picture is {width} wide")
 
 
-@pytest.mark.real_time
 @pytest.mark.parametrize("slow", ["engine", "recorder"])
 async def test_a_camera_is_recorded_small_and_then_large_again(slow: str, tmp_path: Path) -> None:
     engine = own_engine(tmp_path)

@@ -63,6 +63,7 @@ def only_file(directory: Path) -> Path:
     return path
 
 
+@pytest.mark.needs("ffmpeg")
 def test_a_closed_segment_is_a_playable_file_on_record(asset: Path, tmp_path: Path) -> None:
     disk = opened(tmp_path)
     disk.apply(segment(asset))
@@ -80,6 +81,7 @@ def test_a_closed_segment_is_a_playable_file_on_record(asset: Path, tmp_path: Pa
     assert verify(disk.directory, disk.head) is None
 
 
+@pytest.mark.needs("ffmpeg")
 def test_pauses_of_the_sender_last_as_long_when_played(
     flash_and_beep: tuple[Path, Path], tmp_path: Path
 ) -> None:
@@ -106,6 +108,7 @@ def test_pauses_of_the_sender_last_as_long_when_played(
     assert_decodes_fully(path)
 
 
+@pytest.mark.needs("ffmpeg")
 def test_a_picture_that_stood_lasts_by_the_manifest_and_ends_the_file(
     flash_and_beep: tuple[Path, Path], tmp_path: Path
 ) -> None:
@@ -118,6 +121,7 @@ def test_a_picture_that_stood_lasts_by_the_manifest_and_ends_the_file(
     assert found == pytest.approx(70_000, abs=200)
 
 
+@pytest.mark.needs("ffmpeg")
 def test_a_crash_at_any_byte_keeps_what_was_written(asset: Path, tmp_path: Path) -> None:
     disk = opened(tmp_path)
     until = disk.apply(segment(asset, close=False))
@@ -197,6 +201,7 @@ def test_a_picture_that_does_not_decode_is_no_evidence(
         assert disk.apply(effects).keys() == vouched
 
 
+@pytest.mark.needs("ffmpeg")
 def test_an_encrypted_segment_is_only_readable_with_the_key(asset: Path, tmp_path: Path) -> None:
     identity = x25519.Identity.generate()
     disk = SessionDisk(tmp_path, "s1", "room", str(identity.to_public()))

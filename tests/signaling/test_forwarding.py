@@ -16,7 +16,7 @@ from signaling.sfu.uplink import Source, Uplink
 from signaling.wire import rtcp, rtp
 from tests.signaling.srtp_clients import Member
 
-pytestmark = pytest.mark.usefixtures("media_path")
+pytestmark = [pytest.mark.real_time, pytest.mark.usefixtures("media_path")]
 PICTURE = b"\x90\x80\x05\x00picture"
 
 

@@ -31,7 +31,7 @@ from signaling.sfu.tracks import UpTrack
 from signaling.sfu.uplink import Uplink
 from signaling.single_process import Server, server
 
-pytestmark = pytest.mark.usefixtures("media_path")
+pytestmark = [pytest.mark.real_time, pytest.mark.usefixtures("media_path")]
 
 KEY, SECRET = "key", "a-secret-for-tests-of-32-bytes-or-more"
 KINDS = (

@@ -4,7 +4,6 @@ import io
 import zipfile
 from datetime import UTC, date, datetime
 
-import pytest
 from python_calamine import CalamineWorkbook
 
 from server.archive.fixity_job import run_due_fixity_checks
@@ -28,7 +27,6 @@ from tests.server.documents.issuing.office import later
 from tests.server.federation.installations import SESSION, Installation, ok
 from voting.rules import rules_at
 
-pytestmark = pytest.mark.real_time
 OURS, CHECKS = f"/api/sessions/{SESSION}", "/api/admin/archive"
 
 

@@ -4,8 +4,6 @@ import json
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
-import pytest
-
 from server.archive.disposal_job import dispose_due
 from server.base.fingerprints import fingerprint
 from server.base.times import from_text
@@ -25,7 +23,6 @@ from tests.server.federation.installations import SESSION, ok, review, until
 from tests.server.recordings.retention.test_destruction import ruled
 from tests.server.recordings.retention.test_encryption import escorted
 
-pytestmark = pytest.mark.real_time
 KINDS = ("documents", "papers")
 
 

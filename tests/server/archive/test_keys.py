@@ -2,8 +2,6 @@
 
 from datetime import UTC, datetime
 
-import pytest
-
 from server.archive.dossier import load_dossier_source, write_dossier
 from server.base.keys import rotate
 from server.documents.issuing.record import Record
@@ -15,8 +13,6 @@ from server.verify.findings import fingerprint
 from tests.server.documents.issuing.office import reported, tended
 from tests.server.federation.installations import SESSION, Installation, ok
 from tests.server.federation.test_rotation import keys, new_unsigned_key, tell
-
-pytestmark = pytest.mark.real_time
 
 
 async def verdict_of(side: Installation, *known: Installation) -> DossierVerdict:

@@ -1,7 +1,5 @@
 """A session's papers on their way to the committee."""
 
-import pytest
-
 from server.store.tables import main as t
 from server.store.tables.archive import received_paper
 from server.verify.enclosed import unzipped
@@ -9,7 +7,6 @@ from tests.server.archive.kept import PAPER, forwarded, held
 from tests.server.archive.test_archive import faults
 from tests.server.federation.installations import SESSION, ok, signed_post
 
-pytestmark = pytest.mark.real_time
 THEIRS = f"/api/officer/sessions/{SESSION}"
 
 

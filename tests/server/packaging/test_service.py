@@ -1,8 +1,6 @@
 """install.sh and the unit, as far as they can be judged without a machine of their own."""
 
-import os
 import re
-import shutil
 import subprocess
 import sys
 import zipfile
@@ -54,7 +52,7 @@ def test_a_wheel_that_was_copied_by_half_is_refused_in_one_sentence(tmp_path: Pa
     assert len(said.splitlines()) == 1
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can give files away")
+@pytest.mark.needs("root")
 def test_install_hands_over_what_root_left_and_nothing_that_links_lead_to(tmp_path: Path) -> None:
     data, outside = tmp_path / "var/lib/chibo", tmp_path / "outside"
     for folder in (data / "keys", outside, tmp_path / "var/backups/chibo"):
@@ -72,7 +70,7 @@ def test_install_hands_over_what_root_left_and_nothing_that_links_lead_to(tmp_pa
     assert {(outside / "file").owner(), outside.owner()} == {"root"}
 
 
-@pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="no systemd here")
+@pytest.mark.needs("systemd-analyze")
 def test_systemd_understands_the_unit(tmp_path: Path) -> None:
     unit = tmp_path / "chibo.service"
     unit.write_text(re.sub(r"(?m)^ExecStart=\S+", "ExecStart=/bin/true", UNIT), "utf-8")

@@ -71,6 +71,7 @@ async def test_what_rests_on_the_server_itself_is_not_called_independent(desk, o
     )
 
 
+@pytest.mark.needs("softhsm2-util", "pdfsig")
 async def test_another_program_signs_then_a_token_and_poppler_agrees(
     desk, authorities, tmp_path, monkeypatch
 ):
@@ -178,6 +179,7 @@ async def test_what_the_server_lacks_is_named_and_never_fetched(desk, authoritie
     assert await fault(add_archive_timestamp(signed, expected, down, 0)) == "stamp_away"
 
 
+@pytest.mark.needs("openssl")
 async def test_a_signature_outlives_its_certificate_as_long_as_stamps_are_renewed(
     desk, authorities, tmp_path, monkeypatch
 ):

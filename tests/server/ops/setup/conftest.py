@@ -29,10 +29,8 @@ def admin(tmp_path: Path, capsys: pytest.CaptureFixture[str], quiet_machine: Non
 
 
 @pytest.fixture
-def served(admin: Administrator) -> Iterator[Path]:
+def root_folder(admin: Administrator) -> Iterator[Path]:
     """Root types, and `nobody` runs the server. A folder of root's that this user can enter."""
-    if os.geteuid() != 0:
-        pytest.skip("only root can ask for another user")
     with tempfile.TemporaryDirectory(dir="/tmp") as name:
         folder = Path(name)
         folder.chmod(0o755)

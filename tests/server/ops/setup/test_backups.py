@@ -21,9 +21,9 @@ def faults(admin: Administrator, setting: str) -> str:
 
 
 def test_a_folder_that_the_servers_user_cannot_write_or_make(
-    admin: Administrator, served: Path
+    admin: Administrator, root_folder: Path
 ) -> None:
-    folder = served / "sao luu"
+    folder = root_folder / "sao luu"
     setting = f"CHIBO_BACKUP_DIR={folder}"
     assert f"install -d -m 700 -o nobody '{folder}'" in faults(admin, setting)
     folder.mkdir(mode=0o700)
@@ -37,11 +37,13 @@ def test_a_folder_that_the_servers_user_cannot_write_or_make(
 
 
 def test_a_folder_that_systemd_keeps_from_the_service(
-    admin: Administrator, served: Path, monkeypatch: pytest.MonkeyPatch
+    admin: Administrator, root_folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(machine, "has_service", lambda: True)
     monkeypatch.setattr(machine, "SERVICE", "nobody")
-    assert "! Dịch vụ chibo không được" in admin.sets_up(f"CHIBO_BACKUP_DIR={served}/data/b")[1]
+    assert (
+        "! Dịch vụ chibo không được" in admin.sets_up(f"CHIBO_BACKUP_DIR={root_folder}/data/b")[1]
+    )
 
 
 def test_a_passphrase_that_will_not_do(admin: Administrator, tmp_path: Path) -> None:
@@ -56,9 +58,9 @@ def test_a_passphrase_that_will_not_do(admin: Administrator, tmp_path: Path) -> 
     assert not faults(admin, setting)
 
 
-def test_a_passphrase_for_root_alone(admin: Administrator, served: Path) -> None:
-    (served / "passphrase").touch(mode=0o600)
-    setting = f"CHIBO_BACKUP_PASSPHRASE_FILE={served}/passphrase"
+def test_a_passphrase_for_root_alone(admin: Administrator, root_folder: Path) -> None:
+    (root_folder / "passphrase").touch(mode=0o600)
+    setting = f"CHIBO_BACKUP_PASSPHRASE_FILE={root_folder}/passphrase"
     assert "nobody không đọc được" in faults(admin, setting)
 
 

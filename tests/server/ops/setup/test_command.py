@@ -186,7 +186,7 @@ def test_what_cannot_be_is_refused_and_nothing_is_written(
     assert not list(tmp_path.iterdir())
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can ask for another user")
+@pytest.mark.needs("root")
 def test_a_key_that_the_servers_user_cannot_read_is_refused_with_the_command_that_helps(
     tmp_path: Path, authority: Authority, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -198,7 +198,7 @@ def test_a_key_that_the_servers_user_cannot_read_is_refused_with_the_command_tha
     assert "install -o nobody" in capsys.readouterr().err
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can ask for another user")
+@pytest.mark.needs("root")
 def test_data_that_root_left_is_named_with_the_command_that_hands_it_over(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -211,17 +211,17 @@ def test_data_that_root_left_is_named_with_the_command_that_hands_it_over(
 
 
 def test_paths_count_from_where_the_command_is_typed(
-    admin: Administrator, served: Path, monkeypatch: pytest.MonkeyPatch
+    admin: Administrator, root_folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.chdir(served)
-    for file in Authority(served).issue("localhost", file="a"):
+    monkeypatch.chdir(root_folder)
+    for file in Authority(root_folder).issue("localhost", file="a"):
         file.chmod(0o644)
     given = ("--address", "localhost", "--cert", "a.pem", "--key", "a.key")
     status, said = admin.types("setup", *given, "CHIBO_BACKUP_DIR=data/backups")
     assert status == 0, said
     found = read(admin.file)
-    assert found["CHIBO_TLS_KEY"] == f"{served}/a.key"
-    assert found["CHIBO_BACKUP_DIR"] == f"{served}/data/backups"
+    assert found["CHIBO_TLS_KEY"] == f"{root_folder}/a.key"
+    assert found["CHIBO_BACKUP_DIR"] == f"{root_folder}/data/backups"
 
 
 def test_check_names_what_is_to_be_mended(

@@ -19,6 +19,8 @@ from tests.authority import Authority
 from tests.ports import free_port
 from tests.recording.recorder_rig import own_engine, running, until
 
+pytestmark = pytest.mark.real_time
+
 NAME = "hop.example.vn"
 REAL = socket.getaddrinfo
 

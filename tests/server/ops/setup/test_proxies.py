@@ -128,6 +128,7 @@ def caddy(site: Site) -> AbstractContextManager[None]:
 
 
 @pytest.mark.parametrize("proxy", [nginx, caddy])
+@pytest.mark.needs("nginx", "caddy")
 def test_browsers_get_all_they_need_through_the_proxy(
     site: Site,
     proxy: Callable[[Site], AbstractContextManager[None]],

@@ -2,15 +2,12 @@
 
 from datetime import UTC, datetime
 
-import pytest
-
 from server.demo.history import MONTHS, simulate_sessions, store_sessions
 from server.oversight.desk.indexing import Indexer
 from tests.server.federation.installations import ok, until
 from tests.server.oversight.desk.conftest import Pair
 
 
-@pytest.mark.real_time
 async def test_they_are_reported_and_nothing_in_them_is_found_broken(pair: Pair) -> None:
     last = simulate_sessions(pair[0].services.keys, datetime.now(UTC), MONTHS)[-1]
     await pair[0].services.database.write(store_sessions, [last])

@@ -37,6 +37,7 @@ async def film(officer: httpx.AsyncClient) -> dict[str, Any]:
     return ok(await officer.get(f"{OFFICER}/films"))["films"][0]
 
 
+@pytest.mark.needs("ffmpeg")
 async def test_the_committee_makes_it_without_the_cell_and_goes_on_where_it_stopped(
     finished: Pair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
@@ -83,6 +84,7 @@ async def test_the_committee_makes_it_without_the_cell_and_goes_on_where_it_stop
     assert not [one for one in kept if ".mkv" in str(one) or b"ftypisom" in one.read_bytes()]
 
 
+@pytest.mark.needs("ffmpeg")
 async def test_the_cell_makes_sound_only_and_leaves_out_what_was_altered(
     finished: Pair, tmp_path: Path
 ):

@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 from typing import Any
 
+import pytest
 from PIL import Image
 
 from recording import synthetic
@@ -54,6 +55,7 @@ def test_the_picture_follows_screen_then_floor_then_voice():
     ]
 
 
+@pytest.mark.needs("ffmpeg")
 async def test_flash_and_beep_stay_together_over_pauses_cuts_and_parts(tmp_path: Path):
     synthetic.flash_and_beep(tmp_path / "video", tmp_path / "audio", seconds=1)
     files = {

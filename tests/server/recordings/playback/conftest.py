@@ -1,13 +1,14 @@
 """A session that was held, its log in the database, and its recording on disk with real media."""
 
 import hashlib
-import subprocess
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from io import BytesIO
 from pathlib import Path
 from typing import Any
 
+import av
 import pytest
 
 from recording.disk import SessionDisk
@@ -23,18 +24,22 @@ SESSION = "s1"
 
 
 @pytest.fixture(scope="session")
-def media(tmp_path_factory: pytest.TempPathFactory) -> dict[str, bytes]:
+def media() -> dict[str, bytes]:
     """One second of picture and of sound, as WebM."""
-    folder = tmp_path_factory.mktemp("media")
     made = {}
-    for kind, source, codec in (
-        ("video", "testsrc=size=320x180:rate=10", "libvpx"),
-        ("audio", "sine=frequency=440", "libopus"),
+    for kind, source, codec, settings in (
+        ("video", "testsrc=size=320x180:rate=10", "libvpx", {"width": 320, "height": 180}),
+        ("audio", "sine=frequency=440", "libopus", {"layout": "mono"}),
     ):
-        path = folder / f"{kind}.webm"
-        command = ["ffmpeg", "-v", "error", "-f", "lavfi", "-i", source, "-t", "1"]
-        subprocess.run([*command, f"-c:{kind[0]}", codec, str(path)], check=True)
-        made[kind] = path.read_bytes()
+        file = BytesIO()
+        with (
+            av.open(f"{source}:duration=1", format="lavfi") as generated,
+            av.open(file, "w", format="webm") as webm,
+        ):
+            stream = webm.add_stream(codec, rate=10 if kind == "video" else 48000, **settings)
+            for frame in (*generated.decode(), None):
+                webm.mux(stream.encode(frame))
+        made[kind] = file.getvalue()
     return made
 
 

@@ -36,7 +36,7 @@ from voting.rules import RuleSet, rules_of_log
 CHIBO = "from server import cli, priority; priority.NICE = 1; cli.main()"
 
 
-@pytest.mark.real_time
+@pytest.mark.needs("strace")
 async def test_the_process_hears_sealed_sound_and_speaks_to_the_application_alone(
     sitting: Sitting, tmp_path: Path
 ) -> None:
@@ -115,7 +115,6 @@ async def test_the_secretary_reads_hears_and_corrects_while_the_session_sits(
     assert {"read", "played"} <= {json.loads(one["body"])["act"] for one in looks}
 
 
-@pytest.mark.real_time
 async def test_it_is_logged_after_the_report_goes_up_and_lies_nowhere_in_the_clear(
     sitting: Sitting, committee: Installation, tmp_path: Path
 ) -> None:

@@ -1,0 +1,86 @@
+"""`tests/run` and its plugins: second tries, skipped tests, and the parts of the suite."""
+
+import os
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from tests.second_try import REAL_TIME_PATHS
+
+TESTS = Path(__file__).parent
+ONCE = """
+import pathlib
+
+def test_it():
+    tried = pathlib.Path(__file__ + ".tried")
+    before = tried.exists()
+    tried.touch()
+    assert before, "the cause"
+"""
+
+
+def run_tests(folder: Path, *arguments: str, **env: str) -> subprocess.CompletedProcess[str]:
+    alone = {"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "PYTEST_ADDOPTS": "", "CI": ""}
+    return subprocess.run(
+        [TESTS / "run", "-p", "tests.second_try", "-p", "xdist", *arguments],
+        cwd=folder,
+        env=os.environ | alone | env,
+        capture_output=True,
+        text=True,
+    )
+
+
+@pytest.mark.parametrize(("folders", "code"), [(["e2e"], 0), (["e2e", "voting"], 1)])
+def test_only_what_depends_on_real_time_is_forgiven_and_all_is_named(
+    tmp_path: Path, folders: list[str], code: int
+) -> None:
+    for folder in folders:
+        (tmp_path / folder).mkdir()
+        (tmp_path / folder / f"test_{folder}.py").write_text(ONCE)
+    done = run_tests(tmp_path)
+    assert done.returncode == code, done.stdout
+    assert (tmp_path / "build/failed").read_text().splitlines() == [
+        "CHẬP CHỜN (đạt khi chạy riêng)  e2e/test_e2e.py::test_it: AssertionError: the cause",
+        "HỎNG  voting/test_voting.py::test_it: AssertionError: the cause",
+    ][: len(folders)]
+
+
+def test_each_path_names_tests_that_are_there() -> None:
+    assert [pattern for pattern in REAL_TIME_PATHS if not any(TESTS.glob(pattern))] == []
+
+
+@pytest.mark.parametrize(("ci", "code"), [("", 0), ("true", 1)])
+def test_a_skipped_test_fails_only_in_ci(tmp_path: Path, ci: str, code: int) -> None:
+    (tmp_path / "test_it.py").write_text("import pytest\ndef test_it(): pytest.skip('no disk')")
+    done = run_tests(tmp_path, "-rs", CI=ci)
+    assert done.returncode == code, done.stdout
+    assert "no disk" in done.stdout
+
+
+PROGRAMS = """
+import pytest, shutil, subprocess
+
+def test_searches(): assert shutil.which("program") is None
+def test_starts(): subprocess.run(["./program"], check=True)
+@pytest.mark.needs("program")
+def test_marked(): subprocess.run(["program"], check=True)
+"""
+
+
+@pytest.mark.parametrize(
+    ("part", "expected"),
+    [
+        ("unit", ("1 failed, 1 passed, 1 deselected", 'add @pytest.mark.needs("program")')),
+        ("programs", ("1 passed, 2 deselected",)),
+    ],
+)
+def test_only_a_marked_test_can_use_an_outside_program(
+    tmp_path: Path, part: str, expected: tuple[str, ...]
+) -> None:
+    (tmp_path / "test_it.py").write_text(PROGRAMS)
+    (tmp_path / "program").write_text("#!/bin/sh\n")
+    (tmp_path / "program").chmod(0o755)
+    path = f"{tmp_path}:{os.environ['PATH']}"
+    done = run_tests(tmp_path, "-p", "tests.parts", "--part", part, PATH=path)
+    assert all(text in done.stdout for text in expected), done.stdout
