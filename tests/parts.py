@@ -110,6 +110,8 @@ def start_basic_program(process: Any, args: Any, *more: Any, **options: Any) -> 
     python = program.resolve() == Path(sys.executable).resolve()
     # The teardown of any test may stop a server that a test of another part started.
     teardown = os.environ.get("PYTEST_CURRENT_TEST", "").endswith("(teardown)")
-    if not (python or teardown or program.parent == TESTS or program.name in BASIC_PROGRAMS):
+    absent = program.is_absolute() and not program.exists()
+    basic = program.parent == TESTS or program.name in BASIC_PROGRAMS
+    if not (python or teardown or absent or basic):
         pytest.fail(f'starts an outside program: add @pytest.mark.needs("{program.name}")')
     START_PROGRAM(process, args, *more, **options)

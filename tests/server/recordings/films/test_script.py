@@ -85,6 +85,7 @@ async def test_flash_and_beep_stay_together_over_pauses_cuts_and_parts(tmp_path:
     assert "09,000 --> 00:00:17,000\nThông qua." in subtitles
 
 
+@pytest.mark.needs("ffmpeg")
 async def test_a_page_that_does_not_move_stays_in_the_picture(tmp_path: Path):
     Image.new("RGB", (90, 160), "white").save(tmp_path / "page.png")
     files = {"An-screen_share": decoded(tmp_path / "page.png", "-c:v", "libvpx", "-f", "webm")}
