@@ -7,15 +7,21 @@ import gc
 import os
 import pwd
 import shutil
+import ssl
 import subprocess
 import tempfile
 from collections.abc import Iterator
+from functools import cache
 from itertools import count
 from pathlib import Path
+from typing import Any
 
+import httpx
 import pytest
+import structlog
 from hypothesis import HealthCheck, core, settings
 from hypothesis.vendor.pretty import RepresentationPrinter
+from structlog.dev import ConsoleRenderer, plain_traceback
 
 from server.store.database import Database
 from server.store.schema import upgrade
@@ -48,6 +54,26 @@ def pytest_collection_finish() -> None:
 def pytest_runtest_setup() -> None:
     """Schemathesis makes Hypothesis print nothing for an input, in every test of the process."""
     core.RepresentationPrinter = RepresentationPrinter
+    if not structlog.is_configured():
+        # Its default draws each traceback in colour, which blocks the event loop for a second.
+        *processors, _ = structlog.get_config()["processors"]
+        plain = ConsoleRenderer(colors=False, exception_formatter=plain_traceback)
+        structlog.configure(processors=[*processors, plain])
+
+
+@cache
+def shared_tls_context(trust_env: bool, *_trusted: str | None) -> ssl.SSLContext:
+    return httpx.create_ssl_context(trust_env=trust_env)
+
+
+def tls_context(verify: Any, cert: Any, trust_env: bool) -> ssl.SSLContext:
+    """HTTP clients share the default context: loading the public authorities is slow."""
+    if verify is not True or cert:
+        return httpx.create_ssl_context(verify, cert, trust_env)
+    return shared_tls_context(trust_env, *map(os.environ.get, ("SSL_CERT_FILE", "SSL_CERT_DIR")))
+
+
+httpx._transports.default.create_ssl_context = tls_context
 
 
 class Cluster:
