@@ -53,7 +53,7 @@ def forwarded(packets: list[Sent]) -> list[tuple[float, bytes]]:
     now = 0.0
     down = DownTrack(track, SSRC, lambda d: out.append((now, d)), SendHistory())
     down.bind(OPUS, {}, False)
-    down.aim(down.sound)
+    down.set_target(down.audio_layer)
     for sent in packets:
         now = sent.ms
         payload = b"" if sent.padding else pack(OPUS, SOUND)

@@ -211,7 +211,7 @@ def test_an_encrypted_segment_is_only_readable_with_the_key(asset: Path, tmp_pat
     assert path.suffix == ".age"
     assert b"webm" not in path.read_bytes()
     assert verify(disk.directory) is None
-    assert timeline(disk.directory).tracks[0].segments[0].sealed
+    assert timeline(disk.directory).tracks[0].segments[0].encrypted
     plain = tmp_path / "plain.webm"
     plain.write_bytes(decrypt(path.read_bytes(), str(identity)))
     assert_decodes_fully(plain)
