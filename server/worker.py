@@ -20,14 +20,10 @@ from server.base.probe_state import ProbeState
 from server.config import Config
 from server.documents.issuing.reminders import send_due_reminders
 from server.federation.cell.app_client import AppClient
-from server.federation.cell.attachments import AttachmentSender
-from server.federation.cell.dispatches import DispatchSync
-from server.federation.cell.documents import IssuedDocumentJobs
-from server.federation.cell.reports import ReportSender
-from server.federation.cell.resync import ReportReconciler
-from server.federation.cell.reviews import poll_reviews
+from server.federation.cell.reports import ReportPreparer
 from server.federation.cell.witness import LogHeadSender
-from server.federation.peers.key_rotation import announce_rotations
+from server.federation.committee.chunks import drop_stale_chunks
+from server.federation.outbox import Outbox
 from server.federation.protocol.client import PeerClient
 from server.jobs.leadership import Leadership
 from server.jobs.scheduler import Job, Scheduler
@@ -35,21 +31,19 @@ from server.ops.backup.restored_copy import require_original
 from server.ops.backup.schedule import back_up_when_due
 from server.ops.condition import HealthStatus
 from server.ops.monitoring.monitor import Monitor
+from server.outbox_kinds import lanes
 from server.oversight.desk.indexing import Indexer
 from server.oversight.document_rechecks import recheck_next_document
-from server.recordings.cell.handover import RecordingSender
 from server.recordings.cell.key_escrow import KeyEscrowSender
 from server.recordings.committee.evidence import ManifestCollector
 from server.recordings.films.queue import render_next_film
 from server.recordings.retention.destruction import RecordingDestroyer
 from server.recordings.storage.upload import SegmentUploader
-from server.recordings.transcription.send import send_next_transcript
-from server.store.blobs import BlobMissing
 from server.store.composition import build_core
 from server.store.core import CoreServices
-from server.store.documents import reports as report_store
 from server.store.schema import require_current
 
+PEERS = ("outbox", "peer", "peer_backoff")  # tables that wake every lane of the outbox
 RECORDINGS_INTERVAL = timedelta(seconds=5)  # while some are still to be uploaded or destroyed
 log = structlog.get_logger()
 
@@ -81,14 +75,13 @@ class Worker:
         self.services = services
         self.app = AppClient(services.config, services.keys)
         self.client = PeerClient(services.keys, services.clock)
-        self.deliverer = ReportSender(services, self.app, self.client, random)
-        self.tending = IssuedDocumentJobs(services, self.client, random)
-        self.forwarding = AttachmentSender(services, self.client, random)
-        self.comparing = ReportReconciler(services, self.client)
-        self.handing_over = RecordingSender(services, self.client, random)
-        self.escort = KeyEscrowSender(services, self.client)
+        self.reports = ReportPreparer(services, self.app)
+        self.outbox = {
+            lane: Outbox(services, self.client, random, kinds).send_due
+            for lane, kinds in lanes(services, self.client, self.app).items()
+        }
         self.witness = LogHeadSender(services, self.app, self.client)
-        self.destroyer = RecordingDestroyer(services, self.escort)
+        self.destroyer = RecordingDestroyer(services, KeyEscrowSender(services, self.client))
         self.uploader = SegmentUploader(services)
         self.monitor = Monitor(services, ProbeState(), speaks=False, others=self._with_app)
         self.scheduler = Scheduler(services, self._jobs())
@@ -99,7 +92,7 @@ class Worker:
         # fmt: off
         return [
             # name, function, tables that wake it, longest and shortest interval in seconds
-            Job("reports", self._prepare, ["session", "outbox", "peer"], 60, 0.2),
+            Job("reports", self.reports.advance_all, ["session", "outbox", "peer"], 60, 0.2),
             Job("witness", self.witness.send_due, ["session", "peer"], 60, 0.5),
             Job("email", partial(send_due, services, "email"), ["message"]),
             Job("sms", partial(send_due, services, "sms"), ["message"]),
@@ -112,16 +105,11 @@ class Worker:
             Job("fixity_checks", partial(run_due_fixity_checks, services), [CHECK_REQUESTED_KEY]),
             Job("disposals", partial(dispose_due, services, client), ["disposal"]),
             Job("backup", partial(back_up_when_due, services), [], 60),
-            # Senders to the committee
-            Job("outbox", self._send, ["outbox", "peer"], 1, 0.1),
-            Job("documents", self.tending.send_due, [], 2),
-            Job("attachments", self.forwarding.run_if_due, [], 2),
-            Job("handover", self._hand_over, [], 0.5, 0.5),
-            Job("transcripts", partial(send_next_transcript, services, client), [], 2),
-            Job("dispatches", DispatchSync(services, client).exchange, [], 10),
-            Job("reviews", self._reviews, [], 30),
-            Job("resync", self.comparing.run_if_due, [], 30),
-            Job("key_rotations", partial(announce_rotations, services, client), [], 30),
+            Job("stale_chunks", partial(drop_stale_chunks, services), [], 3600),
+            Job("outbox_reports", self.outbox["reports"], PEERS, 300, 0.1),
+            Job("outbox_polls", self.outbox["polls"], [*PEERS, "dispatch"]),
+            Job("outbox_documents", self.outbox["documents"], [*PEERS, "session", "issued_document"], 300, 2),
+            Job("outbox_recordings", self.outbox["recordings"], [*PEERS, "session", "handover", "transcript"], 300, 1),
         ]
         # fmt: on
 
@@ -139,32 +127,6 @@ class Worker:
 
     async def _with_app(self, seen: HealthStatus) -> HealthStatus:
         return seen if await self.app.is_healthy() else replace(seen, app="away")
-
-    async def _prepare(self) -> None:
-        """Advances every unreported session. One that fails does not hold up the others."""
-        failure: Exception | None = None
-        for session_id in await self.services.database.read(report_store.unreported):
-            try:
-                await self.deliverer.advance(session_id)
-            except BlobMissing as error:
-                log.error("report_file_missing", session=session_id, blob=str(error))
-                failure = error
-            except Exception as error:
-                log.exception("report_not_made", session=session_id)
-                failure = error
-        if failure:
-            raise failure
-
-    async def _send(self) -> None:
-        await self.deliverer.send_due()
-
-    async def _reviews(self) -> None:
-        await poll_reviews(self.services, self.client, self.app)
-
-    async def _hand_over(self) -> None:
-        """The key before the files, so that what arrives can be played."""
-        await self.escort.step()
-        await self.handing_over.step()
 
     async def _store_recordings(self) -> datetime | None:
         """One after the other, so that nothing is uploaded while it is being destroyed."""

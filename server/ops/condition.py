@@ -59,6 +59,7 @@ class HealthStatus:
     backups: BackupStatus | None = None  # None: of a trial, nobody keeps any
     damaged: int = 0  # sessions of which something that is kept was found damaged
     waiting_since: datetime | None = None  # the oldest delivery that was not taken
+    unsendable: int = 0  # outbox messages that fail because of a fault on this side
     committee_away: datetime | None = None  # since when it countersigns nothing of a session
     history_differs: bool = False  # it holds other lines of a session than we send
     unsent: Mapping[str, datetime] = field(default_factory=dict)  # alarms, by who did not get them
@@ -134,6 +135,8 @@ def _soon(seen: HealthStatus, now: datetime) -> list[Alarm]:
         found.append(Alarm("certificate_soon", params={"ends": ends}))
     if seen.waiting_since and now - seen.waiting_since > WAITS_LONG:
         found.append(Alarm("report_waiting", params={"since": seen.waiting_since}))
+    if seen.unsendable:
+        found.append(Alarm("outbox_fault"))
     if seen.committee_away and now - seen.committee_away > UNWITNESSED:
         found.append(Alarm("committee_away", params={"since": seen.committee_away}))
     if seen.history_differs:

@@ -12,6 +12,7 @@ from server.base.errors import BadInput, NotFound
 from server.base.fingerprints import fingerprint
 from server.base.model import Done
 from server.base.names import normalise_phone
+from server.base.texts import say
 from server.base.user_text import one_line
 from server.federation.committee import inbox
 from server.federation.committee.chunks import read_upload
@@ -37,36 +38,57 @@ from server.federation.protocol.models import (
     RunningBody,
     ScheduleBody,
     SeenKeyBody,
+    WaitingMessage,
     WorkerNote,
 )
 from server.http.authorise import leads
 from server.http.call import Call
 from server.meeting.live.service import session_service
+from server.recordings.cell.handover import KIND as RECORDING
 from server.recordings.models import Handover, Recording, SessionAccess
 from server.recordings.playback.cell import build_recording, open_evidence, open_recording_file
 from server.store.accounts import audit_log
 from server.store.database import Connection, RowMapping
-from server.store.federation import peer_keys
+from server.store.federation import outbox, peer_keys
 from server.store.federation import peers as store
 from server.store.recordings import handovers
 from voting.signing import from_base64url
 
 
 async def list_peers(call: Call) -> Peers:
-    rows = await call.services.database.read(store.peers)
     ours = fingerprint(call.services.keys.seal.public.spki)
-    proposed = await call.services.database.read(peer_keys.proposals)
-    committee = await call.services.database.read(store.committee)
-    waiting = await call.services.database.read(handovers.waiting)
-    peers = [_shown(row, proposed) for row in rows]
-    if committee and waiting:
-        why = next((row["error"] for row in waiting if row["error"]), "")
-        told = RecordingsWaiting(sessions=len(waiting), why=why)
-        peers = [
-            one.model_copy(update={"recordings": told}) if one.id == committee["id"] else one
-            for one in peers
-        ]
-    return Peers(ours=ours, peers=peers)
+    return Peers(ours=ours, peers=await call.services.database.read(_peers_with_outbox))
+
+
+def _peers_with_outbox(conn: Connection) -> list[Peer]:
+    """Every peer, with what waits for it and why."""
+    proposed, committee = peer_keys.proposals(conn), store.committee(conn)
+    failing, recordings, found = outbox.failing(conn), handovers.count_waiting(conn), []
+    for row in store.peers(conn):
+        backoff = outbox.backoff(conn, row["id"])
+        waiting = tuple(_waiting(one, title) for one, title in failing if one.peer_id == row["id"])
+        more: dict[str, object] = {
+            "unreachable_since": backoff and backoff.since,
+            "outbox": waiting,
+        }
+        if recordings and committee and committee["id"] == row["id"]:
+            why = next(iter(outbox.errors(conn, RECORDING).values()), "")
+            more["recordings"] = RecordingsWaiting(sessions=recordings, why=why)
+        found.append(_shown(row, proposed).model_copy(update=more))
+    return found
+
+
+def _waiting(row: outbox.OutboxRow, title: str | None) -> WaitingMessage:
+    return WaitingMessage(
+        id=row.id,
+        kind=row.kind,
+        name=say(f"outbox.kind.{row.kind}"),
+        session=title or "",
+        why=row.error,
+        fault=row.fault,
+        attempts=row.attempts,
+        next_try_at=row.next_try_at,
+    )
 
 
 async def create_enrolment_code(call: Call) -> EnrolmentCode:
@@ -271,8 +293,11 @@ async def show_access(call: Call) -> SessionAccess:
     committee = await services.database.read(store.committee)
     theirs = await _committees_readings(call, committee) if committee else None
     row = await services.database.read(handovers.get_handover, session_id)
-    told = _handover(row) if row and leads(call.principal, call.principal.cell_id or "") else None
-    return SessionAccess(cell=ours, committee=theirs, handover=told)
+    if row is None or not leads(call.principal, call.principal.cell_id or ""):
+        return SessionAccess(cell=ours, committee=theirs)
+    errors = await services.database.read(outbox.errors, RECORDING, session_id)
+    handover = _handover(row, errors.get(session_id, ""))
+    return SessionAccess(cell=ours, committee=theirs, handover=handover)
 
 
 async def _committees_readings(call: Call, committee: RowMapping) -> ReadingRecord | None:
@@ -289,13 +314,13 @@ async def _committees_readings(call: Call, committee: RowMapping) -> ReadingReco
     return None
 
 
-def _handover(row: RowMapping) -> Handover:
+def _handover(row: RowMapping, why: str) -> Handover:
     return Handover(
         done=row["state"] == "done",
         files_left=row["files_left"],
         bytes_left=row["bytes_left"],
         at=row["changed_at"],
-        why=row["error"],
+        why=why,
     )
 
 

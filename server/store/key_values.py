@@ -44,12 +44,6 @@ def forget(conn: Connection, name: str) -> None:
     conn.execute(delete(upkeep).where(upkeep.c.name == name))
 
 
-def waiting_since(conn: Connection) -> datetime | None:
-    """When the oldest thing that another installation has not taken was ready to go."""
-    query = select(func.min(outbox.c.created_at)).where(outbox.c.state == "waiting")
-    return conn.execute(query).scalar()
-
-
 def unsealed_since(conn: Connection) -> datetime | None:
     """When the first session ended of which there is no report yet."""
     sealed = select(outbox.c.session_id).where(outbox.c.kind == "report")

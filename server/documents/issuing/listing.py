@@ -50,7 +50,7 @@ def _version(version: DocumentVersion, base: str, reader: str) -> IssuedVersion:
         mine=signer is not None and signer.person == reader,
         findings=row["findings"] if row else [],
         received_at=row["received_at"] if row else None,
-        error=row["error"] if row else "",
+        error=version.error,
     )
 
 

@@ -23,6 +23,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection, RowMapping
 from server.store.documents import issuing as store
 from server.store.documents import reports
+from server.store.federation import outbox
 from server.store.meeting import events
 
 MAX_CACHED_SESSIONS = 8
@@ -36,11 +37,13 @@ class DocumentVersion:
     record: Record
     row: RowMapping | None  # None: it lies in the sealed report, and nobody has signed it
     blobs: Mapping[str, str]  # by form
+    error: str = ""  # why the outbox has not sent it
 
     @classmethod
-    def from_row(cls, row: RowMapping) -> "DocumentVersion":
+    def from_row(cls, row: RowMapping, error: str = "") -> "DocumentVersion":
         record = Record.from_row(row)
-        return cls(record, row, {form: record.blob_name(form) for form in ("pdf", "html", "docx")})
+        blobs = {form: record.blob_name(form) for form in ("pdf", "html", "docx")}
+        return cls(record, row, blobs, error)
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,8 +100,10 @@ def _folder(conn: Connection, course: SessionHistory) -> SessionDocuments:
     versions: dict[str, list[DocumentVersion]] = {
         name: [] for name in issuable_names(course) if name not in gone
     }
+    errors = outbox.errors(conn, store.OUTBOX_KIND, session_id)
     for row in store.versions(conn, store.OURS, session_id):
-        versions.setdefault(row["name"], []).append(DocumentVersion.from_row(row))
+        version = DocumentVersion.from_row(row, errors.get(row["sha256"], ""))
+        versions.setdefault(row["name"], []).append(version)
     for name in versions.keys() & IN_SEALED_REPORT:
         signed = {one.record.version for one in versions[name]}
         if (sealed := _sealed(conn, course, name)) and sealed.record.version not in signed:

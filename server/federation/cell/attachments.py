@@ -6,8 +6,7 @@ Reports never wait for attachments.
 """
 
 import hashlib
-from collections.abc import Callable, Mapping
-from datetime import timedelta
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 import structlog
@@ -15,22 +14,20 @@ import structlog
 from server.base.model import Done
 from server.base.threads import in_thread_pool
 from server.base.times import VIETNAM
-from server.federation.cell.reports import backoff_delay
 from server.federation.cell.resync import RECONCILE_INTERVAL
+from server.federation.outbox import Kind, Message, Peer, address, has_failed
 from server.federation.protocol.chunked_upload import upload_resumable
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.client import PeerClient, PeerRefused
 from server.federation.protocol.models import PapersHeld
 from server.store.accounts.rulings import rules_on
 from server.store.attachment_blobs import file_blob
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.database import RowMapping
+from server.store.database import Connection, RowMapping
 from server.store.federation import attachments as store
-from server.store.federation import peers
-from server.store.meeting import sessions
 from voting.decision import DecisionKind
 
-PATH, RULE = "/api/peer/papers", "archive.papers_handed_over"
+KIND, PATH, RULE = "attachment", "/api/peer/papers", "archive.papers_handed_over"
 log = structlog.get_logger()
 
 
@@ -46,65 +43,56 @@ def may_forward(paper: Mapping[Any, Any]) -> bool:
 
 
 class AttachmentSender:
-    """Sends the attachments that the committee lacks. There is one per worker."""
+    """Asks which attachments the committee has, and sends the rest."""
 
-    def __init__(
-        self, services: CoreServices, client: PeerClient, chance: Callable[[], float]
-    ) -> None:
-        self.services, self.client, self.chance = services, client, chance
-        self._due, self._reports, self._failed = services.clock(), 0, 0
-        self._unfit: set[str] = set()  # the committee refused them: not again on its line
+    def __init__(self, services: CoreServices, client: PeerClient) -> None:
+        self.services, self.client = services, client
+        self._missing: set[str] = set()  # at the committee, by id
+        self._rejected: set[str] = set()  # its log does not name them, so it never takes them
 
-    async def run_if_due(self) -> None:
-        """Forward after each new receipt and periodically, but not while a session runs."""
-        read, clock = self.services.database.read, self.services.clock
-        reports = await read(store.count_reports)
-        if reports == self._reports and clock() < self._due:
+    def kinds(self) -> list[Kind[Any]]:
+        return [
+            Kind("attachment_list", _lists, self._compare, every=RECONCILE_INTERVAL, bulk=True),
+            Kind(KIND, self._pending, self._send, bulk=True),
+        ]
+
+    async def _compare(self, to: Peer, _: None) -> None:
+        read, today = self.services.database.read, self.services.clock().astimezone(VIETNAM).date()
+        self._missing = set()
+        if not (await read(rules_on, today)).flag(RULE):
             return
-        if await read(sessions.running):
+        if not (ours := list(filter(may_forward, await read(store.reported, to["id"])))):
             return
-        self._reports, self._due = reports, clock() + RECONCILE_INTERVAL
+        there = set((await self.client.get(address(to), PATH, PapersHeld)).papers)
+        self._missing = {
+            row["id"]
+            for row in ours
+            if (row["session_id"], row["sha256"]) not in there and row["id"] not in self._rejected
+        }
+
+    def _pending(self, conn: Connection, to: Peer) -> Sequence[Message[RowMapping]]:
+        if not self._missing:
+            return []
+        # Read again, because an attachment may have been destroyed since the comparison.
+        rows = [row for row in store.reported(conn, to["id"]) if row["id"] in self._missing]
+        return [Message(row["id"], row, row["session_id"]) for row in rows]
+
+    async def _send(self, to: Peer, row: RowMapping) -> None:
+        data = await self.services.blobs.get(file_blob(row["id"]))
+        if (await in_thread_pool(hashlib.sha256, data)).hexdigest() != row["sha256"]:
+            raise BlobMissing(file_blob(row["id"]))
+        again = await self.services.database.read(has_failed, to, KIND, row["id"])
+        path = f"{PATH}/{row['session_id']}"
         try:
-            await self._forward()
-        except PeerUnavailable as error:
-            self._due = clock() + timedelta(seconds=backoff_delay(self._failed, self.chance()))
-            self._failed += 1
-            log.info("papers_wait", reason=str(error))
-        except PeerRefused as error:  # an earlier version, or we are not let in
-            log.info("papers_wait", reason=str(error))
-        else:
-            self._failed = 0
-
-    async def _forward(self) -> None:
-        read, now = self.services.database.read, self.services.clock()
-        committee, rules = (
-            await read(peers.committee),
-            await read(rules_on, now.astimezone(VIETNAM).date()),
-        )
-        if committee is None or not rules.flag(RULE):
-            return
-        to = PeerAddress(committee["id"], committee["url"])
-        if not (ours := list(filter(may_forward, await read(store.reported, to.installation)))):
-            return
-        there = set((await self.client.get(to, PATH, PapersHeld)).papers)
-        for paper in ours:
-            if (paper["session_id"], paper["sha256"]) in there or paper["id"] in self._unfit:
-                continue
-            if await read(sessions.running):
-                self._due = now
-                return
-            await self._send(to, paper)
-
-    async def _send(self, to: PeerAddress, paper: RowMapping) -> None:
-        """Send one attachment. A lost or damaged one is skipped; the fixity check reports it."""
-        try:
-            data = await self.services.blobs.get(file_blob(paper["id"]))
-            if (await in_thread_pool(hashlib.sha256, data)).hexdigest() == paper["sha256"]:
-                path = f"{PATH}/{paper['session_id']}"
-                await upload_resumable(self.client, to, path, data, Done, again=self._failed > 0)
-        except BlobMissing:
-            return
+            await upload_resumable(self.client, address(to), path, data, Done, again)
         except PeerRefused as refusal:
-            log.warning("paper_refused", session=paper["session_id"], reason=str(refusal))
-            if refusal.code == "paper_unknown":
-                self._unfit.add(paper["id"])
+            if refusal.code != "paper_unknown":
+                raise
+            log.warning("paper_refused", session=row["session_id"], reason=str(refusal))
+            self._rejected.add(row["id"])
+        self._missing.discard(row["id"])
+
+
+def _lists(conn: Connection, _to: Peer) -> Sequence[Message[None]]:
+    """Each new receipt makes a new key, so that the comparison is due at once."""
+    return [Message(str(store.count_reports(conn)), None)]

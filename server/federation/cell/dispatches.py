@@ -4,18 +4,19 @@ The cell polls, because few cells are reachable from outside.
 """
 
 import hashlib
-from collections.abc import Awaitable, Callable
+from collections.abc import Sequence
 from datetime import datetime, timedelta
-
-import structlog
+from typing import Any
 
 from server.base.model import Done
+from server.base.texts import say
 from server.base.times import VIETNAM
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.outbox import Kind, Message, Peer, RetryLater, address, poll
+from server.federation.protocol.client import PeerAddress, PeerClient
 from server.store.accounts import accounts, people
 from server.store.core import CoreServices
 from server.store.database import Connection
-from server.store.federation import dispatch_envelopes, peer_keys, peers
+from server.store.federation import dispatch_envelopes, peer_keys
 from server.store.federation import dispatches as store
 from server.store.federation.dispatch_envelopes import REPLIES, InvalidDispatch
 from server.store.federation.dispatch_models import (
@@ -26,53 +27,53 @@ from server.store.federation.dispatch_models import (
 )
 
 PATH = "/api/peer/dispatches"
-RETRY_DELAY = timedelta(
-    minutes=5
-)  # until one that failed is tried again; the others pass it meanwhile
-log = structlog.get_logger()
+POLL_INTERVAL = timedelta(seconds=10)
 
 
 class DispatchSync:
+    """Downloads the dispatches that we lack, then uploads the replies the committee lacks."""
+
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
-        self._failed: dict[str, datetime] = {}
+        self._sent: list[str] = []  # by the committee, as of the last poll
+        self._replies: set[str] | None = None  # that it has; None: both sides have the same
 
-    async def exchange(self) -> None:
-        """Download the dispatches that we lack, then upload the replies the committee lacks."""
+    def kinds(self) -> list[Kind[Any]]:
+        return [
+            poll("dispatch_list", self._compare, POLL_INTERVAL),
+            Kind("dispatch", self._to_download, self._download),
+            Kind("reply", self._to_upload, self._upload_reply),
+        ]
+
+    async def _compare(self, to: Peer) -> None:
         read = self.services.database.read
-        if (committee := await read(peers.committee)) is None:
-            return
-        to = PeerAddress(committee["id"], committee["url"])
-        here = await read(store.kinds, to.installation)
+        digest = dispatch_envelopes.digest(await read(store.kinds, to["id"]))
         cells = {row["id"]: row["name"] for row in await read(people.cells)}
-        try:
-            told = DispatchesHere(cells=cells, digest=dispatch_envelopes.digest(here))
-            there = await self.client.post_model(to, PATH, told, DispatchesThere)
-        except (PeerUnavailable, PeerRefused):  # also a version that sends none
-            return
-        if there.same:
-            return
-        await self._each(self._fetch, to, [one for one in there.sent if one not in here])
-        here, taken = await read(store.kinds, to.installation), set(there.replies)
-        ours = [one for one in here if here[one] in REPLIES and one not in taken]
-        await self._each(self._upload_reply, to, ours)
+        here = DispatchesHere(cells=cells, digest=digest)
+        there = await self.client.post_model(address(to), PATH, here, DispatchesThere)
+        self._sent, self._replies = list(there.sent), None if there.same else set(there.replies)
 
-    async def _each(
-        self, do: Callable[[PeerAddress, str], Awaitable[None]], to: PeerAddress, ids: list[str]
-    ) -> None:
-        now = self.services.clock()
-        self._failed = {one: at for one, at in self._failed.items() if now - at < RETRY_DELAY}
-        for one in ids:
-            try:
-                if one not in self._failed:
-                    await do(to, one)
-            except (PeerUnavailable, PeerRefused, InvalidDispatch) as error:
-                log.warning("dispatch_not_passed", dispatch=one, reason=str(error))
-                self._failed[one] = self.services.clock()
+    def _to_download(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
+        here = store.kinds(conn, to["id"]) if self._sent else {}
+        return [Message(name, name) for name in self._sent if name not in here]
 
-    async def _upload_reply(self, to: PeerAddress, name: str) -> None:
+    def _to_upload(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
+        if self._replies is None:
+            return []
+        ours = [name for name, kind in store.kinds(conn, to["id"]).items() if kind in REPLIES]
+        return [Message(name, name) for name in ours if name not in self._replies]
+
+    async def _upload_reply(self, to: Peer, name: str) -> None:
         (envelope,) = await self.services.database.read(store.find, id=name)
-        await self.client.post_model(to, "/api/peer/replies", envelope, Done)
+        await self.client.post_model(address(to), "/api/peer/replies", envelope, Done)
+        if self._replies is not None:
+            self._replies.add(name)
+
+    async def _download(self, to: Peer, name: str) -> None:
+        try:
+            await self._fetch(address(to), name)
+        except InvalidDispatch as error:
+            raise RetryLater(say("outbox.error.invalid")) from error
 
     async def _fetch(self, to: PeerAddress, name: str) -> None:
         services = self.services

@@ -5,80 +5,87 @@ the receipt and the review that the committee once signed, so that the time of r
 and the officer's decision are restored too.
 """
 
+from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import timedelta
+from typing import Any
 
 import structlog
 
 from server.base.model import Done
+from server.base.texts import say
 from server.documents.issuing.kinds import DISPOSABLE_DOCUMENTS
+from server.federation.cell.report_delivery import PATH as REPORTS
+from server.federation.outbox import Kind, Message, Peer, RetryLater, address, poll
 from server.federation.protocol.chunked_upload import upload_resumable
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.client import PeerClient
 from server.federation.protocol.models import Holdings, OwnWords, ReportReceipt, ReportStatus
-from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.database import RowMapping
+from server.store.database import Connection, RowMapping
 from server.store.documents import issuing
-from server.store.federation import chunks, peers
 from server.store.federation import holdings as store
 
-RECONCILE_INTERVAL, RETRY_DELAY = timedelta(minutes=15), timedelta(seconds=30)
-CHUNK_RETENTION = timedelta(days=7)  # pieces that were sent to us
+RECONCILE_INTERVAL = timedelta(minutes=15)
+PATH = "/api/peer/holdings"
 log = structlog.get_logger()
 
 
-class ReportReconciler:
-    """Periodically reconciles the cell's reports and documents with the committee's copies.
+@dataclass(frozen=True, slots=True)
+class _LostReport:
+    row: RowMapping
+    review: ReportStatus | None
+    whole: bool  # False: the committee has the report, but has lost its review
 
-    There is one per worker.
-    """
+
+class ReportReconciler:
+    """Compares the cell's reports and documents with the committee's copies."""
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
-        self._due = services.clock() + RETRY_DELAY
+        self._lost: dict[str, _LostReport] = {}  # by outbox id, the oldest first
 
-    async def run_if_due(self) -> None:
-        now = self.services.clock()
-        if now < self._due:
-            return
-        self._due = now + RECONCILE_INTERVAL
-        await self.services.database.write(chunks.drop_older, now - CHUNK_RETENTION)
-        try:
-            await self.reconcile()
-        except PeerUnavailable:
-            self._due = now + RETRY_DELAY
-        except PeerRefused:
-            return  # an earlier version, or we are not let in
+    def kinds(self) -> list[Kind[Any]]:
+        return [
+            poll("holdings", self._compare, RECONCILE_INTERVAL),
+            Kind("lost_report", self._pending, self._restore),
+        ]
 
-    async def reconcile(self) -> None:
-        """Raises PeerUnavailable, PeerRefused."""
+    async def _compare(self, to: Peer) -> None:
         database = self.services.database
-        if (committee := await database.read(peers.committee)) is None:
-            return
-        to = PeerAddress(committee["id"], committee["url"])
         # Ours first: what is acknowledged while we ask is not lost.
-        reports = await database.read(store.acknowledged, to.installation)
+        reports = await database.read(store.acknowledged, to["id"])
         documents = await database.read(issuing.delivered, issuing.OURS)
-        held = await self.client.get(to, "/api/peer/holdings", Holdings)
-        for row in reports:
-            try:
-                await self._restore_report(to, row, held.reports.get(row["sha256"]))
-            except (PeerRefused, BlobMissing) as error:
-                log.error("report_not_restored", session=row["session_id"], reason=str(error))
+        held = await self.client.get(address(to), PATH, Holdings)
+        found = {row["id"]: _loss(row, held.reports.get(row["sha256"])) for row in reports}
+        self._lost = {name: lost for name, lost in found.items() if lost}
         there, again = set(held.documents), {"send_at": self.services.clock(), "received_at": None}
         for row in documents:
             unwanted = row["name"] in DISPOSABLE_DOCUMENTS and row["session_id"] in held.disposed
             if row["sha256"] not in there and not unwanted:
                 await database.write(issuing.put, row, again)
 
-    async def _restore_report(self, to: PeerAddress, row: RowMapping, state: str | None) -> None:
-        review = ReportStatus.model_validate_json(row["body"]) if row["body"] else None
-        if state is None:
+    def _pending(self, _conn: Connection, _to: Peer) -> Sequence[Message[_LostReport]]:
+        return [Message(name, lost, lost.row["session_id"]) for name, lost in self._lost.items()]
+
+    async def _restore(self, to: Peer, lost: _LostReport) -> None:
+        row = lost.row
+        # A correction is only taken after the report that it corrects.
+        first = next(o for o in self._lost.values() if o.row["session_id"] == row["session_id"])
+        if first is not lost:
+            raise RetryLater(say("outbox.error.after_earlier"))
+        if lost.whole:
             log.warning("report_sent_again", session=row["session_id"])
             data = await self.services.blobs.get(row["blob"])
-            await upload_resumable(
-                self.client, to, "/api/peer/reports", data, ReportReceipt, again=True
-            )
-        elif review is None or review.state in ("received", state) or state == "accepted":
-            return
-        words = OwnWords(receipt=ReportReceipt.model_validate_json(row["receipt"]), review=review)
-        await self.client.post_model(to, "/api/peer/holdings", words, Done)
+            await upload_resumable(self.client, address(to), REPORTS, data, ReportReceipt, True)
+        receipt = ReportReceipt.model_validate_json(row["receipt"])
+        signed = OwnWords(receipt=receipt, review=lost.review)
+        await self.client.post_model(address(to), PATH, signed, Done)
+        del self._lost[row["id"]]
+
+
+def _loss(row: RowMapping, state: str | None) -> _LostReport | None:
+    """What the committee has lost of a report, given the state in which it holds it."""
+    review = ReportStatus.model_validate_json(row["body"]) if row["body"] else None
+    if state and (review is None or review.state in ("received", state) or state == "accepted"):
+        return None
+    return _LostReport(row, review, whole=state is None)

@@ -4,53 +4,62 @@ A signed review is appended to the session's log, and a return is notified to th
 leaders.
 """
 
+from collections.abc import Sequence
 from datetime import timedelta
 
 import structlog
 
 from server.base.times import to_text
 from server.federation.cell.app_client import AppClient, AppUnavailable
+from server.federation.outbox import Kind, Message, Peer, address
 from server.federation.protocol import statements
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.client import PeerClient, PeerRefused
 from server.federation.protocol.models import ReportStatus
 from server.session.log.events import ReportReviewed
 from server.store.accounts import accounts
 from server.store.core import CoreServices
 from server.store.database import Connection, RowMapping
 from server.store.documents import reports as report_store
+from server.store.federation import peers
 from voting.signing import PublicKey
 
-POLL_PERIOD = timedelta(
-    days=90
-)  # a report that nobody reviewed by then is not asked about any more
+POLL_INTERVAL = timedelta(seconds=30)
+POLL_PERIOD = timedelta(days=90)  # a report that nobody has reviewed by then is not polled for
 log = structlog.get_logger()
 
 
-async def poll_reviews(services: CoreServices, client: PeerClient, app: AppClient) -> None:
-    """One question for each session's newest report that is not accepted yet.
+def review_kind(services: CoreServices, client: PeerClient, app: AppClient) -> Kind[RowMapping]:
+    """One poll for each session whose newest report is not accepted yet."""
 
-    Stops when the committee or the application is away; the next call asks again.
-    """
-    since, asked = services.clock() - POLL_PERIOD, set[str]()
-    for row in await services.database.read(report_store.under_review, since):
-        if row["session_id"] in asked:
-            continue
-        asked.add(row["session_id"])
-        before = ReportStatus.model_validate_json(row["body"]) if row["body"] else None
-        if before is not None and before.state == "accepted":
-            continue
+    def pending(conn: Connection, to: Peer) -> Sequence[Message[RowMapping]]:
+        rows = report_store.under_review(conn, services.clock() - POLL_PERIOD)
+        newest = {row["session_id"]: row for row in reversed(rows) if row["peer_id"] == to["id"]}
+        return [
+            Message(row["id"], row, session_id)
+            for session_id, row in newest.items()
+            if (known := _known_review(row)) is None or known.state != "accepted"
+        ]
+
+    async def send(to: Peer, row: RowMapping) -> None:
+        before, path = _known_review(row), f"/api/peer/reports/{row['session_id']}"
         try:
-            path = f"/api/peer/reports/{row['session_id']}"
-            status = await client.get(PeerAddress(row["peer_id"], row["url"]), path, ReportStatus)
-            if status.sha256 != row["sha256"] or (before and _same(status, before)):
-                continue
+            status = await client.get(address(to), path, ReportStatus)
+        except PeerRefused:  # it has lost the report, which reconciliation sends again
+            return
+        if status.sha256 != row["sha256"] or (before and _same(status, before)):
+            return
+        try:
             if status.state != "received" and not await _log_review(app, row, status):
-                continue
-        except PeerRefused:
-            continue
-        except (PeerUnavailable, AppUnavailable):
+                return
+        except AppUnavailable:  # which has an alarm of its own
             return
         await services.database.write(_store_and_notify, services, row, status, before)
+
+    return Kind("review", pending, send, receivers=peers.committees, every=POLL_INTERVAL)
+
+
+def _known_review(row: RowMapping) -> ReportStatus | None:
+    return ReportStatus.model_validate_json(row["body"]) if row["body"] else None
 
 
 def _same(status: ReportStatus, before: ReportStatus) -> bool:

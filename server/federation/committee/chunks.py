@@ -5,6 +5,7 @@ Chunks are stored in the database, so any instance can accept the next one.
 
 import hashlib
 import re
+from datetime import timedelta
 
 from starlette.requests import Request
 
@@ -12,9 +13,11 @@ from server.base.errors import Conflict, NotFound
 from server.base.model import Done
 from server.federation.protocol.models import PiecesHeld
 from server.http.call import Call
+from server.store.core import CoreServices
 from server.store.federation import chunks as store
 
 # Of a file, 50 MB as of a paper; twice as many are kept for one sender, the newest.
+CHUNK_RETENTION = timedelta(days=7)
 MAX_CHUNKS = 800
 
 
@@ -54,3 +57,8 @@ async def read_upload(call: Call) -> bytes:
         await database.write(store.drop, *_parcel(call, digest))
         raise Conflict("parcel_broken")
     return data
+
+
+async def drop_stale_chunks(services: CoreServices) -> None:
+    """Background job: deletes the chunks of uploads that were never finished."""
+    await services.database.write(store.drop_older, services.clock() - CHUNK_RETENTION)

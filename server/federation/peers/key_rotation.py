@@ -4,7 +4,7 @@ A peer's new key is accepted at once if its previous key signed it. Otherwise it
 until an administrator types its fingerprint as the other side reads it out.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from datetime import datetime, timedelta
 
@@ -15,8 +15,9 @@ from server.accounts.identity.models import KeyAcceptance, KeyRotation
 from server.base.errors import BadInput, Conflict, NotFound, NotSignedIn
 from server.base.fingerprints import fingerprint, normalise_typed_code
 from server.base.keys import Keyring
+from server.federation.outbox import Kind, Message, Peer, address
 from server.federation.protocol import statements
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.client import PeerClient
 from server.federation.protocol.models import KeyRotations
 from server.store.accounts import accounts, people
 from server.store.caller import Actor
@@ -171,19 +172,17 @@ def _notify_administrators(
     )
 
 
-async def announce_rotations(services: CoreServices, client: PeerClient) -> None:
-    """Send our key rotations to every peer that does not know our current key yet."""
-    keys, database = services.keys, services.database
-    if not keys.rotations:
-        return
-    told = [KeyRotation.model_validate(asdict(one)) for one in keys.rotations[-MAX_ROTATIONS:]]
-    body = KeyRotations(installation=keys.installation_id, rotations=told)
-    for row in await database.read(peer_keys.peers_unaware_of_key, keys.seal.key_id):
-        try:
-            await client.announce_key_rotation(PeerAddress(row["id"], row["url"]), body)
-        except PeerUnavailable:
-            continue
-        except PeerRefused as refusal:
-            log.warning("key_rotation_not_taken", peer=row["id"], reason=str(refusal))
-            continue
-        await database.write(peer_keys.mark_key_delivered, row["id"], keys.seal.key_id)
+def key_rotation_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
+    """The outbox kind that sends our key rotations to every peer that lacks our current key."""
+    keys = services.keys
+
+    def receivers(conn: Connection) -> Sequence[Peer]:
+        return peer_keys.peers_unaware_of_key(conn, keys.seal.key_id) if keys.rotations else []
+
+    async def send(to: Peer, _: None) -> None:
+        last = [KeyRotation.model_validate(asdict(one)) for one in keys.rotations[-MAX_ROTATIONS:]]
+        body = KeyRotations(installation=keys.installation_id, rotations=last)
+        await client.announce_key_rotation(address(to), body)
+        await services.database.write(peer_keys.mark_key_delivered, to["id"], keys.seal.key_id)
+
+    return Kind("key_rotation", lambda _conn, _to: [Message("", None)], send, receivers=receivers)

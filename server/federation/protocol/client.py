@@ -49,6 +49,11 @@ class PeerRefused(Exception):
         super().__init__(f"{status} {code}")
         self.status, self.code, self.params = status, code, params
 
+    @property
+    def is_unknown_route(self) -> bool:
+        """Whether the peer runs a release that does not have the route."""
+        return self.code in ("not_found", "method_not_allowed")
+
 
 class PeerClient:
     """Signs every request with the installation's key. One per process, closed at its end, or for
@@ -93,6 +98,14 @@ class PeerClient:
         headers = {"content-type": "application/json"}
         data = body.model_dump_json().encode()
         await self._call("POST", to, "/api/peer/key", headers, data, Done)
+
+    async def is_reachable(self, to: PeerAddress) -> bool:
+        """Whether the peer answers a small public request."""
+        url, timeout = f"{to.url}/api/installation", httpx.Timeout(CONNECT_TIMEOUT)
+        try:
+            return (await send_bounded_request(self.http, "GET", url, {}, None, timeout)).is_success
+        except PeerUnavailable:
+            return False
 
     async def get(self, to: PeerAddress, path: str, answer: type[M]) -> M:
         headers = self._signed(to, "GET", path, b"")

@@ -100,6 +100,19 @@ class RecordingsWaiting(Model):
     why: str
 
 
+class WaitingMessage(Model):
+    """A message in the outbox whose last attempt failed."""
+
+    id: str
+    kind: str
+    name: str  # of its kind, as people read it
+    session: str  # the title; empty if it is about none
+    why: str
+    fault: bool  # the cause is on this side, and the administrator has to fix it
+    attempts: int
+    next_try_at: datetime
+
+
 class Peer(Model):
     id: str
     name: str
@@ -114,6 +127,8 @@ class Peer(Model):
     contact: str = ""
     phone: str = ""
     recordings: RecordingsWaiting | None = None  # of the committee to which ours go
+    unreachable_since: datetime | None = None
+    outbox: tuple[WaitingMessage, ...] = ()
 
 
 class Peers(Model):

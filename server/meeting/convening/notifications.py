@@ -15,6 +15,7 @@ from server.session.log.state import State
 from server.store.accounts import accounts
 from server.store.caller import Actor
 from server.store.database import Connection
+from server.store.federation import outbox, peers
 from server.store.meeting import convening as store
 
 # Each says when or whether a session is held; what was said before is then no longer so.
@@ -93,18 +94,7 @@ def notify_committees(conn: Connection, actor: Actor, state: State) -> None:
 
 def queue_schedule(conn: Connection, actor: Actor, message: ScheduleBody) -> None:
     body = message.model_dump_json()
-    for peer_id in store.committee_peers(conn):
-        store.put_in_outbox(
-            conn,
-            {
-                "id": actor.new_id(),
-                "peer_id": peer_id,
-                "kind": "schedule",
-                "session_id": message.session_id,
-                "body": body,
-                "sha256": hashlib.sha256(body.encode()).hexdigest(),
-                "state": "waiting",
-                "created_at": actor.now,
-                "next_try_at": actor.now,
-            },
-        )
+    digest = hashlib.sha256(body.encode()).hexdigest()
+    for to in peers.committees(conn):
+        about = actor.new_id(), to["id"], "schedule", message.session_id
+        outbox.queue(conn, *about, actor.now, sha256=digest, body=body)

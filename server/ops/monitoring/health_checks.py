@@ -27,6 +27,7 @@ from server.store import key_values, leases
 from server.store.archive import sessions as sessions_store
 from server.store.core import CoreServices
 from server.store.database import FULL, Connection
+from server.store.federation import outbox
 from server.store.ops import heartbeats
 from server.store.schema import SchemaBehind, require_current
 from signaling.client.localhost import tls_context
@@ -85,6 +86,7 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         backups=None if config.demo else kept.backups,
         damaged=kept.damaged,
         waiting_since=kept.waiting_since,
+        unsendable=kept.unsendable,
         committee_away=kept.committee_away,
         history_differs=kept.history_differs,
         unsent={name: kept.unsent[name] for name in told if name in kept.unsent},
@@ -103,6 +105,7 @@ class _Kept:
     scribe: transcription_health.TranscriberHeartbeat | None = None  # also where none is wanted
     damaged: int = 0
     waiting_since: datetime | None = None
+    unsendable: int = 0
     committee_away: datetime | None = None
     history_differs: bool = False
     disk_needed: int = 0
@@ -117,7 +120,7 @@ def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
     alive = heartbeats.any_alive(conn, "worker", now)
     worker = "ok" if leases.is_held(conn, "worker") else "idle" if alive else "away"
     recorder, committee = key_values.get(conn, "recorder"), key_values.get(conn, "committee_away")
-    waiting = [t for t in (key_values.waiting_since(conn), key_values.unsealed_since(conn)) if t]
+    waiting = [t for t in (outbox.waiting_since(conn), key_values.unsealed_since(conn)) if t]
     upload, overloaded = key_values.get(conn, "upload_waits"), key_values.get(conn, "overloaded")
     return _Kept(
         worker=worker,
@@ -126,6 +129,7 @@ def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
         scribe=transcription_health.last_heartbeat(conn) if config.words.recognises else None,
         damaged=sessions_store.count_damaged(conn),
         waiting_since=min(waiting, default=None),
+        unsendable=outbox.count_faults(conn),
         committee_away=committee[1] if committee else None,
         history_differs=key_values.get(conn, "history_differs") is not None,
         disk_needed=disk_space.bytes_needed(conn, bool(config.recording_url), now),

@@ -9,13 +9,13 @@ import asyncio
 import hashlib
 import json
 import secrets
-import time
-from collections.abc import Mapping
-
-import structlog
+from collections.abc import Mapping, Sequence
+from datetime import timedelta
+from typing import Any
 
 from recording.encryption import encryptor
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.outbox import Kind, Message, Peer, address, poll
+from server.federation.protocol.client import PeerClient, PeerUnavailable
 from server.recordings.committee.key_escrow import (
     audit_statement,
     deposit_statement,
@@ -26,74 +26,48 @@ from server.recordings.retention_models import AuditKey, Deposit, Deposited, Rec
 from server.recordings.statements import enrolled_key
 from server.store import key_values
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
-from server.store.federation import peers
+from server.store.database import Connection
 from server.store.meeting import sessions
-from server.store.recordings import handovers, retention
+from server.store.recordings import retention
 from voting.signing import PublicKey, from_base64url, to_base64url
 
 PATH = "/api/peer/vault"
-AUDIT_KEY_REFRESH = (
-    600.0  # seconds between two questions for the audit key, and before what was refused
-)
-RETRY_DELAY = 15.0  # seconds, while the committee is away, or nothing was to be done
-BATCH_SIZE = 5  # sessions in one step
-log = structlog.get_logger()
+AUDIT_KEY_REFRESH = timedelta(minutes=10)
 
 
 class KeyEscrowSender:
-    """Deposits session keys with the upper committee. There is one per worker."""
+    """Deposits session keys with the upper committee."""
 
     def __init__(self, services: CoreServices, client: PeerClient) -> None:
         self.services, self.client = services, client
+        self._audit = ""  # the committee's audit key, once this worker has fetched it
+
+    def kinds(self) -> list[Kind[Any]]:
+        return [
+            poll("audit_key", self._refresh_audit_key, AUDIT_KEY_REFRESH),
+            Kind("session_key", self._pending, self._send, bulk=True),
+        ]
+
+    async def _refresh_audit_key(self, committee: Peer) -> None:
         self._audit = ""
-        self._learn_at = self._look_at = 0.0  # of the steady clock
-        self._refused: set[str] = set()
+        self._audit = await self.fetch_audit_key(committee)
 
-    async def step(self) -> None:
-        read = self.services.database.read
-        committee = await read(peers.committee)
-        if committee is None:
-            return
-        try:
-            if time.monotonic() >= self._learn_at:
-                self._audit, self._learn_at = "", time.monotonic() + AUDIT_KEY_REFRESH
-                self._refused.clear()
-                self._audit = await self.fetch_audit_key(committee)
-            if self._audit:
-                await self._next(committee)
-        except PeerUnavailable:
-            self._audit, self._learn_at = "", time.monotonic() + RETRY_DELAY
-        except PeerRefused as refusal:
-            if refusal.status not in (404, 405):  # else of a version that has no audit key
-                self._learn_at = time.monotonic() + RETRY_DELAY
+    def _pending(self, conn: Connection, committee: Peer) -> Sequence[Message[str]]:
+        if not self._audit:
+            return []
+        between = self._recipient_pair(self._audit)
+        found = retention.without_escrowed_key(conn, committee["id"], between)
+        return [Message(one, one, one) for one in found]
 
-    async def _next(self, committee: RowMapping) -> None:
-        read = self.services.database.read
-        if await read(sessions.running):  # the line is theirs
-            return
-        if time.monotonic() < self._look_at and not await read(
-            handovers.due, self.services.clock()
-        ):
-            return
-        asked = committee["id"], self._recipient_pair(self._audit), self._refused, BATCH_SIZE
-        found = await read(retention.without_escrowed_key, *asked)
-        self._look_at = 0.0 if found else time.monotonic() + RETRY_DELAY
-        for session_id in found:
-            self._refused.add(session_id)  # whatever fails, the others go on
-            try:
-                await self.deposit(committee, self._audit, session_id)
-            except PeerRefused as refusal:
-                log.warning("key_not_deposited", session=session_id, reason=refusal.code)
-            else:
-                self._refused.discard(session_id)
+    async def _send(self, committee: Peer, session_id: str) -> None:
+        await self.deposit(committee, self._audit, session_id)
 
-    async def fetch_audit_key(self, committee: RowMapping) -> str:
+    async def fetch_audit_key(self, committee: Peer) -> str:
         """Fetch, verify and store the committee's audit key, to which keys are then wrapped.
 
         Raises PeerUnavailable or PeerRefused.
         """
-        nonce, to = secrets.token_hex(16), PeerAddress(committee["id"], committee["url"])
+        nonce, to = secrets.token_hex(16), address(committee)
         told = await self.client.get(to, f"{PATH}?nonce={nonce}", AuditKey)
         _require_signed(committee, audit_statement(told.recipient, nonce), told.signature)
         encryptor(told.recipient)  # one that is none must not keep sessions from getting their keys
@@ -101,7 +75,7 @@ class KeyEscrowSender:
         await self.services.database.write(key_values.put, session_keys.AUDIT, known, now)
         return told.recipient
 
-    async def deposit(self, committee: RowMapping, audit: str, session_id: str) -> None:
+    async def deposit(self, committee: Peer, audit: str, session_id: str) -> None:
         """Deposit one session's key and statements, and merge in the key that comes back.
 
         Raises PeerUnavailable, PeerRefused or Unavailable.
@@ -119,7 +93,7 @@ class KeyEscrowSender:
             recorder=to_base64url(recorder.spki) if recorder else "",
             statements=await services.database.read(_statements, session_id),
         )
-        to = PeerAddress(committee["id"], committee["url"])
+        to = address(committee)
         back = await self.client.post_model(to, f"{PATH}/{session_id}", told, Deposited)
         _require_signed(committee, deposit_statement(session_id, back.key), back.signature)
         theirs = session_keys.unwrap_key(
@@ -133,7 +107,7 @@ class KeyEscrowSender:
         return f"{age_key.recipient(self.services)} {audit}"
 
 
-def _require_signed(committee: RowMapping, statement: Mapping[str, str], signature: str) -> None:
+def _require_signed(committee: Peer, statement: Mapping[str, str], signature: str) -> None:
     """Verify the committee's signature on a statement.
 
     Responses are otherwise unsigned, so a man in the middle could substitute a key.

@@ -1,41 +1,38 @@
 """Sends a finished transcript to the upper committee, and again after each correction."""
 
-from datetime import timedelta
-
-import structlog
+from collections.abc import Sequence
 
 from server.base.errors import Conflict
 from server.base.model import Done
-from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.outbox import Kind, Message, Peer, RetryLater, address, explain_error
+from server.federation.protocol.client import PeerClient, PeerRefused
 from server.recordings.cell.handover import UNSUPPORTED_RETRY_DELAY
 from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import HandedTranscript
 from server.store.core import CoreServices
-from server.store.federation import peers
-from server.store.meeting import sessions
+from server.store.database import Connection
 from server.store.recordings import transcripts as store
 
-RETRY_DELAY = timedelta(seconds=20)
-log = structlog.get_logger()
+
+def transcript_kind(services: CoreServices, client: PeerClient) -> Kind[str]:
+    async def send(to: Peer, session_id: str) -> None:
+        row = await services.database.read(store.get_transcript, session_id)
+        if row is None:
+            return
+        try:
+            text = await transcription_storage.decrypt_transcript(services, row)
+            body = HandedTranscript(**{n: getattr(text, n) for n in HandedTranscript.model_fields})
+            await client.post_model(address(to), f"/api/peer/words/{session_id}", body, Done)
+        except (PeerRefused, Conflict) as error:
+            if error.code == "recording_before_report":  # until reconciliation has restored it
+                raise
+            if error.code != "recording_destroyed":
+                reason = explain_error(error) if isinstance(error, PeerRefused) else error.message
+                raise RetryLater(reason, UNSUPPORTED_RETRY_DELAY) from error
+        await services.database.write(store.replace, row, {"hand_at": None})
+
+    return Kind("transcript", _pending, send, bulk=True)
 
 
-async def send_next_transcript(services: CoreServices, client: PeerClient) -> None:
-    """Send the next due transcript, unless a running session needs the bandwidth."""
-    read, now = services.database.read, services.clock()
-    row = await read(store.to_hand_over, now)
-    if row is None or len(await read(sessions.running)) > 0:
-        return
-    committee, again = await read(peers.committee), None
-    if committee is None:
-        return
-    try:
-        text = await transcription_storage.decrypt_transcript(services, row)
-        body = HandedTranscript(**{n: getattr(text, n) for n in HandedTranscript.model_fields})
-        to = PeerAddress(committee["id"], committee["url"])
-        await client.post_model(to, f"/api/peer/words/{row['session_id']}", body, Done)
-    except (PeerUnavailable, PeerRefused, Conflict) as error:
-        passes = isinstance(error, PeerUnavailable) or error.code == "recording_before_report"
-        if error.code != "recording_destroyed":
-            again = now + (RETRY_DELAY if passes else UNSUPPORTED_RETRY_DELAY)
-        log.info("words_wait", session=row["session_id"], reason=str(error), again_at=again)
-    await services.database.write(store.replace, row, {"hand_at": again})
+def _pending(conn: Connection, to: Peer) -> Sequence[Message[str]]:
+    return [Message(one, one, one) for one in store.to_send(conn, to["id"])]

@@ -8,6 +8,7 @@ from sqlalchemy import Connection, RowMapping, Table, delete, insert, select, up
 from sqlalchemy.exc import IntegrityError
 
 from server.store.documents import register
+from server.store.federation.outbox import reported_sessions
 from server.store.tables.documents import issued_document as document
 from server.store.tables.documents import (
     issued_draft,
@@ -18,6 +19,7 @@ from server.store.tables.documents import (
 from server.store.tables.main import member, message, notice, session, summons
 
 OURS = ""  # in the place of a sender's id
+OUTBOX_KIND = "document"
 KEY = ("peer_id", "session_id", "name", "version")
 Values = Mapping[Any, Any]
 
@@ -82,9 +84,12 @@ def drop(conn: Connection, peer_id: str, session_id: str, names: Sequence[str]) 
     conn.execute(drafts.where(issued_draft.c.name.in_(names)))
 
 
-def to_send(conn: Connection, now: datetime) -> Sequence[RowMapping]:
-    query = select(document).where(document.c.send_at <= now).order_by(document.c.send_at)
-    return conn.execute(query.limit(20)).mappings().all()
+def to_send(conn: Connection, peer_id: str) -> Sequence[RowMapping]:
+    """Signed documents that are to go to that peer, which has their session's report."""
+    query = select(document).where(
+        document.c.send_at.is_not(None), document.c.session_id.in_(reported_sessions(peer_id))
+    )
+    return conn.execute(query.order_by(document.c.send_at)).mappings().all()
 
 
 def next_due_for_check(conn: Connection, now: datetime) -> RowMapping | None:

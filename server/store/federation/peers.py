@@ -1,4 +1,4 @@
-"""Queries for other installations: peers, the outbox and what was received."""
+"""Queries for other installations: peers, reports sent and what was received."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
@@ -21,6 +21,7 @@ from sqlalchemy.exc import IntegrityError
 
 from server.base.access_scope import AccessScope
 from server.store.accounts.assignments import scope_filter
+from server.store.federation.outbox import end_backoff
 from server.store.tables.documents import signatures_owed
 from server.store.tables.federation import (
     enrolment_code,
@@ -51,10 +52,15 @@ def peer_by_id(conn: Connection, peer_id: str) -> RowMapping | None:
     return conn.execute(select(peer).where(peer.c.id == peer_id)).mappings().first()
 
 
+def committees(conn: Connection) -> Sequence[RowMapping]:
+    """The confirmed installations of upper committees, the first enrolled first."""
+    query = select(peer).where(peer.c.kind == "committee", peer.c.confirmed_at.is_not(None))
+    return conn.execute(query.order_by(peer.c.enrolled_at)).mappings().all()
+
+
 def committee(conn: Connection) -> RowMapping | None:
     """The upper committee's installation: the first that both sides have confirmed."""
-    query = select(peer).where(peer.c.kind == "committee", peer.c.confirmed_at.is_not(None))
-    return conn.execute(query.order_by(peer.c.enrolled_at).limit(1)).mappings().first()
+    return next(iter(committees(conn)), None)
 
 
 def put_peer(conn: Connection, values: Values) -> bool:
@@ -72,8 +78,7 @@ def put_peer(conn: Connection, values: Values) -> bool:
 def set_peer_url(conn: Connection, peer_id: str, url: str, now: datetime) -> None:
     """Sets the address, and makes due what was put off because nobody answered at the old one."""
     conn.execute(update(peer).where(peer.c.id == peer_id).values(url=url))
-    waiting = (outbox.c.peer_id == peer_id) & (outbox.c.state == "waiting")
-    conn.execute(update(outbox).where(waiting).values(next_try_at=now))
+    end_backoff(conn, peer_id, now)
 
 
 def set_peer_contact(conn: Connection, peer_id: str, contact: str, phone: str) -> bool:
@@ -118,22 +123,6 @@ def use_code(conn: Connection, code_hash: str, now: datetime) -> bool:
 # What we send.
 
 
-def due(conn: Connection, now: datetime) -> Sequence[RowMapping]:
-    """Messages to send now, with the address and key of the receiver; oldest first."""
-    query = (
-        select(outbox, peer.c.url, peer.c.spki)
-        .join(peer, peer.c.id == outbox.c.peer_id)
-        .where(
-            outbox.c.state == "waiting",
-            outbox.c.next_try_at <= now,
-            peer.c.confirmed_at.is_not(None),
-        )
-        .order_by(outbox.c.created_at)
-        .limit(50)
-    )
-    return conn.execute(query).mappings().all()
-
-
 def report_message(conn: Connection, session_id: str) -> RowMapping | None:
     query = (
         select(outbox, peer.c.url, peer.c.spki)
@@ -142,32 +131,6 @@ def report_message(conn: Connection, session_id: str) -> RowMapping | None:
         .order_by(outbox.c.created_at.desc())
     )
     return conn.execute(query.limit(1)).mappings().first()
-
-
-def put_message(conn: Connection, values: Values) -> None:
-    conn.execute(insert(outbox).values(**values))
-
-
-def schedule_retry(conn: Connection, message_id: str, next_try_at: datetime, error: str) -> None:
-    conn.execute(
-        update(outbox)
-        .where(outbox.c.id == message_id)
-        .values(attempts=outbox.c.attempts + 1, next_try_at=next_try_at, error=error)
-    )
-
-
-def acknowledge(conn: Connection, message_id: str, state: str, receipt: str | None) -> None:
-    """The other side has it. A report is `received` until the log tells it, then `acknowledged`."""
-    attempts = outbox.c.attempts + 1
-    conn.execute(
-        update(outbox)
-        .where(outbox.c.id == message_id)
-        .values(state=state, attempts=attempts, error="", receipt=receipt)
-    )
-
-
-def finish_message(conn: Connection, message_id: str) -> None:
-    conn.execute(update(outbox).where(outbox.c.id == message_id).values(state="acknowledged"))
 
 
 # What we heard, as the upper committee's installation.

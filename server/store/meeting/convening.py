@@ -8,7 +8,7 @@ from sqlalchemy import Connection, and_, delete, func, insert, or_, select, upda
 
 from server.store.accounts.people import Line
 from server.store.meeting.sessions import NOT_ENDED
-from server.store.tables.federation import outbox, peer
+from server.store.tables.federation import outbox
 from server.store.tables.main import (
     agenda_item,
     cell,
@@ -287,13 +287,3 @@ def reply(conn: Connection, session_id: str, member_id: str, answer: str, reason
         .values(reply=answer, reason=reason)
     )
     return done.rowcount == 1
-
-
-def committee_peers(conn: Connection) -> Sequence[str]:
-    """Upper committees' installations that both sides have confirmed."""
-    query = select(peer.c.id).where(peer.c.kind == "committee", peer.c.confirmed_at.is_not(None))
-    return conn.execute(query.order_by(peer.c.enrolled_at)).scalars().all()
-
-
-def put_in_outbox(conn: Connection, values: Line) -> None:
-    conn.execute(insert(outbox).values(**values))

@@ -1,7 +1,7 @@
 """Queries for recording retention: key escrow, uploads, holds and destruction."""
 
 import json
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 from typing import Any
@@ -24,8 +24,8 @@ from sqlalchemy import (
 from sqlalchemy.exc import IntegrityError
 
 from server.store.accounts.people import CURRENT, Line
-from server.store.recordings.handovers import TAKEN
-from server.store.tables.federation import followed, inbox, outbox, received_file
+from server.store.federation.outbox import reported_sessions
+from server.store.tables.federation import followed, inbox, received_file
 from server.store.tables.main import (
     agenda_item,
     cell,
@@ -152,20 +152,14 @@ def logged_payloads(conn: Connection, session_id: str, kind: str) -> list[Any]:
     return [json.loads(body)["data"] for body in conn.execute(query).scalars() if body]
 
 
-def without_escrowed_key(
-    conn: Connection, peer_id: str, between: str, but: Collection[str], most: int
-) -> Sequence[str]:
+def without_escrowed_key(conn: Connection, peer_id: str, between: str) -> Sequence[str]:
     """Finished recordings whose report that committee has, but not their key as of today."""
-    reported = select(outbox.c.session_id).where(
-        outbox.c.peer_id == peer_id, outbox.c.kind == "report", outbox.c.state.in_(TAKEN)
-    )
     query = _recordings().where(
         recording.c.finished_at.is_not(None),
-        recording.c.session_id.in_(reported),
-        recording.c.session_id.not_in(but),
+        recording.c.session_id.in_(reported_sessions(peer_id)),
         func.coalesce(kept.c.escorted, "") != between,
     )
-    return conn.execute(query.limit(most)).scalars().all()
+    return conn.execute(query).scalars().all()
 
 
 def unmoved(conn: Connection) -> Sequence[RowMapping]:

@@ -8,6 +8,7 @@ from sqlalchemy import Connection, delete, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
 from server.store.accounts.people import Line
+from server.store.federation.outbox import reported_sessions
 from server.store.tables.transcripts import caption, transcript
 
 _listed = select(*(column for column in transcript.c if column.name != "sealed"))
@@ -53,9 +54,12 @@ def replace(conn: Connection, row: Line, values: Line) -> bool:
     return conn.execute(changed).rowcount == 1
 
 
-def to_hand_over(conn: Connection, now: datetime) -> Line | None:
-    query = select(transcript).where(transcript.c.stage == "logged", transcript.c.hand_at <= now)
-    return conn.execute(query.order_by(transcript.c.hand_at).limit(1)).mappings().first()
+def to_send(conn: Connection, peer_id: str) -> Sequence[str]:
+    """Sessions whose transcript is to go to that peer, which has their report."""
+    reported = transcript.c.session_id.in_(reported_sessions(peer_id))
+    owed = transcript.c.stage == "logged", transcript.c.hand_at.is_not(None)
+    query = select(transcript.c.session_id).where(*owed, reported).order_by(transcript.c.hand_at)
+    return conn.execute(query).scalars().all()
 
 
 def captions_of(conn: Connection, session_id: str) -> Line | None:

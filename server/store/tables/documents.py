@@ -26,10 +26,8 @@ issued_document = Table(  # each version; its file only grows, by signatures and
     text("sealed"),  # its record with the installation's seal, as JSON
     Column("findings", JSON, nullable=False),  # of the last check: level and sentence
     at("look_at", nullable=True),  # cell: to renew its stamp; committee: to check it again
-    at("send_at", nullable=True),
-    # Cell: sendings that failed in a row; committee: files that it took.
-    Column("attempts", Integer, nullable=False, server_default="0"),
-    text("error"),
+    at("send_at", nullable=True),  # cell: since when it is to be sent
+    Column("attempts", Integer, nullable=False, server_default="0"),  # committee: files taken
     at("received_at", nullable=True),
     Index("ix_issued_document_due", "send_at", "look_at"),
 )

@@ -3,6 +3,7 @@
 from sqlalchemy import (
     JSON,
     BigInteger,
+    Boolean,
     Column,
     ForeignKey,
     Index,
@@ -70,22 +71,32 @@ enrolment_code = Table(
     at("used_at", nullable=True),
 )
 
-outbox = Table(
+outbox = Table(  # queued messages to peers, and the failures of all other messages
     "outbox",
     metadata,
     Id(),
     ref("peer_id", "peer"),
-    Column("kind", BoundedString(20), nullable=False),  # schedule, running, report
-    ref("session_id", "session"),
+    Column("kind", BoundedString(20), nullable=False),
+    ref("session_id", "session", nullable=True),
     Column("blob", BoundedString(120)),
     Column("body", Text),
     Column("sha256", BoundedString(64), nullable=False),
-    Column("state", BoundedString(20), nullable=False),  # waiting, acknowledged
+    Column("state", BoundedString(20), nullable=False),  # waiting, received, acknowledged
     Column("attempts", Integer, nullable=False, server_default="0"),
     at("created_at"),
     at("next_try_at"),
     text("error"),
     Column("receipt", Text),
+    Column("fault", Boolean, nullable=False, server_default="0"),  # the cause is on this side
+)
+
+peer_backoff = Table(  # peers that are unreachable
+    "peer_backoff",
+    metadata,
+    Column("peer_id", BoundedString(40), ForeignKey("peer.id"), primary_key=True),
+    Column("failures", Integer, nullable=False),
+    at("since"),
+    at("retry_at"),
 )
 
 followed = Table(  # upper committee: each session of each cell installation, as last heard
@@ -151,9 +162,6 @@ handover = Table(  # cell: each finished recording on its way to the upper commi
     Column("state", BoundedString(10), nullable=False),  # waiting, done
     Column("files_left", Integer, nullable=False, server_default="0"),
     Column("bytes_left", BigInteger, nullable=False, server_default="0"),
-    Column("attempts", Integer, nullable=False, server_default="0"),  # failed in a row
-    at("next_try_at"),
-    text("error"),  # why it waits, as people read it
     at("changed_at"),
 )
 

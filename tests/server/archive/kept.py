@@ -7,10 +7,6 @@ from dataclasses import asdict, replace
 from recording.disk import SessionDisk
 from recording.signing import Signer
 from server.base.times import to_text
-from server.federation.cell.app_client import AppClient
-from server.federation.cell.attachments import AttachmentSender
-from server.federation.cell.reviews import poll_reviews
-from server.federation.protocol.client import PeerClient
 from server.recordings.retention.destruction import RecordingDestroyer
 from server.session.log import events as e
 from server.store.attachment_blobs import file_blob
@@ -19,7 +15,14 @@ from server.store.meeting import convening, sessions
 from server.store.recordings import handovers
 from server.store.recordings import status as status_store
 from tests.server.documents.issuing.office import Person, people_of
-from tests.server.federation.installations import SESSION, Installation, meeting_of, ok, until
+from tests.server.federation.installations import (
+    SESSION,
+    Installation,
+    meeting_of,
+    ok,
+    send_once,
+    until,
+)
 from tests.server.recordings.playback.conftest import Recorded
 from tests.server.recordings.retention.conftest import escort_of
 from tests.server.recordings.retention.test_destruction import seconded, without_term
@@ -41,8 +44,7 @@ async def acknowledged(cell: Installation, reports: int) -> bool:
 
 
 async def forwarded(cell: Installation) -> None:
-    async with PeerClient(cell.services.keys, cell.services.clock) as client:
-        await AttachmentSender(cell.services, client, lambda: 0.0).run_if_due()
+    await send_once(cell.services, "attachment_list", "attachment")
 
 
 async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
@@ -94,9 +96,7 @@ async def destroy_recording(cell: Installation, committee: Installation, chair: 
     for side in (cell, committee):
         await without_term(side)
     async with escort_of(cell) as escort:
-        app = AppClient(cell.config, cell.services.keys)
-        await poll_reviews(cell.services, escort.client, app)
-        await app.close()
+        await send_once(cell.services, "review")
         asked = {"act": "ask", "reason": "Theo 12-QĐ/ĐU"}
         ok(await chair("POST", f"/api/sessions/{SESSION}/keeping", json=asked))
         await seconded(cell)

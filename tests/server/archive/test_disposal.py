@@ -7,7 +7,6 @@ from datetime import UTC, datetime, timedelta
 from server.archive.disposal_job import dispose_due
 from server.base.fingerprints import fingerprint
 from server.base.times import from_text
-from server.federation.cell.resync import ReportReconciler
 from server.federation.protocol.client import PeerClient
 from server.store.documents import issuing
 from server.store.tables import main as t
@@ -19,7 +18,7 @@ from tests.server.archive.kept import forwarded, held
 from tests.server.archive.test_archive import CHECKS, OURS, faults
 from tests.server.archive.test_papers import THEIRS
 from tests.server.documents.issuing.office import ISSUED, tended
-from tests.server.federation.installations import SESSION, ok, review, until
+from tests.server.federation.installations import SESSION, ok, review, send_once, until
 from tests.server.recordings.retention.test_destruction import ruled
 from tests.server.recordings.retention.test_encryption import escorted
 
@@ -104,9 +103,9 @@ async def test_two_people_destroy_a_kind_after_its_term_and_nothing_else(pair, t
             )
         assert await left(committee) == [0, 0]
         await forwarded(cell)
-        async with PeerClient(cell.services.keys, cell.services.clock) as client:
-            await ReportReconciler(cell.services, client).reconcile()
-        assert not await cell.services.database.read(issuing.to_send, cell.services.clock())
+        await send_once(cell.services, "holdings", "lost_report")
+        to = committee.services.keys.installation_id
+        assert not await cell.services.database.read(issuing.to_send, to)
         assert (await left(committee), await left(cell)) == ([0, 0], [0, 3])  # the resolution's
 
         for site, ask, base in ((cell, chair, OURS), (committee, officer.request, THEIRS)):

@@ -17,9 +17,14 @@ from server.app import create_app
 from server.base.keys import Keyring, new_id, token_hash
 from server.base.times import from_text
 from server.config import Config
+from server.federation.cell.app_client import AppClient
+from server.federation.outbox import Outbox
+from server.federation.protocol.client import PeerClient
 from server.http.peer_signatures import signed_headers
 from server.http.services import Services
+from server.outbox_kinds import lanes
 from server.session.log.state import State
+from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import peers as store
 from server.store.meeting import events as event_store
@@ -248,3 +253,12 @@ async def signed_post(
     headers = signed_headers(keys, to, "POST", path, body, datetime.now(UTC)) | change
     async with httpx.AsyncClient() as http:
         return await http.post(receiver.url + path, content=body, headers=headers)
+
+
+async def send_once(services: CoreServices, *names: str) -> None:
+    """One pass of a new worker's outbox over the kinds with these names."""
+    app = AppClient(services.config, services.keys)
+    async with PeerClient(services.keys, lambda: datetime.now(UTC)) as client:
+        every = {one.name: one for lane in lanes(services, client, app).values() for one in lane}
+        await Outbox(services, client, lambda: 0.0, [every[name] for name in names]).send_due()
+    await app.close()

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 import pytest
 
 from server.base.errors import Unavailable
-from server.federation.cell.reports import reason_vi
+from server.federation.cell.report_delivery import explain_report_error
 from server.federation.protocol.chunked_upload import CHUNK_BYTES, upload_resumable
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.federation.protocol.models import ReportReceipt
@@ -58,7 +58,7 @@ async def test_what_never_passes_whole_arrives_in_pieces_and_waits_for_room(pair
             for attempt in range(len(data) // CHUNK_BYTES + 2):
                 with pytest.raises(PeerUnavailable) as raised:
                     await sent(pair, data, url, again=attempt > 0)
-                told.append(reason_vi(raised.value))
+                told.append(explain_report_error(raised.value))
     assert ("chưa trả lời" in told[0], "hết chỗ" in told[-1]) == (True, True)
     await committee.stop()
     await committee.start()
@@ -98,7 +98,7 @@ async def test_a_removed_installation_sends_nothing_more_and_its_dossiers_stay(p
         removed = ok(await admin.post(path, json={"reason": "Chi bộ đã sáp nhập"}))
         with pytest.raises(PeerRefused) as raised:
             await sent(pair, data)
-        assert "đã ngừng nhận" in reason_vi(raised.value)
+        assert "đã ngừng nhận" in explain_report_error(raised.value)
         assert ok(await officer.get(f"/api/officer/sessions/{SESSION}"))["sha256"] == receipt.sha256
         assert SESSION in [
             one["session_id"] for one in ok(await officer.get("/api/officer/board"))["waiting"]

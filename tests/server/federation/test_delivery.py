@@ -6,6 +6,7 @@ import json
 import time
 import zipfile
 from datetime import timedelta
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -16,18 +17,13 @@ from server.base.errors import Unavailable
 from server.base.keys import Keyring
 from server.base.times import to_text
 from server.documents.reports.bundle import build_signed_report, pack_report, unpack_report
-from server.federation.cell.reports import (
-    FIRST_DELAY,
-    LONGEST_DELAY,
-    BadReceipt,
-    backoff_delay,
-    check_receipt,
-)
+from server.federation.cell.report_delivery import is_receipt_for
 from server.federation.cell.witness import SEND_INTERVAL
 from server.federation.committee.inbox import store_schedule
 from server.federation.protocol import statements
 from server.federation.protocol.models import ReportReceipt, ScheduleBody
 from server.session.log.events import SYSTEM, UPPER, ReportReviewed, ReportSealed
+from server.store.federation import outbox
 from server.store.federation import peers as store
 from tests.server.federation.installations import (
     SESSION,
@@ -137,7 +133,7 @@ async def test_a_new_worker_takes_up_what_a_killed_one_left(pair: Pair):
     cell_side, _ = pair
     await cell_side.hold(closed(cell_side))
     async with cell_side.worker() as worker:
-        await worker.deliverer.advance(SESSION)
+        await worker.reports.advance(SESSION)
     assert len(await cell_side.events("report-sealed")) == 1
     async with cell_side.worker():
         await until(lambda: cell_side.events("report-received"))
@@ -266,28 +262,19 @@ async def test_a_receipt_signed_by_another_or_for_another_report_is_no_receipt(p
     data = package_of(cell_side, closed(cell_side))
     receipt = ReportReceipt(**ok(await deliver(cell_side, committee, data)))
     key = committee.services.keys.seal
-    row = {
-        "session_id": SESSION,
-        "sha256": receipt.sha256,
-        "spki": to_base64url(key.public.spki),
-    }
-    check_receipt(receipt, row)
+    spki = to_base64url(key.public.spki)
+    assert is_receipt_for(receipt, SESSION, receipt.sha256, spki)
     said = statements.receipt(SESSION, receipt.sha256, "BN 0001", "Đảng ủy xã Thử", START)
     for wrong in (
         receipt.model_copy(update={"number": "BN 0002"}),
         receipt.model_copy(update={"signature": PrivateKey.generate().sign(said)}),
         receipt.model_copy(update={"sha256": "0" * 64}),
     ):
-        with pytest.raises(BadReceipt):
-            check_receipt(wrong, row)
-    with pytest.raises(BadReceipt):
-        check_receipt(receipt, row | {"sha256": "0" * 64})
+        assert not is_receipt_for(wrong, SESSION, receipt.sha256, spki)
+    assert not is_receipt_for(receipt, SESSION, "0" * 64, spki)
 
 
-def test_retries_double_from_one_second_to_five_minutes():
-    assert [backoff_delay(n, 0.5) for n in range(4)] == [FIRST_DELAY, 2, 4, 8]
-    assert backoff_delay(50, 0.5) == LONGEST_DELAY
-    assert backoff_delay(0, 0.0) < backoff_delay(0, 1.0)
+def test_a_running_session_is_witnessed_every_ten_seconds():
     assert SEND_INTERVAL.total_seconds() == 10
 
 
@@ -303,18 +290,8 @@ async def test_a_convened_session_stands_on_the_board_as_due(pair: Pair):
         "starts_at": (now + timedelta(days=3)).isoformat(),
         "stage": "convened",
     }
-    message = {
-        "id": "message1",
-        "peer_id": committee.services.keys.installation_id,
-        "kind": "schedule",
-        "session_id": SESSION,
-        "body": json.dumps(body),
-        "sha256": "",
-        "state": "waiting",
-        "created_at": now,
-        "next_try_at": now,
-    }
-    await cell_side.services.database.write(store.put_message, message)
+    about = "message1", committee.services.keys.installation_id, "schedule", SESSION, now
+    await cell_side.services.database.write(partial(outbox.queue, body=json.dumps(body)), *about)
     async with cell_side.worker(), await committee.officer() as officer:
 
         async def due() -> bool:

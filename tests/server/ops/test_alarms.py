@@ -76,7 +76,7 @@ def test_each_trouble_has_its_alarm_and_its_words() -> None:
         HealthStatus(backups=BackupStatus(NOW - hour, "Không đọc được.")),
         HealthStatus(disks={"recordings": 20 * GB}, disk_needed=30 * GB),
         HealthStatus(scribe_silent=hour, overloaded_at=NOW - hour),
-        HealthStatus(scribe_problem="status 500"),
+        HealthStatus(scribe_problem="status 500", unsendable=1),
         HealthStatus(upload_waits=NOW - hour, damaged=1, history_differs=True),
         HealthStatus(backups=BackupStatus(NOW - 3 * day), unsent={"an@example.vn": NOW - hour}),
     ]

@@ -9,13 +9,11 @@ import httpx
 from argon2 import PasswordHasher
 
 from server.base.keys import token_hash
-from server.federation.cell.documents import IssuedDocumentJobs
-from server.federation.protocol.client import PeerClient
 from server.oversight.document_rechecks import recheck_next_document
 from server.store.core import CoreServices
 from server.store.documents import issuing as store
 from server.store.tables import main as t
-from tests.server.federation.installations import SESSION, Installation, ok, until
+from tests.server.federation.installations import SESSION, Installation, ok, send_once, until
 from tests.server.federation.test_delivery import closed
 from tests.server.session.meeting import Meeting
 
@@ -96,8 +94,7 @@ def later(site: Installation, **time: float) -> CoreServices:
 
 async def tended(services: CoreServices) -> None:
     """What a worker does with documents, until nothing is due."""
-    async with PeerClient(services.keys, lambda: datetime.now(UTC)) as client, asyncio.timeout(120):
-        tending = IssuedDocumentJobs(services, client, lambda: 0.0)
-        await tending.send_due()
+    async with asyncio.timeout(120):
+        await send_once(services, "document")
         while await services.database.read(store.next_due_for_check, services.clock()):
             await recheck_next_document(services)

@@ -39,6 +39,7 @@ from tests.server.federation.installations import (
     meeting_of,
     ok,
     review,
+    send_once,
     signed_post,
     until,
 )
@@ -164,7 +165,7 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
         shutil.copytree(tmp_path / "backup", data)
         await committee.start()
         assert (await officer.get(DOSSIER)).status_code == 404
-        await worker.comparing.reconcile()
+        await send_once(cell.services, "holdings", "lost_report")
     await tended(cell.services)
     after = ok(await officer.get(DOSSIER))
     for same in ("sha256", "state", "received_at", "receipt_number", "review_note", "corrections"):

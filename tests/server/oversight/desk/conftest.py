@@ -5,13 +5,11 @@ from datetime import UTC, datetime
 import httpx
 import pytest
 
-from server.federation.cell.dispatches import DispatchSync
-from server.federation.protocol.client import PeerClient
 from server.oversight.desk.indexing import Indexer
 from server.store.database import Connection
 from server.store.tables.main import member, role, summons
 from tests.server.federation.conftest import cell_side, committee, pair
-from tests.server.federation.installations import SESSION, Installation, meeting_of
+from tests.server.federation.installations import SESSION, Installation, meeting_of, send_once
 from tests.server.oversight.portal.test_officer import Pair, delivered
 from tests.server.session.meeting import Meeting
 
@@ -53,5 +51,4 @@ async def of_cell(side: Installation, office: str, person: str = "") -> httpx.As
 
 
 async def exchange(side: Installation) -> None:
-    async with PeerClient(side.services.keys, side.services.clock) as client:
-        await DispatchSync(side.services, client).exchange()
+    await send_once(side.services, "dispatch_list", "dispatch", "reply")

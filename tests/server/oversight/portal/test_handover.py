@@ -19,13 +19,14 @@ from pyrage import x25519
 
 from recording.encryption import encryptor
 from server import app
+from server.federation.outbox import Outbox
 from server.federation.protocol.client import TIMEOUT, PeerClient
 from server.recordings.cell.handover import RecordingSender
 from server.recordings.committee import selection
 from server.recordings.storage import committee_copies
 from server.routes import ROUTES
 from server.store.database import Connection
-from server.store.federation import peers as store
+from server.store.federation import outbox
 from server.store.recordings import handovers
 from server.store.recordings import status as status_store
 from server.store.tables.federation import handed_file, handover
@@ -54,9 +55,8 @@ async def reported(
 
     def write(conn: Connection) -> None:
         now = cell_side.services.clock()
-        message = {"id": "m1", "peer_id": committee.services.keys.installation_id, "sha256": ""}
-        told = {"kind": "report", "session_id": SESSION, "state": "acknowledged"}
-        store.put_message(conn, message | told | {"created_at": now, "next_try_at": now})
+        outbox.queue(conn, "m1", committee.services.keys.installation_id, "report", SESSION, now)
+        outbox.acknowledge(conn, "m1")
         status_store.finish(conn, SESSION, finished, now)
 
     await cell_side.services.database.write(write)
@@ -92,25 +92,30 @@ class Torn(httpx.AsyncByteStream):
         raise httpx.WriteError("cut")
 
 
-def worker_of(cell_side: Installation, line: Line | None = None, later: int = 0) -> RecordingSender:
+def worker_of(cell_side: Installation, line: Line | None = None, later: int = 0) -> Outbox:
     """As it begins anew, so many hours from now."""
     services = cell_side.services
     client = PeerClient(services.keys, services.clock)
     client.http = httpx.AsyncClient(transport=line or Line(), timeout=TIMEOUT)
     ahead = replace(services, clock=lambda: services.clock() + timedelta(hours=later))
-    return RecordingSender(ahead, client, lambda: 0.0)
+    return Outbox(ahead, client, lambda: 0.0, RecordingSender(ahead, client).kinds())
 
 
 async def standing(cell_side: Installation) -> Any:
     return await cell_side.services.database.read(handovers.get_handover, SESSION)
 
 
+async def failures(cell_side: Installation) -> list[outbox.OutboxRow]:
+    failing = await cell_side.services.database.read(outbox.failing)
+    return [row for row, _ in failing if row.kind == "recording"]
+
+
 async def handed_over(pair: Pair, line: Line | None = None) -> None:
     for later in range(8):
-        await worker_of(pair[0], line, 72 + later).step()
+        await worker_of(pair[0], line, 72 + later).send_due()
         if (await standing(pair[0]))["state"] == "done":
             return
-    raise AssertionError((await standing(pair[0]))["error"])
+    raise AssertionError(await failures(pair[0]))
 
 
 def stored(committee: Installation) -> Counter[bytes]:
@@ -185,6 +190,7 @@ async def test_wherever_it_is_cut_it_goes_on_and_sends_nothing_twice(pair: Pair)
     def again(conn: Connection) -> None:
         conn.execute(handed_file.delete())
         conn.execute(handover.delete())
+        outbox.end_backoff(conn, pair[1].services.keys.installation_id, pair[0].services.clock())
         handovers.begin(conn, SESSION, pair[0].services.clock())
 
     for _ in range(50):
@@ -249,11 +255,11 @@ async def test_a_recording_of_before_the_upgrade_comes_when_it_is_asked_for(pair
         conn.execute(handover.delete())
 
     await pair[0].services.database.write(before)
-    await worker_of(pair[0]).step()
+    await worker_of(pair[0]).send_due()
     assert await standing(pair[0]) is None
     async with await pair[1].officer() as officer:
         ok(await officer.post(f"{OFFICER}/copy"))
-    await worker_of(pair[0]).step()
+    await worker_of(pair[0]).send_due()
     await handed_over(pair)
     assert stored(pair[1]) == segments(pair[0])
 
@@ -282,15 +288,15 @@ async def test_a_full_committee_says_so_and_gets_the_rest_once_there_is_room(
         monkeypatch.setattr(where, name, value)
         tried = []
         for hour in range(4):
-            await worker_of(pair[0], later=24 * day + hour).step()
-            tried.append((await standing(pair[0]))["attempts"])
+            await worker_of(pair[0], later=24 * day + hour).send_due()
+            tried.append((await failures(pair[0]))[0].attempts)
         monkeypatch.undo()
         assert tried[1:] == list(range(tried[1], tried[1] + 3))  # each pause is longer
-        row = await standing(pair[0])
-        assert "hết chỗ" in row["error"]
+        (row,) = await failures(pair[0])
+        assert "hết chỗ" in row.error
         async with await pair[0].officer("administrator") as administrator:
             [peer] = ok(await administrator.get("/api/admin/peers"))["peers"]
-            assert peer["recordings"] == {"sessions": 1, "why": row["error"]}
+            assert peer["recordings"] == {"sessions": 1, "why": row.error}
         assert not stored(pair[1])
     await pair[0].stop()
     verdict = await get_verdict(pair[1])
@@ -313,17 +319,17 @@ async def test_a_committee_of_the_released_version_is_left_alone_for_a_day(
     line = Line()
     worker = worker_of(pair[0], line)
     for _ in range(3):
-        await worker.step()
+        await worker.send_due()
     assert line.asked == 2  # what it wants, and one offer
-    row = await standing(pair[0])
-    assert row["next_try_at"] - pair[0].services.clock() > timedelta(hours=23)
+    (row,) = await failures(pair[0])
+    assert row.next_try_at - pair[0].services.clock() > timedelta(hours=23)
     async with await pair[1].officer() as officer:  # who plays from the cell, as ever
         assert len(ok(await officer.get(f"{OFFICER}/recording"))["tracks"]) == 3
     await pair[1].stop()
     monkeypatch.undo()
     await pair[1].start()
-    await worker_of(pair[0], later=25).step()
-    assert (await standing(pair[0]))["error"] == ""
+    await worker_of(pair[0], later=25).send_due()
+    assert await failures(pair[0]) == []
 
 
 async def test_a_file_that_is_not_the_recorders_is_refused_and_named(pair: Pair):
@@ -362,10 +368,10 @@ async def test_nothing_is_sent_while_people_are_in_a_session(pair: Pair):
         conn.execute(session.update().values(stage=word))
 
     await pair[0].services.database.write(stage, "items")
-    await worker_of(pair[0], line).step()
+    await worker_of(pair[0], line).send_due()
     assert line.asked == 0
     await pair[0].services.database.write(stage, "closed")
-    await worker_of(pair[0], line).step()
+    await worker_of(pair[0], line).send_due()
     assert line.asked > 0
 
 

@@ -10,8 +10,6 @@ import httpx
 import pytest
 
 from server.base.errors import Conflict
-from server.federation.cell.app_client import AppClient
-from server.federation.cell.reviews import poll_reviews
 from server.recordings.keys import session_keys
 from server.recordings.retention import destruction
 from server.recordings.retention.destruction import RecordingDestroyer, sign_with_key_history
@@ -21,7 +19,7 @@ from server.recordings.storage import segments as storage_segments
 from server.verify.command import verify
 from server.verify.destruction import consent_statement
 from server.verify.recordings import DESTRUCTION
-from tests.server.federation.installations import SESSION, Installation, ok, review
+from tests.server.federation.installations import SESSION, Installation, ok, review, send_once
 from tests.server.oversight.portal.test_handover import OFFICER, Pair, handed_over, segments
 from tests.server.oversight.portal.test_officer import get_verdict, sentences
 from tests.server.recordings.retention.conftest import (
@@ -39,11 +37,9 @@ SEALED = b"age-encryption.org"
 
 
 async def accepted(pair: Pair) -> None:
-    async with await pair[1].officer() as officer, escort_of(pair[0]) as escort:
+    async with await pair[1].officer() as officer:
         ok(await review(officer, True))
-        app = AppClient(pair[0].config, pair[0].services.keys)
-        await poll_reviews(pair[0].services, escort.client, app)
-        await app.close()
+    await send_once(pair[0].services, "review")
 
 
 async def without_term(side: Installation) -> None:

@@ -26,15 +26,15 @@ from server.routes import ROUTES
 from server.store import key_values
 from server.store.blobs import BlobMissing
 from server.store.composition import build_core
+from server.store.federation import outbox, peers
 from tests.server.conftest import Desk
-from tests.server.federation.installations import SESSION, Installation, ok
+from tests.server.federation.installations import SESSION, Installation, ok, send_once
 from tests.server.oversight.portal.test_handover import OFFICER, Pair, segments
 from tests.server.oversight.portal.test_officer import get_verdict, sentences
 from tests.server.recordings.retention.conftest import (
     SAID,
     Taping,
     checked_export,
-    escort_of,
     holding,
     reported,
     said,
@@ -52,8 +52,10 @@ async def heard(side: Installation) -> bool:
 
 
 async def escorted(cell: Installation) -> None:
-    async with escort_of(cell) as escort:
-        await escort.step()
+    """As a new worker does, after any backoff has passed."""
+    committee = await cell.services.database.read(peers.committee)
+    await cell.services.database.write(outbox.end_backoff, committee["id"], cell.services.clock())
+    await send_once(cell.services, "audit_key", "session_key")
 
 
 def test_a_derived_key_is_written_as_age_writes_it():

@@ -7745,6 +7745,16 @@ export interface components {
             phone: string;
             /** @default null */
             recordings: components["schemas"]["RecordingsWaiting"] | null;
+            /**
+             * Unreachable Since
+             * @default null
+             */
+            unreachable_since: string | null;
+            /**
+             * Outbox
+             * @default []
+             */
+            outbox: components["schemas"]["WaitingMessage"][];
         };
         /**
          * PeerCard
@@ -9884,6 +9894,31 @@ export interface components {
             motion: string;
             /** Reason */
             reason: string;
+        };
+        /**
+         * WaitingMessage
+         * @description A message in the outbox whose last attempt failed.
+         */
+        WaitingMessage: {
+            /** Id */
+            id: string;
+            /** Kind */
+            kind: string;
+            /** Name */
+            name: string;
+            /** Session */
+            session: string;
+            /** Why */
+            why: string;
+            /** Fault */
+            fault: boolean;
+            /** Attempts */
+            attempts: number;
+            /**
+             * Next Try At
+             * Format: date-time
+             */
+            next_try_at: string;
         };
         /**
          * WantedFiles

@@ -20,6 +20,7 @@
   import { firstSteps } from '$texts/vi/first-steps';
   import { handover } from '$texts/vi/handover';
   import StepUp from '../member/StepUp.svelte';
+  import PeerOutbox from './PeerOutbox.svelte';
   import Loaded from '$lib/ui/Loaded.svelte';
 
   const t = texts(admin);
@@ -133,9 +134,9 @@
               {#if peer.recordings}
                 <span class="meta">
                   {copies('waiting', { n: peer.recordings.sessions })}
-                  {peer.recordings.why}
                 </span>
               {/if}
+              <PeerOutbox {peer} />
             </div>
             {#if peer.proposed}
               <span class="warn"><TriangleAlert size={18} />{t('peers.new')}</span>

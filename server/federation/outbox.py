@@ -1,0 +1,267 @@
+"""The outbox: sends everything that goes to a peer, and retries it with exponential backoff.
+
+A `Kind` says which messages are pending and how one is sent. It never retries by itself. The
+outbox keeps two backoffs in the database:
+
+- one for each message that fails, so that it never blocks the others;
+- one for each peer that is unreachable, so that its messages wait together.
+
+Witnessing does not go through the outbox, because a late countersignature is worthless.
+"""
+
+import hashlib
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any, Generic, TypeVar
+
+import structlog
+
+from server.base.texts import say
+from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.store.blobs import BlobMissing
+from server.store.core import CoreServices
+from server.store.database import Connection, RowMapping
+from server.store.federation import outbox as store
+from server.store.federation import peers
+from server.store.federation.outbox import Backoff, OutboxRow
+from server.store.meeting import sessions
+
+FIRST_DELAY, LONGEST_DELAY = 1.0, 300.0  # seconds
+log = structlog.get_logger()
+
+T = TypeVar("T")
+Peer = RowMapping
+PeerError = PeerUnavailable | PeerRefused
+
+
+class RetryLater(Exception):
+    """Raised by `Kind.send`: the message waits, and people are shown `reason`.
+
+    `delay` replaces the exponential backoff.
+    """
+
+    def __init__(self, reason: str, delay: timedelta | None = None) -> None:
+        super().__init__(reason)
+        self.reason, self.delay = reason, delay
+
+
+@dataclass(frozen=True, slots=True)
+class Message(Generic[T]):
+    """Something to send. `key`, of at most 64 characters, is unique for its kind and peer."""
+
+    key: str
+    data: T
+    session_id: str | None = None
+
+
+def explain_error(error: PeerError) -> str:
+    """Why a message waits, for kinds that have no sentences of their own."""
+    if isinstance(error, PeerUnavailable):
+        return say("outbox.error.away")
+    if error.is_unknown_route:
+        return say("outbox.error.old")
+    return say("outbox.error.refused", code=error.code[:40])
+
+
+def upper_committee(conn: Connection) -> Sequence[Peer]:
+    committee = peers.committee(conn)
+    return [committee] if committee else []
+
+
+@dataclass(frozen=True, slots=True)
+class Kind(Generic[T]):
+    """One kind of message. People read its name as the text `outbox.kind.<name>`."""
+
+    name: str
+    pending: Callable[[Connection, Peer], Sequence[Message[T]]]
+    send: Callable[[Peer, T], Awaitable[object]]  # after it, the message is no longer pending
+    explain: Callable[[PeerError], str] = explain_error
+    receivers: Callable[[Connection], Sequence[Peer]] = upper_committee
+    every: timedelta | None = None  # a poll stays pending, and is repeated at this interval
+    bulk: bool = False  # waits while a session runs, which needs the bandwidth
+
+
+def poll(
+    name: str, send: Callable[[Peer], Awaitable[object]], every: timedelta, bulk: bool = False
+) -> Kind[None]:
+    """A kind with one request that is repeated at an interval."""
+    always = [Message("", None)]
+    return Kind(name, lambda _conn, _peer: always, lambda to, _: send(to), every=every, bulk=bulk)
+
+
+def address(peer: Peer) -> PeerAddress:
+    return PeerAddress(peer["id"], peer["url"])
+
+
+def backoff_delay(attempts: int, random: float) -> float:
+    """Return the backoff in seconds after `attempts` failures; `random` is from 0 to 1.
+
+    It doubles from one second to five minutes. Jitter of a quarter either way keeps cells
+    from all retrying at once when their committee comes back.
+    """
+    steady = min(LONGEST_DELAY, FIRST_DELAY * 2.0 ** min(attempts, 20))
+    return steady * (0.75 + 0.5 * random)
+
+
+def row_id(peer: Peer, kind: str, key: str) -> str:
+    """The id of a message's row. The key of a queued message is its row's id already."""
+    if kind in store.QUEUED_KINDS:
+        return key
+    return hashlib.sha256(f"{peer['id']}/{kind}/{key}".encode()).hexdigest()[:40]
+
+
+def has_failed(conn: Connection, peer: Peer, kind: str, key: str) -> bool:
+    """Whether this is a retry, which uploads a file in resumable chunks."""
+    row = store.get(conn, row_id(peer, kind, key))
+    return row is not None and row.attempts > 0
+
+
+@dataclass(frozen=True, slots=True)
+class _Entry:
+    """A pending message with its stored failures."""
+
+    id: str
+    peer: Peer
+    message: Message[Any]
+    row: OutboxRow | None
+
+    @property
+    def is_new(self) -> bool:
+        return self.row is None or self.row.attempts == 0
+
+
+class Outbox:
+    """Sends the due messages of some kinds, one after another and in the order of the kinds.
+
+    `random` returns numbers from 0 to 1.
+    """
+
+    def __init__(
+        self,
+        services: CoreServices,
+        client: PeerClient,
+        random: Callable[[], float],
+        kinds: Sequence[Kind[Any]],
+    ) -> None:
+        self.services, self.client, self.random, self.kinds = services, client, random, kinds
+        self._next_polls: dict[str, datetime] = {}  # a new worker polls at once
+
+    async def send_due(self) -> datetime | None:
+        """Try each due message once. Returns when to call again, if anything is pending."""
+        now = self.services.clock()
+        self._next_polls = {name: at for name, at in self._next_polls.items() if at > now}
+        times = [at for kind in self.kinds for at in await self._send_kind(kind)]
+        return min(times, default=None)
+
+    async def _send_kind(self, kind: Kind[Any]) -> list[datetime]:
+        database, times = self.services.database, []
+        entries, obsolete = await database.read(self._entries, kind)
+        if obsolete:
+            await database.write(store.forget_failures, obsolete)
+        for entry in entries:
+            at = self._next_polls.get(entry.id) or (entry.row and entry.row.next_try_at)
+            if at and at > self.services.clock():
+                times.append(at)
+            elif kind.bulk and len(await database.read(sessions.running)) > 0:
+                break
+            else:
+                times.append(await self._attempt(kind, entry))
+        return times
+
+    def _entries(self, conn: Connection, kind: Kind[Any]) -> tuple[list[_Entry], list[str]]:
+        """The pending messages, and the rows of failed ones that are no longer pending."""
+        entries, obsolete = [], list[str]()
+        for peer in kind.receivers(conn):
+            rows = {row.id: row for row in store.waiting(conn, peer["id"], kind.name)}
+            for message in kind.pending(conn, peer):
+                name = row_id(peer, kind.name, message.key)
+                entries.append(_Entry(name, peer, message, rows.pop(name, None)))
+            obsolete += rows
+        return entries, obsolete
+
+    async def _attempt(self, kind: Kind[Any], entry: _Entry) -> datetime:
+        """Send one message unless its peer is down. Returns when to look at it again."""
+        write, clock = self.services.database.write, self.services.clock
+        # A new report restarts the backoff: its chair is waiting, and the peer may be back.
+        restart = entry.is_new and kind.name in store.QUEUED_KINDS
+        if retry_at := await self._down_until(entry.peer, restart):
+            if not kind.every:  # so that screens say why it waits
+                reason = kind.explain(PeerUnavailable("backoff"))
+                await write(self._record_failure, kind, entry, reason, retry_at)
+            return retry_at
+        try:
+            await kind.send(entry.peer, entry.message.data)
+        except Exception as error:
+            return await self._failed(kind, entry, error)
+        if entry.row:
+            await write(store.forget_failures, [entry.id])
+        if kind.every is None:
+            return clock()  # a transfer in batches may have more
+        self._next_polls[entry.id] = clock() + kind.every
+        return self._next_polls[entry.id]
+
+    async def _down_until(self, peer: Peer, restart: bool) -> datetime | None:
+        """When the peer is tried next, if it is in backoff. Probes it once that time has come."""
+        database, now = self.services.database, self.services.clock()
+        backoff = await database.read(store.backoff, peer["id"])
+        if backoff is None:
+            return None
+        if backoff.retry_at > now and not restart:
+            return backoff.retry_at
+        if not await self.client.is_reachable(address(peer)):
+            return await database.write(self._extend_backoff, peer["id"], restart)
+        await database.write(store.end_backoff, peer["id"], now)
+        return None
+
+    async def _failed(self, kind: Kind[Any], entry: _Entry, error: Exception) -> datetime:
+        write, fault = self.services.database.write, False
+        again: datetime | None = None
+        about = {"kind": kind.name, "session": entry.message.session_id, "reason": str(error)}
+        match error:
+            case RetryLater():
+                reason = error.reason
+                again = self.services.clock() + error.delay if error.delay else None
+            case PeerUnavailable() | PeerRefused():
+                reason = kind.explain(error)
+                # Without an answer, a probe tells a peer that is down from a message that is too
+                # large for the connection.
+                if not error.code and not await self.client.is_reachable(address(entry.peer)):
+                    again = await write(self._extend_backoff, entry.peer["id"], False)
+            case BlobMissing():
+                reason, fault = say("outbox.error.file_missing"), True
+            case _:
+                log.error("delivery_crashed", **about, exc_info=error)
+                reason, fault = say("outbox.error.unexpected"), True
+        retry_at = await write(self._record_failure, kind, entry, reason, again, fault)
+        log.warning("delivery_failed", **about, again_at=retry_at)
+        return retry_at
+
+    def _extend_backoff(self, conn: Connection, peer_id: str, restart: bool) -> datetime:
+        now, before = self.services.clock(), store.backoff(conn, peer_id)
+        if before and before.retry_at > now and not restart:
+            return before.retry_at  # another outbox of this worker has just found the same
+        failures = before.failures if before and not restart else 0
+        retry_at = now + timedelta(seconds=backoff_delay(failures, self.random()))
+        since = before.since if before else now
+        store.set_backoff(conn, Backoff(peer_id, failures + 1, since, retry_at))
+        return retry_at
+
+    def _record_failure(
+        self,
+        conn: Connection,
+        kind: Kind[Any],
+        entry: _Entry,
+        reason: str,
+        again: datetime | None,
+        fault: bool = False,
+    ) -> datetime:
+        now, row = self.services.clock(), store.get(conn, entry.id)
+        if row is None:
+            about = entry.id, entry.peer["id"], kind.name, entry.message.session_id
+            store.queue(conn, *about, now, sha256=entry.message.key)
+        if again is None:
+            delay = timedelta(seconds=backoff_delay(row.attempts if row else 0, self.random()))
+            again = now + min(delay, kind.every or delay)
+        store.record_failure(conn, entry.id, again, reason, fault)
+        return again

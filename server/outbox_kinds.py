@@ -1,0 +1,43 @@
+"""Every kind of message to peers, in lanes.
+
+Each lane is one background job, so that a long upload delays no report. Within a lane the order
+matters: a poll comes before the kinds that act on its answer.
+"""
+
+from typing import Any
+
+from server.federation.cell.app_client import AppClient
+from server.federation.cell.attachments import AttachmentSender
+from server.federation.cell.dispatches import DispatchSync
+from server.federation.cell.documents import document_kind
+from server.federation.cell.report_delivery import report_kinds
+from server.federation.cell.resync import ReportReconciler
+from server.federation.cell.reviews import review_kind
+from server.federation.outbox import Kind
+from server.federation.peers.key_rotation import key_rotation_kind
+from server.federation.protocol.client import PeerClient
+from server.recordings.cell.handover import RecordingSender
+from server.recordings.cell.key_escrow import KeyEscrowSender
+from server.recordings.transcription.send import transcript_kind
+from server.store.core import CoreServices
+
+
+def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[str, list[Kind[Any]]]:
+    return {
+        "reports": [*report_kinds(services, client)],
+        "polls": [
+            key_rotation_kind(services, client),
+            *DispatchSync(services, client).kinds(),
+            review_kind(services, client, app),
+        ],
+        "documents": [
+            *ReportReconciler(services, client).kinds(),
+            document_kind(services, client),
+            *AttachmentSender(services, client).kinds(),
+        ],
+        "recordings": [  # the key before the files, so that what arrives can be played
+            *KeyEscrowSender(services, client).kinds(),
+            transcript_kind(services, client),
+            *RecordingSender(services, client).kinds(),
+        ],
+    }

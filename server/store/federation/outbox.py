@@ -1,0 +1,157 @@
+"""Queries for the outbox to peers, and for the backoff of each peer.
+
+A report or a schedule is a row from the moment it is queued. Any other message has a row only
+while it fails: the row then holds its attempts, its next try, the reason, and in `sha256` its key.
+"""
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Connection, Select, delete, func, insert, select, update
+
+from server.store.tables.federation import outbox, peer_backoff
+from server.store.tables.main import session
+
+QUEUED_KINDS = ("report", "schedule")
+_WAITING = outbox.c.state == "waiting"
+
+
+@dataclass(frozen=True, slots=True)
+class OutboxRow:
+    id: str
+    peer_id: str
+    kind: str
+    session_id: str | None
+    blob: str | None
+    body: str | None
+    sha256: str
+    state: str
+    attempts: int
+    created_at: datetime
+    next_try_at: datetime
+    error: str
+    receipt: str | None
+    fault: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Backoff:
+    peer_id: str
+    failures: int
+    since: datetime
+    retry_at: datetime
+
+
+def queue(
+    conn: Connection,
+    message_id: str,
+    peer_id: str,
+    kind: str,
+    session_id: str | None,
+    now: datetime,
+    *,
+    sha256: str = "",
+    blob: str | None = None,
+    body: str | None = None,
+) -> None:
+    """Adds a waiting message that is due at once."""
+    content = {"sha256": sha256, "blob": blob, "body": body}
+    about = {"id": message_id, "peer_id": peer_id, "kind": kind, "session_id": session_id}
+    times = {"created_at": now, "next_try_at": now}
+    conn.execute(insert(outbox).values(**about, **content, **times, state="waiting"))
+
+
+def get(conn: Connection, message_id: str) -> OutboxRow | None:
+    row = conn.execute(select(outbox).filter_by(id=message_id)).mappings().first()
+    return OutboxRow(**row) if row else None
+
+
+def waiting(conn: Connection, peer_id: str, kind: str) -> list[OutboxRow]:
+    """The oldest first."""
+    query = select(outbox).where(_WAITING).filter_by(peer_id=peer_id, kind=kind)
+    rows = conn.execute(query.order_by(outbox.c.created_at)).mappings()
+    return [OutboxRow(**row) for row in rows]
+
+
+def failing(conn: Connection) -> list[tuple[OutboxRow, str | None]]:
+    """Messages whose last attempt failed, the oldest first, each with its session's title."""
+    query = (
+        select(outbox, session.c.title)
+        .outerjoin(session, session.c.id == outbox.c.session_id)
+        .where(_WAITING, outbox.c.error != "")
+        .order_by(outbox.c.created_at)
+    )
+    return [(OutboxRow(*row[:-1]), row.title) for row in conn.execute(query)]
+
+
+def reported_sessions(peer_id: str) -> Select[Any]:
+    """A subquery for the sessions whose report that peer has."""
+    return select(outbox.c.session_id).where(~_WAITING).filter_by(peer_id=peer_id, kind="report")
+
+
+def errors(conn: Connection, kind: str, session_id: str | None = None) -> dict[str, str]:
+    """Why messages of that kind wait, by their key: those of one session, or all."""
+    query = select(outbox.c.sha256, outbox.c.error).where(_WAITING).filter_by(kind=kind)
+    if session_id:
+        query = query.filter_by(session_id=session_id)
+    return {row.sha256: row.error for row in conn.execute(query)}
+
+
+def waiting_since(conn: Connection) -> datetime | None:
+    """When the oldest report or schedule that has not been delivered was queued."""
+    query = select(func.min(outbox.c.created_at)).where(_WAITING, outbox.c.kind.in_(QUEUED_KINDS))
+    return conn.execute(query).scalar()
+
+
+def count_faults(conn: Connection) -> int:
+    """How many messages cannot be sent because of a fault on this side."""
+    return conn.execute(select(func.count()).where(_WAITING, outbox.c.fault)).scalar_one()
+
+
+def record_failure(
+    conn: Connection, message_id: str, next_try_at: datetime, error: str, fault: bool
+) -> None:
+    values = {"next_try_at": next_try_at, "error": error, "fault": fault}
+    changed = update(outbox).filter_by(id=message_id)
+    conn.execute(changed.values(**values, attempts=outbox.c.attempts + 1))
+
+
+def forget_failures(conn: Connection, message_ids: Collection[str]) -> None:
+    """Deletes rows that only held failures; a queued message is never deleted."""
+    unqueued = outbox.c.kind.not_in(QUEUED_KINDS)
+    conn.execute(delete(outbox).where(outbox.c.id.in_(message_ids), unqueued))
+
+
+def acknowledge(conn: Connection, message_id: str, receipt: str | None = None) -> None:
+    """The peer has it. With a receipt it is `received` until `finish` is called."""
+    state = "received" if receipt else "acknowledged"
+    values: Mapping[str, object] = {"state": state, "error": "", "fault": False, "receipt": receipt}
+    changed = update(outbox).filter_by(id=message_id)
+    conn.execute(changed.values(**values, attempts=outbox.c.attempts + 1))
+
+
+def finish(conn: Connection, message_id: str) -> None:
+    """The receipt is in the session's log."""
+    conn.execute(update(outbox).filter_by(id=message_id).values(state="acknowledged"))
+
+
+def backoff(conn: Connection, peer_id: str) -> Backoff | None:
+    """None while the peer is reachable."""
+    row = conn.execute(select(peer_backoff).filter_by(peer_id=peer_id)).mappings().first()
+    return Backoff(**row) if row else None
+
+
+def set_backoff(conn: Connection, state: Backoff) -> None:
+    values = {"failures": state.failures, "since": state.since, "retry_at": state.retry_at}
+    changed = update(peer_backoff).filter_by(peer_id=state.peer_id).values(**values)
+    if conn.execute(changed).rowcount == 0:
+        conn.execute(insert(peer_backoff).values(peer_id=state.peer_id, **values))
+
+
+def end_backoff(conn: Connection, peer_id: str, now: datetime) -> None:
+    """The peer is reachable again, or has a new address: all that waits for it is due."""
+    conn.execute(delete(peer_backoff).filter_by(peer_id=peer_id))
+    postponed = update(outbox).where(_WAITING, outbox.c.next_try_at > now)
+    conn.execute(postponed.filter_by(peer_id=peer_id).values(next_try_at=now))

@@ -1,0 +1,210 @@
+"""The outbox: retries, backoff per message and per peer, and what the administrator sees."""
+
+import hashlib
+from collections.abc import AsyncIterator
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+
+from server.base.texts import catalogue
+from server.federation.cell.app_client import AppClient
+from server.federation.outbox import (
+    FIRST_DELAY,
+    LONGEST_DELAY,
+    Kind,
+    Message,
+    Outbox,
+    Peer,
+    RetryLater,
+    address,
+    backoff_delay,
+    poll,
+)
+from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.models import Holdings
+from server.outbox_kinds import lanes
+from server.store.database import Connection
+from server.store.federation import outbox as store
+from server.store.tables.main import session
+from tests.server.federation.installations import SESSION, Installation, meeting_of, ok, until
+from tests.server.federation.test_delivery import closed
+
+Pair = tuple[Installation, Installation]
+
+
+class Rig:
+    """An outbox with a clock of its own, whose messages are real requests to the committee."""
+
+    def __init__(self, cell: Installation, client: PeerClient) -> None:
+        self.cell, self.client, self.now = cell, client, datetime.now(UTC)
+        self.pending: list[str] = []
+        self.errors: dict[str, Exception] = {}
+        self.tried: list[str] = []
+        self.kind = Kind("document", self._pending, self._send)
+
+    def _pending(self, _conn: Connection, _to: Peer) -> list[Message[str]]:
+        return [Message(name, name) for name in self.pending]
+
+    async def _send(self, to: Peer, name: str) -> None:
+        self.tried.append(name)
+        if name in self.errors:
+            raise self.errors[name]
+        await self.client.get(address(to), "/api/peer/holdings", Holdings)
+        self.pending.remove(name)
+
+    def outbox(self, *kinds: Kind[Any]) -> Outbox:
+        services = replace(self.cell.services, clock=lambda: self.now)
+        return Outbox(services, self.client, lambda: 0.5, kinds or [self.kind])
+
+    async def run(self, after: float = 0) -> float | None:
+        """A new worker's pass, so many seconds later. Returns the seconds until the next."""
+        self.now += timedelta(seconds=after)
+        due = await self.outbox().send_due()
+        return due and (due - self.now).total_seconds()
+
+
+@pytest.fixture
+async def rig(pair: Pair) -> AsyncIterator[Rig]:
+    async with PeerClient(pair[0].services.keys, pair[0].services.clock) as client:
+        yield Rig(pair[0], client)
+
+
+async def shown(cell: Installation) -> dict[str, Any]:
+    async with await cell.officer("administrator") as administrator:
+        (peer,) = ok(await administrator.get("/api/admin/peers"))["peers"]
+        alarms = ok(await administrator.get("/api/admin/alarms"))["alarms"]
+    return peer | {"alarms": [alarm["code"] for alarm in alarms]}
+
+
+def test_retries_double_from_one_second_to_five_minutes():
+    assert [backoff_delay(n, 0.5) for n in range(4)] == [FIRST_DELAY, 2, 4, 8]
+    assert backoff_delay(50, 0.5) == LONGEST_DELAY
+    assert backoff_delay(0, 0.0) < backoff_delay(0, 1.0)
+
+
+async def test_a_report_whose_file_is_missing_blocks_no_later_report(pair: Pair):
+    cell, committee = pair
+    await cell.hold(closed(cell))
+    now, digest = cell.services.clock(), hashlib.sha256(b"lost").hexdigest()
+
+    def earlier_report(conn: Connection) -> None:
+        row = conn.execute(session.select()).mappings().one()
+        lost = {"id": "s0", "title": "Sinh hoạt tháng trước", "opened_at": None, "closed_at": None}
+        conn.execute(session.insert().values({**row, **lost}))
+        about = "lost", committee.services.keys.installation_id, "report", "s0"
+        store.queue(conn, *about, now - timedelta(days=1), sha256=digest, blob="report/s0.zip")
+
+    await cell.services.database.write(earlier_report)
+    async with cell.worker():
+        await until(lambda: cell.events("report-received"))
+    peer = await shown(cell)
+    (waiting,) = peer["outbox"]
+    assert (waiting["name"], waiting["session"]) == ("Báo cáo", "Sinh hoạt tháng trước")
+    assert "khôi phục tệp từ bản sao lưu" in waiting["why"]
+    assert "outbox_fault" in peer["alarms"]
+    assert peer["unreachable_since"] is None
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        PeerRefused(409, "issued_differs", {}),
+        PeerUnavailable("status 503", "disk_full"),
+        PeerUnavailable("WriteTimeout"),  # too large for the connection, while the peer is up
+        KeyError("a bug"),
+    ],
+    ids=repr,
+)
+async def test_a_failing_message_backs_off_alone(rig: Rig, error: Exception):
+    rig.pending, rig.errors = ["bad", "good"], {"bad": error}
+    await rig.run()
+    assert rig.pending == ["bad"]
+    assert [await rig.run(after) for after in (0.5, 0.5, 2, 4)] == [0.5, 2, 4, 8]
+    rig.pending.append("later")
+    await rig.run()
+    assert rig.tried == ["bad", "good", "bad", "bad", "bad", "later"]
+    peer = await shown(rig.cell)
+    assert [one["attempts"] for one in peer["outbox"]] == [4]
+    assert ("outbox_fault" in peer["alarms"]) == isinstance(error, KeyError)
+    rig.errors.clear()
+    await rig.run(8)
+    peer = await shown(rig.cell)
+    assert (rig.pending, peer["outbox"]) == ([], [])
+    assert "outbox_fault" not in peer["alarms"]
+
+
+async def test_messages_to_a_peer_that_is_down_wait_together_across_restarts(rig: Rig, pair: Pair):
+    await pair[1].stop()
+    rig.pending = ["a", "b", "c"]
+    assert [await rig.run(after) for after in (0, 1, 2, 3, 1)] == [1, 2, 4, 1, 8]
+    assert rig.tried == ["a"]  # after that, only the probe was sent
+    peer = await shown(rig.cell)
+    assert peer["unreachable_since"]
+    assert ["chưa trả lời" in one["why"] for one in peer["outbox"]] == [True] * 3
+    await pair[1].start()
+    await rig.run(7)
+    assert rig.pending == ["a", "b", "c"]
+    await rig.run(1)
+    peer = await shown(rig.cell)
+    assert (rig.pending, peer["outbox"], peer["unreachable_since"]) == ([], [], None)
+
+
+async def test_a_new_report_does_not_wait_for_the_backoff_of_a_long_outage(rig: Rig, pair: Pair):
+    cell, committee = pair
+    await committee.stop()
+    rig.pending, wait = ["a"], 0.0
+    while wait < LONGEST_DELAY:
+        wait = await rig.run(wait)
+    await committee.start()
+    await cell.hold(closed(cell))
+    async with cell.worker():
+        await until(lambda: cell.events("report-received"))
+    assert (await shown(cell))["unreachable_since"] is None
+
+
+async def test_a_message_can_wait_with_its_own_reason_and_delay(rig: Rig):
+    rig.pending, rig.errors = ["a"], {"a": RetryLater("Chờ nâng cấp.", timedelta(hours=1))}
+    assert await rig.run() == 3600
+    assert [one["why"] for one in (await shown(rig.cell))["outbox"]] == ["Chờ nâng cấp."]
+    rig.pending.clear()  # it was withdrawn, or destroyed
+    assert await rig.run() is None
+    assert (await shown(rig.cell))["outbox"] == []
+
+
+async def test_a_poll_repeats_at_its_interval_and_a_failing_one_no_later(rig: Rig):
+    asked: list[float] = []
+    start = rig.now
+
+    async def ask(_to: Peer) -> None:
+        asked.append((rig.now - start).total_seconds())
+        if len(asked) > 2:
+            raise PeerRefused(401, "peer_unknown", {})
+
+    outbox = rig.outbox(poll("holdings", ask, timedelta(seconds=3)))
+    for _ in range(16):
+        await outbox.send_due()
+        rig.now += timedelta(seconds=1)
+    assert asked == [0, 3, 6, 7, 9, 12, 15]
+
+
+async def test_bulk_messages_wait_while_a_session_runs(rig: Rig):
+    meeting = meeting_of(rig.cell).gather().open()
+    await rig.cell.hold(meeting)
+    rig.pending, rig.kind = ["a"], replace(rig.kind, bulk=True)
+    await rig.run()
+    assert rig.tried == []
+    ended = session.update().filter_by(id=SESSION).values(stage="closed")
+    await rig.cell.services.database.write(lambda conn: conn.execute(ended))
+    await rig.run()
+    assert rig.pending == []
+
+
+async def test_every_kind_has_a_name_for_the_administrator(rig: Rig):
+    services = rig.cell.services
+    app = AppClient(services.config, services.keys)
+    names = [kind.name for kinds in lanes(services, rig.client, app).values() for kind in kinds]
+    await app.close()
+    texts = [name for name in catalogue() if name.startswith("outbox.kind.")]
+    assert sorted(f"outbox.kind.{name}" for name in names) == sorted(texts)
