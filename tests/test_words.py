@@ -49,7 +49,9 @@ def of_catalogue(path: Path) -> Iterator[Text]:
     def flat(table: dict[str, Any], prefix: str) -> Iterator[Text]:
         for key, value in table.items():
             if isinstance(value, dict):
-                yield from flat(value, f"{prefix}{key}.") if key != "former" else ()
+                yield from (
+                    flat(value, f"{prefix}{key}.") if not re.fullmatch(r"wording\d+", key) else ()
+                )
             else:
                 yield prefix + key, str(value)
 

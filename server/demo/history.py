@@ -178,6 +178,7 @@ def _convened(
         rules=rules.to_data(),
         web_bundle="0" * 64,
         law=e.LAW,
+        wording=e.WORDING,
         tasks=tasks,
     )
 

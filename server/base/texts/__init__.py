@@ -1,5 +1,10 @@
-"""Every Vietnamese sentence the server says, by code; one TOML file per area beside this."""
+"""Every Vietnamese sentence the server says, by code; one TOML file per area beside this.
 
+Sentences of a session's documents are versioned. `table.key` is the current text, and
+`table.wordingN.key` is the text up to and including version N.
+"""
+
+import re
 import tomllib
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -9,7 +14,8 @@ from pathlib import Path
 from typing import Any
 
 _STOPS = (".", "!", "?", "…")
-_formerly: ContextVar[bool] = ContextVar("formerly", default=False)
+_SUPERSEDED = re.compile(r"(.+)\.wording(\d+)\.([^.]+)")
+_wording: ContextVar[int | None] = ContextVar("wording", default=None)
 
 
 class UnknownText(KeyError):
@@ -22,10 +28,7 @@ def say(code: str, /, **params: Any) -> str:
     A parameter that ends a sentence itself, as what somebody typed may, gets no second stop.
     """
     try:
-        text = catalogue()[code]
-        if _formerly.get():
-            table, _, key = code.rpartition(".")
-            text = catalogue().get(f"{table}.former.{key}", text)
+        text = template(code)
         for name, value in params.items():
             if isinstance(value, str) and value.endswith(_STOPS):
                 text = text.replace(f"{{{name}}}.", f"{{{name}}}")
@@ -34,18 +37,45 @@ def say(code: str, /, **params: Any) -> str:
         raise UnknownText(f"{code}: {error}") from None
 
 
-def uses_former_wording() -> bool:
-    return _formerly.get()
-
-
 @contextmanager
-def former_wording() -> Iterator[None]:
-    """Within it sentences are worded as the released version before did: `table.former.key`."""
-    token = _formerly.set(True)
+def in_wording(version: int) -> Iterator[None]:
+    """Within it, `say` words sentences as that version of the wording does.
+
+    An enclosing choice stays in force. So code that writes a document chooses its session's
+    version, and a check can still make it write another.
+    """
+    enclosing = _wording.get()
+    token = _wording.set(version if enclosing is None else enclosing)
     try:
         yield
     finally:
-        _formerly.reset(token)
+        _wording.reset(token)
+
+
+def wording_before(version: int) -> bool:
+    """Whether an earlier wording is in force: for a change that is in code, not in a sentence."""
+    chosen = _wording.get()
+    return chosen is not None and chosen < version
+
+
+def template(code: str) -> str:
+    """The text of `code` in the wording in force, with its placeholders. Raises KeyError."""
+    if (chosen := _wording.get()) is not None:
+        for last_version, text in _superseded().get(code, ()):
+            if chosen <= last_version:
+                return text
+    return catalogue()[code]
+
+
+@cache
+def _superseded() -> dict[str, list[tuple[int, str]]]:
+    """For each code, its earlier texts with the last version that had them, the oldest first."""
+    found: dict[str, list[tuple[int, str]]] = {}
+    for code, text in catalogue().items():
+        if parts := _SUPERSEDED.fullmatch(code):
+            table, version, key = parts.groups()
+            found.setdefault(f"{table}.{key}", []).append((int(version), text))
+    return {code: sorted(texts) for code, texts in found.items()}
 
 
 @cache

@@ -10,7 +10,14 @@ from datetime import datetime
 
 from server.base.texts import say
 from server.documents.issuing import passages
-from server.documents.issuing.kinds import ANNEXES, SessionHistory, decisions, kind_of, title_of
+from server.documents.issuing.kinds import (
+    ANNEXES,
+    SessionHistory,
+    decisions,
+    in_session_wording,
+    kind_of,
+    title_of,
+)
 from server.documents.issuing.passages import text
 from server.documents.reports.report import session_blocks, vote_blocks
 from server.documents.signatures.messages import Signer
@@ -74,6 +81,7 @@ class VersionInput:
     reason: str = ""  # why the version before it was corrected
 
 
+@in_session_wording
 def editable_texts(course: SessionHistory, name: str) -> list[EditableText]:
     """Where the secretary writes, in the order of the page."""
     kind, convened = kind_of(name), course.state.convened
@@ -86,6 +94,7 @@ def editable_texts(course: SessionHistory, name: str) -> list[EditableText]:
     return found
 
 
+@in_session_wording
 def draft_document(course: SessionHistory, issue: VersionInput) -> Document:
     kind, state, convened = kind_of(issue.name), course.state, course.state.convened
     texts = {

@@ -1,12 +1,12 @@
 """Reads the files of issued documents: one for download, or all for a dossier."""
 
-from contextlib import nullcontext, suppress
+from contextlib import suppress
 
 from starlette.responses import Response
 
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.base.names import fold_for_matching
-from server.base.texts import former_wording
+from server.base.texts import in_wording
 from server.base.threads import in_thread_pool
 from server.documents.issuing.kinds import SessionHistory
 from server.documents.issuing.record import Record
@@ -49,12 +49,12 @@ async def read_version_file(
 
 
 def _sealed_in_word(course: SessionHistory, record: Record, page: bytes) -> bytes:
-    """In the words in which it was sealed, which may be those of the release before."""
+    """The Word file, in the wording of the sealed page."""
     from server.documents.render.docx import render_docx
 
     made = correction_facts(course.state)[: record.version - 1]
-    for words in (nullcontext(), former_wording()):
-        with words:
+    for version in course.state.convened.accepted_wordings:
+        with in_wording(version):
             if record.name == "addendum":
                 document = addendum_document(course.ended, made)
             elif record.name == "minutes":

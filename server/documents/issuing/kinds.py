@@ -1,9 +1,11 @@
 """The kinds of document that a session issues, and who signs each. Pure."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
+from functools import wraps
+from typing import Concatenate, ParamSpec, TypeVar
 
-from server.base.texts import say
+from server.base.texts import in_wording, say
 from server.documents.signatures.messages import Signer
 from server.session.log.chain import Entry
 from server.session.log.fold import fold
@@ -29,6 +31,8 @@ DISPOSABLE_DOCUMENTS = (
 FOR_MEMBERS = ("resolution", "conclusion", "notice", "summons")  # read by all, once signed
 OFFICES = ("Bí thư", "Phó Bí thư")  # who may sign for the cell, as rosters name them
 _NO_DECISION = (DecisionKind.RESOLUTION, DecisionKind.ELECT_PRESIDIUM, DecisionKind.ELECT_COMMITTEE)
+P = ParamSpec("P")
+T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +49,19 @@ class SessionHistory:
         if self.facts is None:
             raise NotEnded
         return self.facts
+
+
+def in_session_wording(
+    function: Callable[Concatenate[SessionHistory, P], T],
+) -> Callable[Concatenate[SessionHistory, P], T]:
+    """Makes a function that writes part of a document use the wording of its session."""
+
+    @wraps(function)
+    def worded(course: SessionHistory, /, *args: P.args, **kwargs: P.kwargs) -> T:
+        with in_wording(course.state.convened.wording):
+            return function(course, *args, **kwargs)
+
+    return worded
 
 
 def fold_history(entries: Sequence[Entry]) -> SessionHistory:
@@ -94,6 +111,7 @@ def needs_cell_leader(course: SessionHistory, name: str) -> bool:
     return name not in (*IN_SEALED_REPORT, *ANNEXES) and not own_chair
 
 
+@in_session_wording
 def signers_of(course: SessionHistory, name: str, leaders: Collection[str]) -> tuple[Signer, ...]:
     """The signers in signing order; empty if nobody is entitled.
 
@@ -123,3 +141,9 @@ def signers_of(course: SessionHistory, name: str, leaders: Collection[str]) -> t
 
 def title_of(name: str) -> str:
     return say(f"issuing.{kind_of(name)}.name")
+
+
+@in_session_wording
+def recorded_title(_course: SessionHistory, name: str) -> str:
+    """The title that a signed record states, which the committee checks."""
+    return title_of(name)

@@ -2,11 +2,10 @@
 
 import json
 from collections.abc import Sequence
-from contextlib import nullcontext
 from datetime import datetime
 from pathlib import Path
 
-from server.base.texts import former_wording, say
+from server.base.texts import in_wording, say
 from server.documents.issuing import offline_check
 from server.documents.issuing.drafting import VersionInput, draft_document, editable_texts
 from server.documents.issuing.kinds import (
@@ -25,6 +24,7 @@ from server.documents.reports.report import report_document
 from server.documents.signatures import isolation
 from server.documents.signatures.messages import SignatureFault, VisibleText
 from server.session.log.chain import Entry
+from server.session.log.events import Convened
 from server.session.log.fold import BrokenLog
 from server.session.minutes.document import Document
 from server.session.minutes.facts import NotEnded
@@ -39,6 +39,14 @@ _ODD = (ValueError, LookupError, TypeError, AttributeError, RuntimeError, NotEnd
 
 def parse_log_entries(log: bytes) -> list[Entry]:
     return [Entry(**json.loads(raw)) for raw in log.split(b"\n")[:-1]]
+
+
+def convened_of(log: bytes) -> Convened:
+    """Raises ValueError, KeyError or TypeError if the log does not begin with a convening."""
+    event = Entry(**json.loads(log.partition(b"\n")[0])).logged().event
+    if not isinstance(event, Convened):
+        raise ValueError(event.TYPE)
+    return event
 
 
 def verify_dossier_document(
@@ -65,11 +73,12 @@ def compare_with_log(record: Record, file: bytes, log: bytes, as_sealed: str = "
     """
     try:
         found = _against(record, file, parse_log_entries(log), as_sealed)
+        with in_wording(convened_of(log).wording):
+            mislabelled = found.level == "ok" and record.title != title_of(record.name)
     except SignatureFault as fault:
         return Finding("unchecked", fault.sentence)
     except (*_ODD, VotingError):
         return _found("unchecked", "not_drafted")
-    mislabelled = found.level == "ok" and record.title != title_of(record.name)
     return _found("unchecked", "not_drafted") if mislabelled else found
 
 
@@ -97,8 +106,8 @@ def pdf_matches_log(name: str, file: bytes, log: bytes) -> bool:
         entries, printed = parse_log_entries(log), isolation.read_visible_text(file, bare=True)
     except SignatureFault:
         return False
-    for words in (nullcontext(), former_wording()):
-        with words:
+    for version in convened_of(log).accepted_wordings:
+        with in_wording(version):
             if first_difference(_sealed(name, fold_history(entries)), printed) is None:
                 return True
     return False
@@ -125,9 +134,11 @@ def document_of(record: Record, course: SessionHistory) -> Document:
 def _worded(
     record: Record, entries: Sequence[Entry], course: SessionHistory, printed: VisibleText
 ) -> Finding:
-    document = document_of(record, course)
-    passage = first_difference(document, printed)
-    if passage is None or _in_former_words(record, entries, printed):
+    own, *others = course.state.convened.accepted_wordings
+    with in_wording(own):
+        document = document_of(record, course)
+        passage = first_difference(document, printed)
+    if passage is None or any(_has_wording(one, record, entries, printed) for one in others):
         if record.name in IN_SEALED_REPORT:
             return _found("ok", "worded")
         return _found("ok", "drafted", *_added(record, course))
@@ -138,8 +149,10 @@ def _worded(
     return _found("unchecked", "not_drafted", say("issuing.found.from", words=quoted(passage)))
 
 
-def _in_former_words(record: Record, entries: Sequence[Entry], printed: VisibleText) -> bool:
-    with former_wording():
+def _has_wording(
+    version: int, record: Record, entries: Sequence[Entry], printed: VisibleText
+) -> bool:
+    with in_wording(version):
         return first_difference(document_of(record, fold_history(entries)), printed) is None
 
 

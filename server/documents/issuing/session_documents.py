@@ -13,8 +13,8 @@ from server.documents.issuing.kinds import (
     SessionHistory,
     fold_history,
     issuable_names,
+    recorded_title,
     signers_of,
-    title_of,
 )
 from server.documents.issuing.record import Record
 from server.store.accounts import accounts
@@ -130,7 +130,7 @@ def _sealed(conn: Connection, course: SessionHistory, name: str) -> DocumentVers
         session=state.session,
         name=name,
         version=version,
-        title=title_of(name),
+        title=recorded_title(course, name),
         number=dict(state.numbers).get(name),
         issued_at=at,
         seq=seq,

@@ -13,7 +13,14 @@ from server.documents.issuing.drafting import (
     editable_texts,
     source_log_head,
 )
-from server.documents.issuing.kinds import ANNEXES, SessionHistory, kind_of, signers_of, title_of
+from server.documents.issuing.kinds import (
+    ANNEXES,
+    SessionHistory,
+    in_session_wording,
+    kind_of,
+    recorded_title,
+    signers_of,
+)
 from server.documents.issuing.models import IssueBody, WritingBody, WritingPlace
 from server.documents.issuing.record import MAX_VERSIONS, Record, unsigned_file_fields
 from server.documents.issuing.search_passages import index_issued
@@ -102,7 +109,7 @@ async def freeze_version(
         session=course.state.session,
         name=name,
         version=issue.version,
-        title=title_of(name),
+        title=recorded_title(course, name),
         number=issue.number,
         issued_at=issue.at,
         seq=seq,
@@ -144,6 +151,7 @@ def _numbered(
     )
 
 
+@in_session_wording
 def _forms(course: SessionHistory, issue: VersionInput) -> dict[str, bytes]:
     from server.documents.render.docx import render_docx
 

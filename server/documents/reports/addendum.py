@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from server.base.texts import say, uses_former_wording
+from server.base.texts import say, wording_before
 from server.session.log.state import State
 from server.session.minutes.document import (
     Block,
@@ -76,13 +76,13 @@ def _blocks(facts: SessionFacts, made: Sequence[CorrectionFacts]) -> Iterable[Bl
     yield paragraph(text("unchanged", seq=facts.head_seq, head=group_hex_digits(facts.head[:16])))
     for one in made:
         yield Heading(text("heading", number=one.version - 1, version=one.version))
-        reason, *more = [one.reason] if uses_former_wording() else _lines(one.reason) or [""]
+        reason, *more = [one.reason] if wording_before(1) else _lines(one.reason) or [""]
         yield paragraph(
             text("returned", committee=facts.committee, reason=sentence(reason)), text("why")
         )
         yield from (paragraph(sentence(line)) for line in more)
         for turn, line in enumerate(_lines(one.text)):
-            yield paragraph(sentence(line), "" if turn or uses_former_wording() else text("answer"))
+            yield paragraph(sentence(line), "" if turn or wording_before(1) else text("answer"))
         yield paragraph(
             text(
                 "by",

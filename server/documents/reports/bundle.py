@@ -22,6 +22,7 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
+from server.base.texts import in_wording
 from server.base.times import to_text
 from server.documents.render.html import render_html
 from server.documents.render.pdf import page_count, render_pdf
@@ -122,11 +123,10 @@ def report_contents(
     if made:
         head = (made[-1].seq, made[-1].head)
     log = log_as_jsonl(entry for entry in entries if entry.seq <= head[0])
-    files = {LOG: log} | render_report_files(told, course.read, made) | dict(written or {})
-    manifest = _manifest(told, entries, files)
-    manifest["numbers"] = {
-        kind: format_document_number(kind, told.numbers) for kind, _ in told.numbers
-    }
+    with in_wording(whole.convened.wording):
+        files = {LOG: log} | render_report_files(told, course.read, made) | dict(written or {})
+        numbers = {kind: format_document_number(kind, told.numbers) for kind, _ in told.numbers}
+    manifest = _manifest(told, entries, files) | {"numbers": numbers}
     manifest["head"] = {"seq": head[0], "hash": head[1]}
     if made:
         manifest |= {"version": made[-1].version, "corrects": made[-1].corrects}

@@ -280,6 +280,7 @@ def convened_event(
         rules=prepared.rules.to_data(),
         web_bundle=web_bundle,
         law=e.LAW,
+        wording=e.WORDING,
         tasks=prepared.tasks,
         answers=prepared.answers,
         kind=session["kind"],

@@ -11,10 +11,9 @@ from html import unescape
 from itertools import zip_longest
 from typing import Any
 
-from server.base.texts import former_wording, say
-from server.documents.issuing.log_check import pdf_matches_log
+from server.base.texts import in_wording, say
+from server.documents.issuing.log_check import convened_of, parse_log_entries, pdf_matches_log
 from server.documents.reports.bundle import LOG, MANIFEST, ReportPackage, report_contents
-from server.session.log.chain import Entry
 from server.session.log.fold import BrokenLog
 from server.session.minutes.facts import NotEnded
 from server.verify.chain import VerifiedEntry
@@ -44,12 +43,13 @@ def check_documents_against_log(
         return
     yield from _read_otherwise(log)
     try:
-        manifest, files = _render_from_log(package.files[LOG])
-        if differing := _differing(package, files):
-            with former_wording():
-                _, before = _render_from_log.__wrapped__(package.files[LOG])
-            same = set(differing) - set(_differing(package, before))
-            files = files | {name: before[name] for name in same}
+        own, *others = convened_of(package.files[LOG]).accepted_wordings
+        manifest, files = _render_from_log(package.files[LOG], own)
+        for version in others:
+            if differing := _differing(package, files):
+                _, before = _render_from_log(package.files[LOG], version)
+                same = set(differing) - set(_differing(package, before))
+                files = files | {name: before[name] for name in same}
         found = list(_faults(package, manifest, files))
     except (*MALFORMED_LOG_ERRORS, VotingError):
         yield Finding("unchecked", _say("not_made"))
@@ -70,9 +70,10 @@ def _read_otherwise(log: Sequence[VerifiedEntry]) -> Iterator[Finding]:
 
 
 @lru_cache(maxsize=4)  # an officer who has files checked asks again and again
-def _render_from_log(log: bytes) -> tuple[dict[str, Any], dict[str, bytes]]:
-    entries = [Entry(**json.loads(raw)) for raw in log.split(b"\n")[:-1]]
-    return report_contents(entries[0].session, entries)
+def _render_from_log(log: bytes, wording: int) -> tuple[dict[str, Any], dict[str, bytes]]:
+    entries = parse_log_entries(log)
+    with in_wording(wording):
+        return report_contents(entries[0].session, entries)
 
 
 _reads_alike = lru_cache(maxsize=6)(pdf_matches_log)

@@ -6,6 +6,7 @@ raises refusals.
 
 from collections.abc import Iterable
 
+from server.base.texts import in_wording
 from server.session.law import (
     agenda,
     chair,
@@ -395,7 +396,8 @@ def decide(command: str, case: CommandContext) -> Events:
     """
     law = LAWS[command]
     check_preconditions(law, case)
-    return law.decide(secrets.redact_secret_text(command, case))
+    with in_wording(case.state.convened.wording):
+        return law.decide(secrets.redact_secret_text(command, case))
 
 
 def decide_once(command: str, case: CommandContext) -> Events:

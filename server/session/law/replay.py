@@ -16,7 +16,7 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from server.base.texts import former_wording, say
+from server.base.texts import in_wording, say
 from server.base.times import VIETNAM, from_text
 from server.session.law.case import CommandContext, ExternalFacts, RecorderFacts
 from server.session.law.commands import LAWS, decide
@@ -58,7 +58,7 @@ _NO_COMMAND = (
 
 @dataclass(frozen=True, slots=True)
 class Breach:
-    """A line that the law of this version would not have written, and its words about that."""
+    """An entry that the session's law would not have written, and the law's reason."""
 
     seq: int
     type: str
@@ -82,13 +82,18 @@ def _findings(log: bytes) -> Iterator[Finding]:
     except (*_ODD, VotingError):
         yield Finding("unchecked", say("session.replay.unreadable"))
         return
-    ours = isinstance(first, e.Convened) and first.law == e.LAW
+    ours = isinstance(first, e.Convened) and _is_conclusive(first)
     for one in found:
         told = say("session.replay.breach", line=one.seq, type=one.type, why=one.why)
         other = "" if ours else " " + say("session.replay.other_version")
         yield Finding("broken" if ours else "unchecked", told + other)
     if not found:
         yield Finding("ok", say("session.replay.lawful"))
+
+
+def _is_conclusive(convened: e.Convened) -> bool:
+    """Whether we have the session's own law and wording. Law 0 was not kept, only its minutes."""
+    return 1 <= convened.law <= e.LAW and convened.wording <= e.WORDING
 
 
 def find_breaches(session: str, log: Sequence[LoggedEvent]) -> Iterator[Breach]:
@@ -124,7 +129,8 @@ def _miscounted(state: State) -> str:
     people = [MemberCircumstance(member.standing) for member in state.members.values()]
     day = state.starts_at.astimezone(VIETNAM).date()
     counted = eligibility(people, state.rules, day).arithmetic
-    if state.convened.law == 0 or (said.denominator, said.needed) == (counted.base, counted.needed):
+    same = (said.denominator, said.needed) == (counted.base, counted.needed)
+    if same or not state.convened.under_law(1):
         return ""
     told = {"needed": counted.needed, "base": counted.base}
     return say("session.replay.miscounted", **told, said=said.needed)
@@ -144,14 +150,15 @@ def _breach(state: State, lines: Sequence[LoggedEvent]) -> str:
         body = LAWS[name].carries.model_validate({"command_id": "00000000", **values})
         case = CommandContext(state, body, first.actor, first.time, _facts(first.time, events))
         made = decide(name, case)
-        if name == "read-minutes" and made != events:
-            with former_wording():  # the release before may have worded them
-                made = decide(name, case)
+        for version in state.convened.accepted_wordings[1:]:
+            if name == "read-minutes" and made != events:
+                with in_wording(version):
+                    made = decide(name, case)
     except Unlawful as refused:
         return refused.reason
     except (ValidationError, ValueError, KeyError):
         return say("session.replay.malformed")
-    if state.convened.law == 0 and name == "read-minutes" and made != events:
+    if not state.convened.under_law(1) and name == "read-minutes" and made != events:
         text = first_version_minutes(state)  # unless the server was renewed before they were read
         made = [e.MinutesRead(text, text_hash(text))]
     if list(map(_sure, made)) != list(map(_sure, events)):

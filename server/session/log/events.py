@@ -63,6 +63,8 @@ def _adapter(kind: str) -> TypeAdapter[Event]:
 def to_data(event: Event) -> dict[str, Any]:
     """The event's fields as JSON values."""
     data: dict[str, Any] = _adapter(event.TYPE).dump_python(event, mode="json")
+    if isinstance(event, Convened) and event.wording == IMPLIED_WORDING:
+        del data["wording"]  # so that the entry is the one that release 0.2.0 writes
     return data
 
 

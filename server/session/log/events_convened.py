@@ -6,7 +6,10 @@ from typing import Any, ClassVar, Literal
 from server.session.log.events_work import AnswerLine, TaskLine
 from voting.kinds import ONE_ROOM, SessionKind
 
-LAW = 1  # raised with every change of the law that refuses what it took before
+# A session is held, written up and judged by the versions that were current at its convening.
+LAW = 1  # raised when the law refuses what it took before: see `Convened.under_law`
+WORDING = 1  # raised when a sentence of a session's log or documents changes: see base/texts
+IMPLIED_WORDING = 1  # of a log that names none
 
 SessionMode = Literal["online", "hybrid", "in_room"]
 Declared = Literal["state_secret", "discipline", "personnel", "election"]  # by whoever adds it
@@ -105,11 +108,24 @@ class Convened:
     rule_version: str
     rules: dict[str, Any]
     web_bundle: str  # SHA-256 of the web bundle that members load
-    law: int = 0  # by which the session is held: `LAW`; earlier versions named none
+    law: int = 0  # by which the session is held: `LAW`; release 0.1.0 named none
+    wording: int = IMPLIED_WORDING  # in which its log and documents are written: `WORDING`
     kind: SessionKind = "monthly"
     cell_members: int = 0  # of the whole cell, where the roster is a part of it
     tasks: tuple[TaskLine, ...] = ()
     answers: tuple[AnswerLine, ...] = ()
+
+    def under_law(self, version: int) -> bool:
+        """Whether the session is bound by a refusal that this version added to the law."""
+        return self.law >= version
+
+    @property
+    def accepted_wordings(self) -> tuple[int, ...]:
+        """The wordings that its documents may have, beginning with the one that we write.
+
+        A session of release 0.1.0 has wording 0 in what was written before the upgrade.
+        """
+        return (self.wording,) if self.under_law(1) else (self.wording, 0)
 
     @property
     def one_room(self) -> bool:

@@ -7,7 +7,7 @@ import re
 from dataclasses import dataclass
 from datetime import datetime
 
-from server.base.texts import say, uses_former_wording
+from server.base.texts import say, wording_before
 from server.base.times import VIETNAM
 
 # Where a document is dated: the commune whose body the cell reports to, if its name tells one.
@@ -103,7 +103,7 @@ def date_vi(time: datetime) -> str:
 def place_date(committee: str, time: datetime) -> str:
     """`Mường Tha, ngày 03 tháng 12 năm 2026`; the date alone where no commune is known."""
     date, commune = date_vi(time), _COMMUNE.fullmatch(committee)
-    if commune is None or uses_former_wording():
+    if commune is None or wording_before(1):
         return date[:1].upper() + date[1:]
     named, place = commune.groups()
     place = named[:1].upper() + named[1:] if place.isdecimal() else place
@@ -119,7 +119,7 @@ def superior_of(committee: str) -> str:
 
 def percent_vi(part: int, whole: int) -> str:
     """A share for reading only, at most two decimals, cut and never rounded up: 66,66%."""
-    sign = " %" if uses_former_wording() else "%"
+    sign = " %" if wording_before(1) else "%"
     if whole <= 0:
         return f"0{sign}"
     hundredths = part * 10000 // whole

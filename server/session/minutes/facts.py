@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import reduce
 
+from server.base.texts import in_wording
 from server.base.times import VIETNAM, from_text
 from server.session.log import events as e
 from server.session.log.attendance import AttendanceFigures, count_attendance, seconds_present
@@ -224,11 +225,12 @@ def fold_ended_log(session: str, log: Sequence[LoggedEvent]) -> FoldedLog:
         raise NotEnded("the session has not ended, or was never opened")
     at = course[-1].time
     agreed = read is not None and ended.stage is Stage.CLOSED
-    return FoldedLog(
-        replace(session_facts(ended, at, course), numbers=state.numbers),
-        session_facts(read, at) if read is not None and agreed else None,
-        state,
-    )
+    with in_wording(state.convened.wording):
+        return FoldedLog(
+            replace(session_facts(ended, at, course), numbers=state.numbers),
+            session_facts(read, at) if read is not None and agreed else None,
+            state,
+        )
 
 
 def extend_folded_log(told: FoldedLog, later: Iterable[LoggedEvent]) -> FoldedLog:

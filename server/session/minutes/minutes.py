@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from datetime import date
 from functools import partial
 
-from server.base.texts import UnknownText, say, uses_former_wording
+from server.base.texts import UnknownText, in_wording, say, wording_before
 from server.base.times import from_text
 from server.session.log.attendance import AttendanceFigures
 from server.session.log.state import State
@@ -55,8 +55,9 @@ def minutes_to_read_out(state: State) -> str:
     """
     if state.opened_at is None:
         return ""
-    told = session_facts(state, state.opened_at)
-    lines = [f"{text('title')}\n{_subject(told)}", *map(plain, _course(told))]
+    with in_wording(state.convened.wording):
+        told = session_facts(state, state.opened_at)
+        lines = [f"{text('title')}\n{_subject(told)}", *map(plain, _course(told))]
     return "\n\n".join(lines) + "\n"
 
 
@@ -73,7 +74,7 @@ def minutes_document(facts: SessionFacts, read: SessionFacts | None = None) -> D
         addressee="",
         blocks=tuple(
             _as_before(facts)
-            if uses_former_wording()
+            if wording_before(1)
             else (*_course(read or facts), *_closing(facts, read or facts))
         ),
         left=Signature((text("scribe"),), facts.secretary),
@@ -294,7 +295,7 @@ def _coming_and_going(facts: SessionFacts) -> Iterable[Paragraph]:
 
 def own_attendance(facts: SessionFacts) -> AttendanceFigures:
     """This cell's own members; the release before counted guests among them."""
-    if not uses_former_wording():
+    if not wording_before(1):
         return facts.own
     return AttendanceFigures(
         facts.members,
@@ -342,7 +343,7 @@ def _presence(facts: SessionFacts) -> str:
 
 def _absence(absence: Absence) -> str:
     who = comrade(absence.name)
-    if absence.guest and not uses_former_wording():
+    if absence.guest and not wording_before(1):
         who = text("guest", name=who)
     if absence.reason:
         return text("reason", name=who, reason=quoted(absence.reason))
@@ -470,7 +471,7 @@ def _gap(gap: GapFacts, running: bool) -> str:
 
 def _ending(facts: SessionFacts) -> str:
     end = time_vi(facts.ended_at)
-    if facts.over_midnight and not uses_former_wording():
+    if facts.over_midnight and not wording_before(1):
         end = f"{end}, {date_vi(facts.ended_at)}"
     match facts.stage:
         case "closed":

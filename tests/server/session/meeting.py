@@ -118,6 +118,7 @@ def convened(
         rules=in_force.to_data(),
         web_bundle="0" * 64,
         law=e.LAW,
+        wording=e.WORDING,
     )
 
 

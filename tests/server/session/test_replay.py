@@ -5,10 +5,8 @@ from dataclasses import replace
 
 import pytest
 
-from server.base.texts import catalogue
 from server.session.law.replay import replay_findings
 from server.session.log import events as e
-from server.session.minutes import document
 from server.session.minutes.minutes import text_hash
 from server.session.minutes.wording_law0 import first_version_minutes
 from tests.server.session.meeting import Meeting, at_vote, convened, meeting
@@ -209,17 +207,8 @@ def test_a_session_that_claims_an_older_law_has_its_minutes_compared() -> None:
     assert "khác với điều đã ghi" in sentence
 
 
-def test_minutes_in_the_words_of_the_release_before_are_lawful(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    """Its sentences stay beside the new ones."""
-    m = at_vote().voted(p01="approve", p02="approve", p03="approve").to_close()
-    texts = catalogue()
-    # Without what stands there of the release before that one.
-    for code in [code for code in texts if ".former." in code]:
-        monkeypatch.delitem(texts, code)
-    monkeypatch.setattr(document, "uses_former_wording", lambda: False)
-    was, now = "reports.minutes.former.agenda_approved", "reports.minutes.agenda_approved"
-    monkeypatch.setitem(texts, was, texts[now])
-    monkeypatch.setitem(texts, now, "Chương trình được duyệt lúc {time}.")
-    assert [level for level, _ in judged(m)] == ["ok"]
+@pytest.mark.parametrize("later", [{"law": e.LAW + 1}, {"wording": e.WORDING + 1}])
+def test_a_session_of_a_later_release_is_not_condemned(later: dict[str, int]) -> None:
+    m = Meeting(replace(convened(), **later)).gather("p01", "p03").open()
+    m.append([e.SecretaryNamed("p05")], "p01", FORGED)  # who is not there
+    assert [level for level, _ in judged(m)] == ["unchecked"]

@@ -13,7 +13,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from server.base.texts import former_wording
+from server.base.texts import in_wording
 from server.base.times import VIETNAM
 from server.documents.render.html import render_html
 from server.documents.render.pdf import page_count, render_pdf
@@ -223,7 +223,7 @@ def test_a_guest_adds_nothing_to_the_figures_of_the_cell():
     findings = Findings()
     read_session(read_log(lines(m.entries).split(b"\n")[:-1], findings), findings)
     assert "6 đảng viên của chi bộ, 2 đảng viên từ nơi khác đến" in str(findings.found)
-    with former_wording():
+    with in_wording(0):
         assert "Tổng số đảng viên: 8 (chính thức 7, dự bị 1;" in text_of(
             render_html(minutes_document(told))
         )

@@ -3,13 +3,14 @@
 import hashlib
 import json
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 import pytest
 from sqlalchemy import update
 
 from server.base.keys import Keyring
-from server.base.texts import former_wording
+from server.base.texts import in_wording
 from server.documents.issuing.kinds import fold_history
 from server.documents.issuing.log_check import parse_log_entries
 from server.documents.reports.bundle import (
@@ -23,6 +24,7 @@ from server.documents.reports.bundle import (
 from server.documents.reports.report import report_document
 from server.oversight.verdict.documents import check_documents_against_log
 from server.session.log.chain import Entry
+from server.session.log.events import LAW
 from server.store.tables.federation import followed_header
 from server.verify.chain import read_log
 from server.verify.findings import Findings
@@ -31,7 +33,7 @@ from tests.server.federation.installations import SESSION, Installation, as_it_r
 from tests.server.federation.test_witness import say
 from tests.server.oversight.portal.test_officer import get_verdict, sentences, told
 from tests.server.oversight.portal.test_operator import held, recorded, without_end
-from tests.server.session.meeting import Meeting, meeting
+from tests.server.session.meeting import Meeting, convened
 from tests.server.verify.evidence import forged
 from voting.signing import PrivateKey, canonical_bytes
 
@@ -39,8 +41,8 @@ Pair = tuple[Installation, Installation]
 Files = dict[str, bytes]
 
 
-def with_conclusion() -> Meeting:
-    m = meeting().gather().open().roll_call().to_items().item("i1")
+def with_conclusion(law: int = LAW) -> Meeting:
+    m = Meeting(replace(convened(), law=law)).gather().open().roll_call().to_items().item("i1")
     m.give("p01", "finish-item", item="i1", conclusion="Nhất trí.")
     return m.item("i2").voted(p01="approve", p02="approve", p03="approve").to_close()
 
@@ -107,18 +109,17 @@ def test_papers_that_say_something_else_than_the_log_are_named(
     assert sentence in found[0].sentence
 
 
-def test_a_report_in_the_words_of_the_release_before_is_no_forgery() -> None:
-    with former_wording():
-        manifest, files = report_contents(SESSION, with_conclusion().entries)
-    assert (
-        files["report.html"]
-        != report_contents(SESSION, with_conclusion().entries)[1]["report.html"]
-    )
+@pytest.mark.parametrize(("law", "levels"), [(0, ["ok"]), (1, ["unchecked"] * 4)])
+def test_only_a_session_of_the_first_release_may_have_its_wording(
+    law: int, levels: list[str]
+) -> None:
+    entries = with_conclusion(law).entries
+    with in_wording(0):
+        manifest, files = report_contents(SESSION, entries)
+    assert files["report.html"] != report_contents(SESSION, entries)[1]["report.html"]
     log = read_log(files[LOG].splitlines(), Findings())
-    assert [
-        one.level
-        for one in check_documents_against_log(ReportPackage(manifest, files, "", ""), log)
-    ] == ["ok"]
+    found = check_documents_against_log(ReportPackage(manifest, files, "", ""), log)
+    assert [one.level for one in found] == levels
 
 
 async def test_a_log_without_its_end_and_a_recording_whose_end_is_withheld(pair: Pair):

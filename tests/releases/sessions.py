@@ -1,0 +1,48 @@
+"""A session of each release, and the checks that the committee runs on it.
+
+A release's folder has the report that it sealed, the public keys of that time, its signed
+documents, and `verdict.json`: what release 0.2.0, or the later release itself, found in them.
+All people in these sessions are fictional.
+"""
+
+import json
+import zipfile
+from datetime import UTC, datetime
+from pathlib import Path
+
+from server.documents.issuing.log_check import verify_dossier_document
+from server.documents.reports.bundle import LOG, unpack_report, verify_report_package
+from server.oversight.verdict import documents
+from server.oversight.verdict.verdict import verify_source
+from server.session.law.replay import replay_findings
+from server.verify.findings import Findings
+from server.verify.source import ZipSource
+from voting.signing import PublicKey
+
+RELEASES = sorted(file.parent for file in Path(__file__).parent.glob("*/report.zip"))
+CHECKED_AT = datetime(2027, 1, 1, tzinfo=UTC)
+
+
+def recorded_levels(release: Path) -> dict[str, list[str]]:
+    recorded = json.loads((release / "verdict.json").read_text("utf-8"))
+    return {check: [one.partition(":")[0] for one in found] for check, found in recorded.items()}
+
+
+def current_levels(release: Path) -> dict[str, list[str]]:
+    replay_findings.cache_clear()
+    documents._render_from_log.cache_clear()
+    keys = json.loads((release / "keys.json").read_text("utf-8"))
+    committees = [PublicKey.from_text(one["spki"]) for one in keys["committees"]]
+    package, findings = unpack_report((release / "report.zip").read_bytes()), Findings()
+    cell = verify_report_package(package, [PublicKey.from_text(keys["installation"]["spki"])])
+    with zipfile.ZipFile(release / "report.zip") as file:
+        log = verify_source(ZipSource(file), findings, committees, {cell.key_id})
+    found = {
+        "log": findings.found,
+        "report": documents.check_documents_against_log(package, log),
+        "law": replay_findings(package.files[LOG]),
+    }
+    for record in release.glob("documents/*.json"):
+        signed = record.read_bytes(), record.with_suffix(".pdf").read_bytes()
+        found[record.stem] = verify_dossier_document(*signed, package.files[LOG], CHECKED_AT)
+    return {check: [one.level for one in of_check] for check, of_check in found.items()}

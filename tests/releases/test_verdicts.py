@@ -1,0 +1,136 @@
+"""A session keeps its verdict in every later release."""
+
+import json
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from server.base import texts
+from server.documents.issuing.drafting import VersionInput, draft_document
+from server.documents.issuing.kinds import fold_history, signers_of
+from server.documents.issuing.log_check import parse_log_entries
+from server.documents.reports.bundle import LOG, report_contents, unpack_report
+from server.session.law.case import CommandContext
+from server.session.law.commands import LAWS
+from server.session.law.refusal import Unlawful
+from server.session.law.replay import replay_findings
+from server.session.log import events as e
+from tests.releases.sessions import RELEASES, current_levels, recorded_levels
+from tests.releases.wording import recorded_sentences, sentences_of
+from tests.server.session.meeting import Meeting, convened
+from tests.server.verify.evidence import lines
+
+HERE = Path(__file__).parent
+LAW, WORDING = e.LAW, e.WORDING
+NEW = "(mới)"
+each_release = pytest.mark.parametrize("release", RELEASES, ids=lambda folder: folder.name)
+
+
+@each_release
+def test_a_released_session_keeps_the_level_of_every_check(release: Path) -> None:
+    assert current_levels(release) == recorded_levels(release)
+
+
+@each_release
+def test_a_released_report_is_written_again_letter_for_letter(release: Path) -> None:
+    sealed = unpack_report((release / "report.zip").read_bytes()).files
+    entries = parse_log_entries(sealed[LOG])
+    with texts.in_wording(entries[0].logged().event.accepted_wordings[-1]):
+        _, written = report_contents(entries[0].session, entries)
+    for name in ("minutes.html", "report.html"):
+        assert written[name].decode() == sealed[name].decode()
+
+
+@pytest.mark.parametrize("version", range(WORDING + 1))
+def test_a_sentence_changes_only_with_a_new_version_of_the_wording(version: int) -> None:
+    """To change one, raise WORDING and keep its old text in `[table.wordingN]`."""
+    recorded = recorded_sentences(version)
+    current = sentences_of(version)
+    assert {code: current.get(code) for code in recorded} == recorded
+    if version == WORDING:
+        assert current.keys() == recorded.keys(), "record new sentences with wording.py"
+
+
+def test_a_later_wording_comes_with_a_later_law() -> None:
+    """Release 0.2.0 reads only `law`. With law 1 it would call reworded minutes forged."""
+    assert WORDING == 1 or LAW > 1
+
+
+def test_a_log_in_the_implied_wording_has_the_fields_that_release_0_2_0_writes() -> None:
+    log = unpack_report((HERE / "0.2.0/report.zip").read_bytes()).files[LOG]
+    first = parse_log_entries(log)[0]
+    assert e.to_data(first.logged().event) == json.loads(first.body)["data"]
+
+
+@pytest.fixture
+def later_release(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+    """It rewords every versioned sentence, and lets no item be finished without a conclusion."""
+    for code, text in sentences_of(WORDING).items():
+        table, _, key = code.rpartition(".")
+        monkeypatch.setitem(texts.catalogue(), f"{table}.wording{WORDING}.{key}", text)
+        monkeypatch.setitem(texts.catalogue(), code, f"{text} {NEW}")
+    monkeypatch.setitem(texts.catalogue(), "session.refused.no_conclusion.reason", "Thiếu.")
+    monkeypatch.setattr(e, "LAW", LAW + 1)
+    monkeypatch.setattr(e, "WORDING", WORDING + 1)
+    finish_item = LAWS["finish-item"]
+
+    def stricter(case: CommandContext) -> list[e.Event]:
+        if case.state.convened.under_law(LAW + 1) and not case.body.conclusion:
+            raise Unlawful("no_conclusion")
+        return finish_item.decide(case)
+
+    monkeypatch.setitem(LAWS, "finish-item", replace(finish_item, decide=stricter))
+    texts._superseded.cache_clear()
+    yield
+    texts._superseded.cache_clear()
+
+
+def at_first_item(law: int, wording: int) -> Meeting:
+    m = Meeting(replace(convened(), law=law, wording=wording))
+    return m.gather().open().roll_call().to_items().item("i1")
+
+
+def levels_of_replay(m: Meeting) -> list[str]:
+    return [one.level for one in replay_findings(lines(m.entries))]
+
+
+@each_release
+@pytest.mark.usefixtures("later_release")
+def test_a_later_release_gives_the_same_verdict(release: Path) -> None:
+    log = parse_log_entries(unpack_report((release / "report.zip").read_bytes()).files[LOG])
+    finished = [one.logged().event for one in log if one.type == e.ItemFinished.TYPE]
+    assert not all(one.conclusion for one in finished), "the stricter law would refuse nothing"
+    assert current_levels(release) == recorded_levels(release)
+
+
+@pytest.mark.usefixtures("later_release")
+def test_a_new_refusal_binds_only_sessions_of_the_new_law() -> None:
+    earlier = at_first_item(LAW, WORDING).give("p01", "finish-item", item="i1")
+    assert levels_of_replay(earlier) == ["ok"]
+    later = at_first_item(LAW + 1, WORDING + 1)
+    with pytest.raises(Unlawful, match="no_conclusion"):
+        later.give("p01", "finish-item", item="i1")
+    later.append([earlier.entries[-1].logged().event], "p01", "command-forged")
+    assert levels_of_replay(later) == ["broken"]
+
+
+@pytest.mark.usefixtures("later_release")
+def test_a_forgery_under_an_earlier_law_is_still_a_fault() -> None:
+    m = at_first_item(LAW, WORDING)
+    m.append([e.RecessBegun()], "p04", "command-forged")  # who does not preside
+    assert levels_of_replay(m) == ["broken"]
+
+
+@pytest.mark.parametrize("wording", [WORDING, WORDING + 1])
+@pytest.mark.usefixtures("later_release")
+def test_documents_are_written_in_the_wording_of_the_convening(wording: int) -> None:
+    m = at_first_item(LAW, wording).give("p01", "finish-item", item="i1").item("i2")
+    m.voted(p01="approve", p02="approve", p03="approve").to_close()
+    history, (_, files) = fold_history(m.entries), report_contents("s1", m.entries)
+    draft = VersionInput("tally", 1, None, m.now, signers_of(history, "tally", ()), {}, "")
+    assert (NEW in repr(draft_document(history, draft))) == (wording > WORDING)
+    for name in ("minutes-read.txt", "minutes.html", "report.html"):
+        assert (NEW in files[name].decode()) == (wording > WORDING), name
+    assert levels_of_replay(m) == ["ok"]
