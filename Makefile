@@ -243,7 +243,7 @@ endef
 web/node_modules/.installed: web/package-lock.json
 	node -e 'const [major, minor] = process.versions.node.split(".").map(Number);
 		process.exit(major > 22 || minor >= { 20: 19, 22: 12 }[major] ? 0 : 1)' 2>/dev/null || {
-		echo "Cần Node.js 20.19 trở lên (bản 22: từ 22.12; không dùng bản 21) và npm: https://nodejs.org" >&2
+		echo "Cần Node.js 20.19+ hoặc 22.12+ và npm: https://nodejs.org" >&2
 		exit 1
 	}
 	echo '[3/5] Cài thư viện giao diện...'

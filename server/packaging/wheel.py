@@ -15,7 +15,7 @@ from typing import Any
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
-NODE = 20  # as in web/package.json
+OLDEST_NODE_MINOR = {20: 19, 22: 12}  # by major version, as Vite requires; any from 23 on
 DOCUMENTATION = ("README.md", "README.vi.md", "docs")
 DOCUMENTATION_FOLDER = "share/doc/chibo"  # under the environment's prefix; install.sh links to it
 
@@ -44,9 +44,9 @@ def make_pages(web: Path) -> Path:
     sources += web.parent.glob("requirements.txt")
     if built.exists() and built.stat().st_mtime >= max(path.stat().st_mtime for path in sources):
         return built.parent
-    if not shutil.which("npm") or node_version() < NODE:
+    if not shutil.which("npm") or not node_is_supported():
         sys.exit(
-            f"Cần Node.js {NODE} trở lên và npm để dựng giao diện: https://nodejs.org. Máy này "
+            "Cần Node.js 20.19+ hoặc 22.12+ và npm để dựng giao diện: https://nodejs.org. Máy này "
             "không cài được thì chạy `make wheel` ở máy khác, rồi cài tệp .whl đã dựng."
         )
     env = os.environ | {"PYTHON": sys.executable}  # its pip fetches for web/scripts/wheels.js
@@ -56,13 +56,14 @@ def make_pages(web: Path) -> Path:
     return built.parent
 
 
-def node_version() -> int:
+def node_is_supported() -> bool:
     try:
         told = subprocess.run(["node", "--version"], capture_output=True, text=True).stdout
     except OSError:
-        return 0
-    found = re.match(r"v(\d+)", told)
-    return int(found[1]) if found else 0
+        return False
+    found = re.match(r"v(\d+)\.(\d+)", told)
+    major, minor = map(int, found.groups()) if found else (0, 0)
+    return major > 22 or (major in OLDEST_NODE_MINOR and minor >= OLDEST_NODE_MINOR[major])
 
 
 def make_native(root: Path) -> Path | None:

@@ -87,7 +87,7 @@ def test_without_node_a_sentence_says_what_to_do(
     monkeypatch.setenv("PATH", str(tmp_path))
     for name in SOURCES:
         (tmp_path / name).touch()
-    with pytest.raises(SystemExit, match=r"Node.js 20 .* `make wheel`"):
+    with pytest.raises(SystemExit, match=r"Node.js 20.19.* `make wheel`"):
         make_pages(tmp_path)
     (tmp_path / "dist").mkdir()
     (tmp_path / "dist/index.html").touch()  # built elsewhere, later than its sources
