@@ -127,7 +127,7 @@ class Installation:
             base_url=self.url,
             cookies={"chibo": token},
             headers={"origin": self.url, "x-csrf": csrf},
-            timeout=20,
+            timeout=120,  # checking a signature starts a process, which is slow on a busy machine
         )
 
     async def hold(self, meeting: Meeting) -> None:
