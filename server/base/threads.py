@@ -25,6 +25,19 @@ class BoundedThreadPool:
         return await loop.run_in_executor(self._threads, lambda: work(*args, **kwargs))
 
 
+async def to_thread_uninterrupted(work: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
+    """`asyncio.to_thread`, but a cancellation waits until the thread has finished.
+
+    For work that writes files which the caller deletes when it is cancelled.
+    """
+    running = asyncio.ensure_future(asyncio.to_thread(work, *args, **kwargs))
+    try:
+        return await asyncio.shield(running)
+    except asyncio.CancelledError:
+        await asyncio.gather(running, return_exceptions=True)
+        raise
+
+
 in_thread_pool = BoundedThreadPool("aside")  # for work of seconds at most
 in_long_task_pool = BoundedThreadPool(
     "leisure"

@@ -4,7 +4,6 @@ Each part is stored before the next begins. The parts are then joined, and the f
 encrypted and its provenance signed.
 """
 
-import asyncio
 import hashlib
 import shutil
 from collections.abc import Mapping
@@ -14,7 +13,7 @@ from pathlib import Path
 import structlog
 
 from server.base.errors import Conflict, Refused, Unavailable
-from server.base.threads import in_long_task_pool, in_thread_pool
+from server.base.threads import in_long_task_pool, in_thread_pool, to_thread_uninterrupted
 from server.base.times import to_text
 from server.recordings.films import render
 from server.recordings.films.sources import Footage, film_file_name, load_footage
@@ -50,7 +49,7 @@ class FilmRenderJob:
             await self._update_row(failed)
 
     async def _make(self) -> None:
-        await asyncio.to_thread(self.folder.mkdir, 0o700, parents=True)
+        await to_thread_uninterrupted(self.folder.mkdir, 0o700, parents=True)
         footage, done = await load_footage(self.services, self.session), 0
         source, parts = footage.manifest_line["hash"], footage.script.parts
         if source == self.row["source"]:
@@ -82,7 +81,7 @@ class FilmRenderJob:
         size = 0
         for number in range(footage.script.parts):
             data = await derived.get(self.services, self.session, film_file_name(self.kind, number))
-            size += await asyncio.to_thread((self.folder / f"{number}.mkv").write_bytes, data)
+            size += await to_thread_uninterrupted((self.folder / f"{number}.mkv").write_bytes, data)
             self._require_disk_space(2 * size)  # for the film, and the same sealed
         return await render.join_parts(footage.script, self.kind == "video", self.folder)
 

@@ -17,6 +17,7 @@ import structlog
 from server.base.errors import Conflict, Unavailable
 from server.base.priority import lower_priority
 from server.base.texts import say
+from server.base.threads import to_thread_uninterrupted
 from server.recordings.films import cards
 from server.recordings.films.script import FRAME_MS, PART_MS, Clip, EditList, Part, Shot
 
@@ -40,7 +41,7 @@ async def render_part(
     Without shots it is sound only. Raises Conflict or Unavailable.
     """
     try:
-        await _run(await asyncio.to_thread(_graph, planned, files, scale, folder), folder)
+        await _run(await to_thread_uninterrupted(_graph, planned, files, scale, folder), folder)
     except Conflict:
         voices = {clip.file for clip in planned.voices}
         files = {
@@ -48,7 +49,7 @@ async def render_part(
             for name, data in files.items()
             if await _decodes(data, "a" if name in voices else "v", folder)
         }
-        await _run(await asyncio.to_thread(_graph, planned, files, scale, folder), folder)
+        await _run(await to_thread_uninterrupted(_graph, planned, files, scale, folder), folder)
     return await asyncio.to_thread((folder / "part.mkv").read_bytes), set(files)
 
 
@@ -57,7 +58,7 @@ async def join_parts(script: EditList, pictures: bool, folder: Path) -> Path:
     listed = "".join(f"file {n}.mkv\nduration {PART_MS}ms\n" for n in range(script.parts))
     votes = script.subtitles() if pictures else ""
     for name, text in (("parts", listed), ("chapters", script.chapters()), ("votes", votes)):
-        await asyncio.to_thread((folder / name).write_text, text, "utf-8")
+        await to_thread_uninterrupted((folder / name).write_text, text, "utf-8")
     parts = ffmpeg.input("parts", f="concat")
     # A file of chapters has no stream; asking for one that may be missing makes it input 0.
     streams = [ffmpeg.input("chapters", f="ffmetadata")["d?"]]
@@ -130,7 +131,7 @@ def _mixed(voices: list[Any], length: int) -> Any:
 
 
 async def _decodes(data: bytes, kind: str, folder: Path) -> bool:
-    await asyncio.to_thread((folder / "tried.webm").write_bytes, data)
+    await to_thread_uninterrupted((folder / "tried.webm").write_bytes, data)
     tried = ffmpeg.input("tried.webm", **_READ_AS[kind])[f"{kind}:0"].output("-", f="null")
     try:
         await _run(tried.global_args("-abort_on", "empty_output"), folder)
