@@ -86,7 +86,7 @@ async def cast_all(
 def as_table(found: Mapping[str, Any]) -> str:
     """Markdown; seconds."""
     lines = [
-        "| database | ballots acknowledged | at once | a second | median | 99th percentile "
+        "| database | ballots acknowledged | at once | per second | median | 99th percentile "
         "| longest | lost |",
         "|---|---|---|---|---|---|---|---|",
     ]

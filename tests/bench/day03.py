@@ -249,11 +249,11 @@ def as_table(found: Mapping[str, Any]) -> str:
     runs = found["runs"]
     names = list(runs[0]["core"])
     lines = [
-        "| sessions | held to the end | media to members, Mbit/s | pictures give way | lost, % | "
+        "| sessions | completed | media to members, Mbit/s | load shedding level | lost, % | "
         "missing from the recordings, % of packets and s | "
         "cameras recorded large, middle, small, % of the time | "
-        "ballots acknowledged after, s | longest wait of a chair, s | well after the burst, s | "
-        "what gave, first to last |",
+        "ballots acknowledged after, s | longest wait of a chair, s | "
+        "recovery after the burst, s | problems |",
         "|---" * 11 + "|",
         *(_held(run) for run in runs),
         "",
@@ -280,7 +280,7 @@ def _held(run: Mapping[str, Any]) -> str:
         ", ".join(f"{each:.2f}" for each in run["ballots"]),
         run["longest_wait"],
         "never" if back is None else back,
-        gave or "nothing",
+        gave or "none",
     ]
     return f"| {' | '.join(map(str, cells))} |"
 

@@ -1,4 +1,4 @@
-"""Makes the tables of docs/benchmarks.md from what bench/results keeps."""
+"""Makes the tables of docs/development/benchmarks.md from what bench/results keeps."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -19,10 +19,10 @@ from tests.bench import (
     soak,
     words,
 )
-from tests.bench.results import RESULTS, ROOT, kept, told
+from tests.bench.results import RESULTS, ROOT, describe_circumstances, kept
 from tests.faults import table
 
-DOCUMENT = ROOT / "docs/benchmarks.md"
+DOCUMENT = ROOT / "docs/development/benchmarks.md"
 TABLES: dict[str, Callable[[Mapping[str, Any]], str]] = {
     table.NAME: table.as_table,
     ballots.NAME: ballots.as_table,
@@ -52,7 +52,8 @@ def filled_in(text: str) -> str:
         head, _, rest = text.partition(begin)
         assert rest, f"no place for {name} in {DOCUMENT}"
         tail = rest.partition(end)[2]
-        text = f"{head}{begin}{as_table(found)}\n\n{told(found['measured'])}\n{end}{tail}"
+        circumstances = describe_circumstances(found["measured"])
+        text = f"{head}{begin}{as_table(found)}\n\n{circumstances}\n{end}{tail}"
     return text
 
 

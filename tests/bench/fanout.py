@@ -251,8 +251,8 @@ def measure() -> dict[str, Any]:
 
 def as_table(found: Mapping[str, Any]) -> str:
     rows = [
-        "| subscribers | path | CPU per delivered packet, µs | packets a second | part of a core "
-        "| memory, MB |",
+        "| subscribers | path | CPU per delivered packet, µs | packets per second "
+        "| share of a core | memory, MB |",
         "|---|---|---|---|---|---|",
     ]
     for subscribers, paths in found["subscribers"].items():

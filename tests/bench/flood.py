@@ -286,8 +286,8 @@ async def _at_stage(chair: Person, stage: str) -> None:
 def as_table(found: Mapping[str, Any]) -> str:
     """Markdown; seconds."""
     lines = [
-        "| database | ballots acknowledged | live sockets | a second | median "
-        "| 99th percentile | longest | lost | processor time | told to each socket |",
+        "| database | ballots acknowledged | WebSockets | per second | median "
+        "| 99th percentile | longest | lost | CPU time | sent to each socket |",
         "|---|---|---|---|---|---|---|---|---|---|",
     ]
     for kind, each in found["databases"].items():

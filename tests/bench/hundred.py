@@ -126,10 +126,10 @@ def as_table(found: Mapping[str, Any]) -> str:
         return _table(found)
     scribe = found["with_scribe"]["scribe"]
     return (
-        f"{_table(found)}\n\nRight after it, with captions and transcript of every microphone "
-        f"(`--scribe`). The scribe took {scribe['core']} % of a core and {scribe['memory']} MB, "
-        f"and made {scribe['captions']} captions and {scribe['utterances']} utterances meanwhile."
-        f"\n\n{_table(found['with_scribe'])}"
+        f"{_table(found)}\n\nThe second run, with captions and a transcript of every microphone "
+        f"(`--scribe`). The recogniser used {scribe['core']} % of a core and "
+        f"{scribe['memory']} MB, and made {scribe['captions']} captions and "
+        f"{scribe['utterances']} utterances.\n\n{_table(found['with_scribe'])}"
     )
 
 
@@ -138,8 +138,8 @@ def _table(found: Mapping[str, Any]) -> str:
     return "\n".join(
         [
             "| packets delivered/s | lost, % | later than 20 ms, % | 99th percentile delay of the "
-            "median second, ms | of the worst | longest silence of a stream, s "
-            "| silences over 1 s |",
+            "median second, ms | of the worst second | longest stall, s "
+            "| stalls over 1 s |",
             "|---|---|---|---|---|---|---|",
             f"| {found['packets']} | {found['lost']} | {found['late']} "
             f"| {found['delay_median_second']} | {found['delay_worst_second']} "
@@ -152,8 +152,8 @@ def _table(found: Mapping[str, Any]) -> str:
             "",
             f"{found['minutes']:g} minutes on the engine's {found['path']} path. Recorded: "
             f"{recorded['segments']} segments, {recorded['megabytes']:g} MB, {recorded['gaps']} "
-            f"gaps stated, the longest {recorded['longest_gap']:g} s; checking them found "
-            f"{recorded['fault'] or 'nothing wrong'}. Times that a headless client was cut off: "
+            f"gaps, the longest {recorded['longest_gap']:g} s; verification found "
+            f"{recorded['fault'] or 'no fault'}. Headless clients disconnected: "
             f"{found.get('cut_off', 0)}.",
         ]
     )

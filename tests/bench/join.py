@@ -104,7 +104,7 @@ def measure(times: int = TIMES) -> dict[str, Any]:
 def as_table(found: Mapping[str, Any]) -> str:
     """One row per way and engine: seconds, median and 95th percentile."""
     lines = [
-        "| line | engine | joins | first picture | first sound | both |",
+        "| link | engine | joins | first frame | first audio | both |",
         "|---|---|---|---|---|---|",
     ]
     for run in found["runs"]:

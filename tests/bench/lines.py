@@ -118,8 +118,8 @@ def measure(
 def as_table(found: Mapping[str, Any]) -> str:
     """One row per phase and engine."""
     lines = [
-        "| line | while | engine | frames a second, median | least | width of the picture | "
-        "sound made up | STOI | full picture again after, s |",
+        "| link | phase | engine | frames per second, median | minimum | video width | "
+        "concealed audio | STOI | full video again after, s |",
         "|---|---|---|---|---|---|---|---|---|",
     ]
     for run in found["runs"]:

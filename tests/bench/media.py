@@ -151,7 +151,7 @@ async def _window(process: Process, shape: Shape, load: Crowd, seconds: float) -
 def as_table(found: Mapping[str, Any]) -> str:
     """Markdown of what `measure` found; medians of the rounds, with their spread."""
     text = [
-        "| room | engine | core, % | packets delivered/s | µs of processor per packet | lost, % "
+        "| room | engine | core, % | packets delivered/s | CPU per packet, µs | lost, % "
         "| 99th percentile delay, ms | memory, MB |",
         "|---|---|---|---|---|---|---|---|",
     ]

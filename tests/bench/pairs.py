@@ -100,7 +100,7 @@ def as_table(found: Mapping[str, Any]) -> str:
     lines += [
         f"| each further one | {further['core']} | {further['memory']} |",
         "",
-        f"All {found['pictures']} recorded pictures and {found['sounds']} recorded packets of "
-        "sound are to the byte what was sent.",
+        f"All {found['pictures']} recorded frames and {found['sounds']} recorded audio "
+        "packets are identical to what was sent.",
     ]
     return "\n".join(lines)

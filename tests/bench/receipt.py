@@ -36,7 +36,7 @@ async def _held(folder: Path, members: int, sessions: int, env: Mapping[str, str
 
 def as_table(found: Mapping[str, Any]) -> str:
     lines = [
-        "| database | members | sessions | log, lines | close to receipt, seconds |",
+        "| database | members | sessions | log entries | close to receipt, seconds |",
         "|---|---|---|---|---|",
     ]
     for kind, held in found["databases"].items():

@@ -11,6 +11,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+from server.base.release import VERSION
+
 ROOT = Path(__file__).parents[2]
 RESULTS = ROOT / "bench/results"
 
@@ -35,6 +37,7 @@ def circumstances() -> dict[str, Any]:
     """What the figures depend on, besides the code."""
     return {
         "at": datetime.now(UTC).isoformat(timespec="seconds"),
+        "version": VERSION,
         "commit": _commit(),
         "machine": _processor(),
         "cores": os.cpu_count(),
@@ -44,12 +47,12 @@ def circumstances() -> dict[str, Any]:
     }
 
 
-def told(measured: Mapping[str, Any]) -> str:
+def describe_circumstances(measured: Mapping[str, Any]) -> str:
     """The circumstances as a sentence."""
     return (
-        f"Measured {measured['at'][:10]} at commit {measured['commit']} on {measured['cores']} "
-        f"cores ({measured['machine']}), Python {measured['python']}, load average "
-        f"{measured['load_of_5_minutes']}."
+        f"Measured {measured['at'][:10]} on {measured['cores']} cores ({measured['machine']}), "
+        f"Python {measured['python']}, load average {measured['load_of_5_minutes']}. "
+        f"Version of chibo: {measured['version']}."
     )
 
 

@@ -22,7 +22,7 @@ class Wire:
         self._deflate = zlib.compressobj(wbits=-WINDOW, memLevel=MEMORY)
 
     def follow(self, showing: Showing) -> tuple[int, int]:
-        """Bytes of the message: as text, and on the wire without the frame's few."""
+        """Bytes of the message: as text, and compressed without the frame's few."""
         self.reader.follow(showing.edition(), showing.meeting)
         text = self.reader.heard[-1].encode()
         packed = self._deflate.compress(text) + self._deflate.flush(zlib.Z_SYNC_FLUSH)
@@ -77,8 +77,8 @@ def _acts(m: Meeting) -> dict[str, Callable[[], Any]]:
 def as_table(found: Mapping[str, Any]) -> str:
     """Markdown; bytes."""
     lines = [
-        f"| in a cell of {found['members']} | to another member: JSON | on the wire "
-        "| to the chair: JSON | on the wire | at 64 kbit/s |",
+        f"| in a cell of {found['members']} | to another member: JSON | compressed "
+        "| to the chair: JSON | compressed | at 64 kbit/s |",
         "|---|---|---|---|---|---|",
     ]
     for name, told in found["acts"].items():

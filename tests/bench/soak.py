@@ -32,9 +32,9 @@ SAMPLE_EVERY = 10.0
 STAYS, AWAY = (3.0, 12.0), (0.5, 3.0)  # seconds between departures; until the same one is back
 LOW = 0
 SEEN_BY = {
-    "compiled": "compiled members, packets",
+    "compiled": "load generator, packets",
     "verifying": "headless clients, packets and order",
-    "chromium": "Chromium, decoded pictures",
+    "chromium": "Chromium, decoded frames",
 }
 
 
@@ -263,7 +263,7 @@ def _headless(guest: HeadlessClient) -> Callable[[float], Awaitable[None]]:
 
 def as_table(found: Mapping[str, Any]) -> str:
     lines = [
-        "| seen by | streams | longest silence, s | silences over 1 s | lost, % |",
+        "| seen by | streams | longest stall, s | stalls over 1 s | lost, % |",
         "|---|---|---|---|---|",
     ]
     for name, label in SEEN_BY.items():
@@ -274,7 +274,7 @@ def as_table(found: Mapping[str, Any]) -> str:
             )
     lines += [
         "",
-        "| process | memory at first, MB | at the end | most | slope, MB an hour | core, % |",
+        "| process | memory at the start, MB | at the end | peak | slope, MB per hour | core, % |",
         "|---|---|---|---|---|---|",
     ]
     for name, memory in found["memory"].items():
@@ -286,11 +286,11 @@ def as_table(found: Mapping[str, Any]) -> str:
     lines += [
         "",
         f"{found['minutes']:g} minutes on the engine's {found['path']} path, "
-        f"{found['members']} members, of whom somebody left and came "
-        f"back {found['joins']} times (seed {found['seed']}). Recorded: {recorded['segments']} "
-        f"segments, {recorded['megabytes']:g} MB, {recorded['gaps']} gaps stated, the longest "
-        f"{recorded['longest_gap']:g} s; checking them found "
-        f"{recorded['fault'] or 'nothing wrong'}. Times that a headless client was cut off: "
+        f"{found['members']} members, "
+        f"{found['joins']} rejoins (seed {found['seed']}). Recorded: {recorded['segments']} "
+        f"segments, {recorded['megabytes']:g} MB, {recorded['gaps']} gaps, the longest "
+        f"{recorded['longest_gap']:g} s; verification found "
+        f"{recorded['fault'] or 'no fault'}. Headless clients disconnected: "
         f"{found.get('cut_off', 0)}.",
     ]
     return "\n".join(lines)

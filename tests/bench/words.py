@@ -191,10 +191,10 @@ def as_table(found: Mapping[str, Any]) -> str:
             f"{found['clips']} clips, {found['syllables']} syllables. A second of speech takes "
             f"{found['real_time']} s of one core; the process holds {found['memory']} MB. "
             f"The session: {session['minutes']} minutes, {session['utterances']} utterances, "
-            f"{session['lost']} lost, {session['misplaced']} under another's name or at another "
+            f"{session['lost']} lost, {session['misplaced']} with the wrong speaker or "
             f"time, {session['real_time']} s of a core for each second.",
             "",
-            "| from the microphone to another's screen | median (least to most), s |",
+            "| from the microphone to another's screen | median (minimum to maximum), s |",
             "|---|---|",
             f"| speech begins, first syllable drawn | {spread(captions['first'])} |",
             f"| speech ends, last syllable drawn | {spread(captions['last'])} |",

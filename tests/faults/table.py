@@ -12,11 +12,11 @@ from tests.faults.session import Result
 NAME = "faults"
 SHOWN = {
     "back": "process answers",
-    "working": "does its work again",
-    "sockets": "all live sockets",
+    "working": "work resumes",
+    "sockets": "all WebSockets",
     "media": "all media flows",
-    "silence": "longest silence of a stream",
-    "stated_gap": "gap the recorder states",
+    "silence": "longest stall of a stream",
+    "stated_gap": "gap in the recording",
 }
 
 
@@ -50,8 +50,8 @@ def as_table(found: Mapping[str, Any]) -> str:
     acknowledged = sum(run["acknowledged"] for run in runs)
     lines += [
         "",
-        f"Sessions held to the receipt: {len(runs)}. Acts acknowledged: {acknowledged}, "
-        "each found in the chain afterwards; lost: 0. Close to receipt, the upper committee's "
+        f"Sessions held to the receipt: {len(runs)}. Commands acknowledged: {acknowledged}, "
+        "each found in the log afterwards; lost: 0. Close to receipt, with the committee's "
         f"application killed at the close: {receipts} s.",
     ]
     return "\n".join(lines)

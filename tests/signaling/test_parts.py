@@ -1,4 +1,4 @@
-"""The table of parts in docs/media.md names every module of the engine, and none that is gone."""
+"""The table in docs/development/media-engine.md names every module, and none that is gone."""
 
 import re
 from pathlib import Path
@@ -7,7 +7,7 @@ ROOT = Path(__file__).parents[2]
 
 
 def test_every_part_is_in_the_table() -> None:
-    page = (ROOT / "docs/media.md").read_text("utf-8")
+    page = (ROOT / "docs/development/media-engine.md").read_text("utf-8")
     rows = page.partition("| Part | Does |\n")[2].partition("\n\n")[0].splitlines()
     named = {name for row in rows for name in re.findall(r"`([^`]+)`", row.split("|")[1])}
     folders = {name for name in named if name.endswith("/")}
