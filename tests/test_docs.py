@@ -1,38 +1,73 @@
-"""What the documents point to is there."""
+"""Checks of the manual: links, anchors, named paths, length, and the list of dependencies."""
 
+import json
 import re
+import tomllib
 from pathlib import Path
 
 import pytest
 
 ROOT = Path(__file__).parent.parent
-PAGES = [*ROOT.glob("docs/*.md"), *ROOT.glob("README*.md"), ROOT / "web/README.md"]
-ELSEWHERE = {"web/dist", "recording/manifest.jsonl"}  # built, and in an export
-PLACE = re.compile(r"`((?:server|signaling|recording|voting|web|tests)/[\w./-]+)`")
+PAGES = sorted([*ROOT.glob("docs/**/*.md"), *ROOT.glob("README*.md"), ROOT / "web/README.md"])
+NOT_IN_REPOSITORY = {"web/dist", "recording/manifest.jsonl"}  # built; in an export
+PATH = re.compile(r"`((?:server|signaling|recording|voting|web|tests|bench|docs)/[\w./-]+)`")
 LINK = re.compile(r"\]\((?!https?:|mailto:)([^)#]*)(?:#([^)]*))?\)")
+CODE_BLOCK = re.compile(r"^ *```.*?^ *```", re.M | re.S)
+# A blank line, a list item's marker, a heading or a table row.
+PARAGRAPH_BREAK = re.compile(r"\n\s*\n|^ *(?:[-*]|\d+\.) |^[#|].*$", re.M)
+MAX_PARAGRAPH_WORDS = 120
+MAX_README_WORDS = 600
+
+each_page = pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
 
 
-@pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
+@each_page
 def test_files_and_pages_that_are_named_exist(page: Path) -> None:
     text = page.read_text("utf-8")
-    places = set(PLACE.findall(text)) - ELSEWHERE
-    missing = [place for place in places if not (ROOT / place).exists()]
+    paths = set(PATH.findall(text)) - NOT_IN_REPOSITORY
+    roots = (ROOT, page.parent)  # web/README.md names paths inside web/
+    missing = [path for path in paths if not any((root / path).exists() for root in roots)]
     missing += [path for path, _ in LINK.findall(text) if not (page.parent / path).exists()]
     assert not missing
 
 
-@pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
+@each_page
 def test_links_lead_to_a_heading(page: Path) -> None:
     wrong = []
-    for path, part in LINK.findall(page.read_text("utf-8")):
-        there = page if not path else page.parent / path
-        if part and there.suffix == ".md":
-            headings = re.findall(r"^#+ (.+)$", there.read_text("utf-8"), re.M)
-            if part not in {_anchor(heading) for heading in headings}:
-                wrong.append(f"{path}#{part}")
+    for path, anchor in LINK.findall(page.read_text("utf-8")):
+        target = page.parent / path if path else page
+        if anchor and target.suffix == ".md" and anchor not in _anchors(target):
+            wrong.append(f"{path}#{anchor}")
     assert not wrong
 
 
-def _anchor(heading: str) -> str:
-    """As GitHub makes it."""
-    return re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
+@each_page
+def test_paragraphs_and_list_items_are_short(page: Path) -> None:
+    paragraphs = (text.split() for text in PARAGRAPH_BREAK.split(_without_code(page)))
+    too_long = [" ".join(words[:8]) for words in paragraphs if len(words) > MAX_PARAGRAPH_WORDS]
+    assert not too_long
+
+
+def test_the_readme_is_short() -> None:
+    assert len((ROOT / "README.md").read_text("utf-8").split()) <= MAX_README_WORDS
+
+
+def test_every_direct_dependency_has_a_row() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+    python = project["dependencies"] + project["optional-dependencies"]["dev"]
+    web = json.loads((ROOT / "web/package.json").read_text("utf-8"))
+    names = {re.split(r"[^\w-]", requirement)[0] for requirement in python}
+    names |= {*web["dependencies"], *web["devDependencies"]}
+    page = (ROOT / "docs/development/dependencies.md").read_text("utf-8")
+    first_column = " ".join(re.findall(r"^\|([^|]+)", page, re.M))
+    assert not names - set(re.findall(r"[\w@/-]+", first_column))
+
+
+def _without_code(page: Path) -> str:
+    return CODE_BLOCK.sub("", page.read_text("utf-8"))
+
+
+def _anchors(page: Path) -> set[str]:
+    """The anchors that GitHub gives the page's headings."""
+    headings = re.findall(r"^#+ (.+)$", _without_code(page), re.M)
+    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
