@@ -9,20 +9,14 @@ from typing import Any
 import pytest
 from starlette.requests import Request
 
-from server.base.keys import Keyring, new_id
-from server.base.probe_state import ProbeState
+from server.app import build_services
 from server.config import Config
 from server.http.call import Call
-from server.http.metrics import Metrics
-from server.http.rate_limits import RateLimiter
 from server.http.services import Services
-from server.http.socket_guard import RevocationMonitor
-from server.meeting.live.service import SessionService
 from server.routes import ROUTES
 from server.store.accounts import people
-from server.store.blobs import LocalBlobs
 from server.store.caller import Principal
-from server.store.database import Connection, Database
+from server.store.database import Connection
 from tests.databases import with_schema
 
 NOW = datetime(2026, 11, 2, 1, 30, tzinfo=UTC)
@@ -78,26 +72,10 @@ def desk(tmp_path: Path, desk_url: str) -> Iterator[Desk]:
         "CHIBO_SERVICE_KEY": "r" * 40,
     }
     config = Config.load(env)
-    database = Database(with_schema(config.database_url))
-    keys = Keyring.open(config.keys_dir)
-    services = Services(
-        config=config,
-        database=database,
-        keys=keys,
-        blobs=LocalBlobs(tmp_path / "blobs"),
-        clock=lambda: NOW,
-        new_id=new_id,
-        session=SessionService(
-            config=config, database=database, keys=keys, clock=lambda: NOW, new_id=new_id
-        ),
-        guard=RevocationMonitor(database, lambda: NOW),
-        rates=RateLimiter(),
-        measures=Metrics(),
-        senses=ProbeState(),
-        web_bundle="",
-    )
+    with_schema(config.database_url)
+    services = build_services(config, clock=lambda: NOW)
     yield Desk(services)
-    database.close()
+    services.database.close()
 
 
 @pytest.fixture
