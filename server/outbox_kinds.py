@@ -10,6 +10,7 @@ from server.federation.cell.app_client import AppClient
 from server.federation.cell.attachments import AttachmentSender
 from server.federation.cell.dispatches import DispatchSync
 from server.federation.cell.documents import document_kind
+from server.federation.cell.formats import formats_kind
 from server.federation.cell.report_delivery import report_kinds
 from server.federation.cell.resync import ReportReconciler
 from server.federation.cell.reviews import review_kind
@@ -24,7 +25,7 @@ from server.store.core import CoreServices
 
 def lanes(services: CoreServices, client: PeerClient, app: AppClient) -> dict[str, list[Kind[Any]]]:
     return {
-        "reports": [*report_kinds(services, client)],
+        "reports": [*report_kinds(services, client), formats_kind(services, client)],
         "polls": [
             key_rotation_kind(services, client),
             *DispatchSync(services, client).kinds(),

@@ -28,6 +28,7 @@ from server.federation.cell import dispatch_api
 from server.federation.committee import chunks, dispatches, holdings
 from server.federation.protocol import models as f
 from server.federation.protocol.chunked_upload import CHUNK_BYTES
+from server.federation.protocol.formats import Formats
 from server.http.call import Call
 from server.http.openapi import document
 from server.http.rate_limits import (
@@ -282,6 +283,7 @@ ROUTES: list[Route] = [
     Route("POST", "/api/admin/peers/{peer_id}/key/refuse", None, f.Peer, Who.ADMINISTRATOR_STEPPED_UP, submission.refuse_key),
     Route("POST", "/api/peer/key", f.KeyRotations, Done, Who.ANYONE, submission.receive_key_rotation),
     Route("POST", "/api/peer/enrol", f.PeerHello, f.PeerCard, Who.ANYONE, submission.accept_enrolment),
+    Route("POST", "/api/peer/formats", Formats, Formats, Who.PEER, submission.exchange_formats, rate=PEER_RATE),
     Route("POST", "/api/peer/schedule", f.ScheduleBody, Done, Who.PEER, submission.receive_schedule, rate=PEER_RATE),
     Route("POST", "/api/peer/running", f.RunningBody, f.Countersignature, Who.PEER, submission.receive_live_status, max_body=1024 * 1024, rate=PEER_RATE),
     Route("GET", "/api/peer/parcels/{sha256}", None, f.PiecesHeld, Who.PEER, chunks.list_chunks, rate=PEER_RATE),

@@ -62,6 +62,8 @@ class HealthStatus:
     unsendable: int = 0  # outbox messages that fail because of a fault on this side
     committee_away: datetime | None = None  # since when it countersigns nothing of a session
     history_differs: bool = False  # it holds other lines of a session than we send
+    older_committees: tuple[str, ...] = ()  # that cannot judge all that this release writes
+    newer_cells: tuple[str, ...] = ()  # that write what this release cannot judge
     unsent: Mapping[str, datetime] = field(default_factory=dict)  # alarms, by who did not get them
     clock_jumped: tuple[datetime, float] | None = None  # when, and by how many seconds
     overloaded_at: datetime | None = None  # when pictures last had to be recorded smaller
@@ -141,6 +143,10 @@ def _soon(seen: HealthStatus, now: datetime) -> list[Alarm]:
         found.append(Alarm("committee_away", params={"since": seen.committee_away}))
     if seen.history_differs:
         found.append(Alarm("history_differs"))
+    if seen.older_committees:
+        found.append(Alarm("committee_older", params={"names": ", ".join(seen.older_committees)}))
+    if seen.newer_cells:
+        found.append(Alarm("cell_newer", params={"names": ", ".join(seen.newer_cells)}))
     if seen.clock_jumped and now - seen.clock_jumped[0] < CLOCK_REMEMBERED:
         found.append(Alarm("clock_jumped", params={"seconds": round(seen.clock_jumped[1])}))
     if seen.overloaded_at and now - seen.overloaded_at < OVERLOAD_REMEMBERED:

@@ -17,7 +17,9 @@ from server.base.user_text import one_line
 from server.federation.committee import inbox
 from server.federation.committee.chunks import read_upload
 from server.federation.peers import enrolment, key_rotation
+from server.federation.peers.formats import remember_formats
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
+from server.federation.protocol.formats import Formats, own_formats
 from server.federation.protocol.models import (
     AddressBody,
     ContactBody,
@@ -206,6 +208,13 @@ async def accept_key(call: Call[NewKeyBody]) -> Peer:
 async def refuse_key(call: Call) -> Peer:
     await call.services.database.write(key_rotation.refuse, call.actor, call.path["peer_id"])
     return await _peer(call, call.path["peer_id"])
+
+
+async def exchange_formats(call: Call[Formats]) -> Formats:
+    """Keeps which formats the caller writes, and answers with those that we can judge."""
+    peer_id = call.principal.peer_id or ""
+    await call.services.database.write(remember_formats, peer_id, call.body, call.now)
+    return own_formats()
 
 
 async def receive_schedule(call: Call[ScheduleBody]) -> Done:

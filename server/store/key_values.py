@@ -15,7 +15,7 @@ from server.store.tables.main import session, upkeep
 # nothing), `copy` (restored, and nobody has said that the original is off), `audit_key` (the
 # committee's), `upload_waits` (the store of recordings takes nothing), `scribe` (its last word),
 # `overloaded` (when pictures last had to be recorded smaller), `history_differs` (the committee
-# holds other lines of a session).
+# holds other lines of a session), `formats/<peer id>` (what that peer can judge).
 
 
 def put(conn: Connection, name: str, value: Any, now: datetime) -> None:
@@ -30,6 +30,12 @@ def get(conn: Connection, name: str) -> tuple[Any, datetime] | None:
     """The value, and since when it stands."""
     row = conn.execute(select(upkeep).where(upkeep.c.name == name)).first()
     return (row.value, row.at) if row else None
+
+
+def with_prefix(conn: Connection, prefix: str) -> dict[str, Any]:
+    """The values of the keys that begin so, by the rest of the key."""
+    rows = conn.execute(select(upkeep).where(upkeep.c.name.startswith(prefix, autoescape=True)))
+    return {row.name.removeprefix(prefix): row.value for row in rows}
 
 
 def set_flag(conn: Connection, name: str, stands: bool, now: datetime) -> None:

@@ -15,6 +15,7 @@ import structlog
 from server.base.model import Done
 from server.base.texts import say
 from server.documents.issuing.kinds import DISPOSABLE_DOCUMENTS
+from server.federation.cell.formats import require_supported_formats
 from server.federation.cell.report_delivery import PATH as REPORTS
 from server.federation.outbox import Kind, Message, Peer, RetryLater, address, poll
 from server.federation.protocol.chunked_upload import upload_resumable
@@ -76,6 +77,7 @@ class ReportReconciler:
         if lost.whole:
             log.warning("report_sent_again", session=row["session_id"])
             data = await self.services.blobs.get(row["blob"])
+            await require_supported_formats(self.services, self.client, to, data)
             await upload_resumable(self.client, address(to), REPORTS, data, ReportReceipt, True)
         receipt = ReportReceipt.model_validate_json(row["receipt"])
         signed = OwnWords(receipt=receipt, review=lost.review)

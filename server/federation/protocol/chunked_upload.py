@@ -42,6 +42,11 @@ async def upload_resumable(
         raise
 
 
+async def has_chunked_upload(client: PeerClient, to: PeerAddress) -> bool:
+    """Only release 0.1.0 has not. Raises PeerUnavailable or PeerRefused."""
+    return await _received_chunks(client, to, f"/api/peer/parcels/{'0' * 64}") is not None
+
+
 async def _received_chunks(client: PeerClient, to: PeerAddress, parcel: str) -> set[int] | None:
     """None: the other side runs a version that takes whole files only."""
     try:

@@ -16,6 +16,7 @@ from server.base.errors import Unavailable
 from server.base.machine import free_bytes
 from server.base.probe_state import RECORDER_SILENCE, ProbeState
 from server.config import Config
+from server.federation.peers.formats import FormatMismatches, format_mismatches
 from server.ops.backup.schedule import backup_status
 from server.ops.condition import BackupStatus, HealthStatus
 from server.ops.monitoring import unsent_alerts
@@ -89,6 +90,8 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
         unsendable=kept.unsendable,
         committee_away=kept.committee_away,
         history_differs=kept.history_differs,
+        older_committees=kept.formats.older_committees,
+        newer_cells=kept.formats.newer_cells,
         unsent={name: kept.unsent[name] for name in told if name in kept.unsent},
         clock_jumped=probes.jumped,
         overloaded_at=max(filter(None, (probes.overloaded_at, kept.overloaded_at)), default=None),
@@ -108,6 +111,7 @@ class _Kept:
     unsendable: int = 0
     committee_away: datetime | None = None
     history_differs: bool = False
+    formats: FormatMismatches = field(default_factory=FormatMismatches)
     disk_needed: int = 0
     upload_waits: datetime | None = None
     overloaded_at: datetime | None = None
@@ -132,6 +136,7 @@ def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
         unsendable=outbox.count_faults(conn),
         committee_away=committee[1] if committee else None,
         history_differs=key_values.get(conn, "history_differs") is not None,
+        formats=format_mismatches(conn),
         disk_needed=disk_space.bytes_needed(conn, bool(config.recording_url), now),
         upload_waits=upload[1] if upload else None,
         overloaded_at=overloaded[1] if overloaded else None,

@@ -3674,6 +3674,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/peer/formats": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** exchange formats */
+        post: operations["post_peer_formats"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/peer/schedule": {
         parameters: {
             query?: never;
@@ -6529,6 +6546,22 @@ export interface components {
             cell_id: string;
             /** Officers */
             officers: string[];
+        };
+        /**
+         * Formats
+         * @description What a release writes and can judge. `versions` has the highest version of each format.
+         *
+         *     Never add a field, which earlier releases would refuse. A new format is a key of `versions`.
+         */
+        Formats: {
+            /** Release */
+            release: string;
+            /** Versions */
+            versions: {
+                [key: string]: number;
+            };
+            /** Entry Types */
+            entry_types: string[];
         };
         /**
          * FormerReport
@@ -17603,6 +17636,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PeerCard"];
+                };
+            };
+            /** @description Refused */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    post_peer_formats: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Formats"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Formats"];
                 };
             };
             /** @description Refused */

@@ -1,0 +1,58 @@
+"""Asks the committee which formats it can judge, and holds back a report that it cannot."""
+
+from datetime import timedelta
+from functools import partial
+
+import structlog
+
+from server.base.texts import say
+from server.base.threads import in_thread_pool
+from server.documents.reports.bundle import LOG, unpack_report
+from server.federation.outbox import Kind, Peer, RetryLater, address, poll
+from server.federation.peers.formats import remember_formats
+from server.federation.protocol.chunked_upload import has_chunked_upload
+from server.federation.protocol.client import PeerClient, PeerRefused
+from server.federation.protocol.formats import (
+    RELEASE_0_1_0,
+    RELEASE_0_2_0,
+    Formats,
+    formats_of_log,
+    own_formats,
+)
+from server.store.core import CoreServices
+
+PATH = "/api/peer/formats"
+EXCHANGE_INTERVAL = timedelta(minutes=15)
+log = structlog.get_logger()
+
+
+def formats_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
+    """The poll that warns both administrators before any report has to wait."""
+    return poll("formats", partial(_exchange, services, client), EXCHANGE_INTERVAL)
+
+
+async def require_supported_formats(
+    services: CoreServices, client: PeerClient, to: Peer, report: bytes
+) -> None:
+    """Raises RetryLater if the committee would misjudge this sealed report.
+
+    It asks each time, because the committee may have been upgraded or rolled back since.
+    """
+    theirs = await _exchange(services, client, to)
+    if not theirs.lacks(own_formats()):
+        return
+    needed = await in_thread_pool(lambda: formats_of_log(unpack_report(report).files[LOG]))
+    if lacking := theirs.lacks(needed):
+        log.info("committee_lacks_formats", release=theirs.release, lacking=lacking)
+        raise RetryLater(say("outbox.error.formats", release=theirs.release))
+
+
+async def _exchange(services: CoreServices, client: PeerClient, to: Peer) -> Formats:
+    try:
+        theirs = await client.post_model(address(to), PATH, own_formats(), Formats)
+    except PeerRefused as refusal:
+        if not refusal.is_unknown_route:
+            raise
+        theirs = RELEASE_0_2_0 if await has_chunked_upload(client, address(to)) else RELEASE_0_1_0
+    await services.database.write(remember_formats, to["id"], theirs, services.clock())
+    return theirs

@@ -1,0 +1,71 @@
+"""The formats that a release can judge and that a session's log needs. Pure."""
+
+import json
+from typing import Annotated
+
+from pydantic import Field
+
+from server.base.model import Model
+from server.base.release import VERSION
+from server.session.log import events as e
+from server.session.log.chain import Entry
+
+Name = Annotated[str, Field(pattern=r"^[a-z0-9_.-]{1,60}$")]
+
+
+class Formats(Model):
+    """What a release writes and can judge. `versions` has the highest version of each format.
+
+    Never add a field, which earlier releases would refuse. A new format is a key of `versions`.
+    """
+
+    release: str = Field(pattern=r"^[0-9A-Za-z.+-]{1,30}$")
+    versions: dict[Name, int] = Field(max_length=100)
+    entry_types: list[Name] = Field(max_length=1000)
+
+    def lacks(self, needed: "Formats") -> list[str]:
+        """The formats and entry types in `needed` that this release cannot judge."""
+        later = [
+            f"{name} {version}"
+            for name, version in needed.versions.items()
+            if version > self.versions.get(name, 0)
+        ]
+        return later + sorted(set(needed.entry_types) - set(self.entry_types))
+
+
+def own_formats() -> Formats:
+    versions = {"law": e.LAW, "wording": e.WORDING}
+    return Formats(release=VERSION, versions=versions, entry_types=sorted(e.BY_TYPE))
+
+
+def formats_of_log(log: bytes) -> Formats:
+    """What it takes to judge a report of ours with this log."""
+    entries = [Entry(**json.loads(line)) for line in log.splitlines()]
+    convened = entries[0].logged().event
+    assert isinstance(convened, e.Convened)
+    versions = {"law": convened.law, "wording": convened.wording}
+    types = sorted({entry.type for entry in entries})
+    return Formats(release=VERSION, versions=versions, entry_types=types)
+
+
+# The releases that announce nothing. Every later report has at least wording 1, so the entry
+# types of 0.1.0 decide nothing.
+_ENTRY_TYPES_0_2_0 = """
+    abandoned adjourned agenda-approved ballot-cast chair-answered chair-asked chair-handed
+    chair-taken chat-allowed check-in-struck checked-in checkpointed closed concluded connected
+    convened count-announced count-confirmed count-entered device-certified device-key-revoked
+    disconnected document-added document-withdrawn documents-numbered floor-asked floor-ended
+    floor-given floor-withdrawn guest-answered guest-asked guest-left hand-entered head-witnessed
+    item-finished item-postponed item-started left marked-absent message-said minutes-agreed
+    minutes-read motion-proposed muted note-added note-corrected objection-raised opened
+    petition-made petition-withdrawn recess-begun recorder-changed recording-finished
+    recording-gap removed report-corrected report-received report-reviewed report-sealed
+    rescheduled resumed roll-call-finished roll-call-started score-agreed score-claimed
+    secretary-named sheet-photographed standing-noted step-begun task-given task-reviewed
+    task-withdrawn transcript-made vote-announced vote-closed vote-extended vote-opened
+    vote-voided vouched waiting-opened
+"""
+RELEASE_0_1_0 = Formats(release="0.1.0", versions={"law": 0, "wording": 0}, entry_types=[])
+RELEASE_0_2_0 = Formats(
+    release="0.2.0", versions={"law": 1, "wording": 1}, entry_types=_ENTRY_TYPES_0_2_0.split()
+)

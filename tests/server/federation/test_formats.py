@@ -1,0 +1,165 @@
+"""A report that the committee cannot judge yet waits at the cell, and both sides say why."""
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from server import app
+from server.federation.cell.progress import build_live_status, header_of
+from server.federation.protocol.formats import RELEASE_0_2_0, Formats, own_formats
+from server.oversight import peer_api
+from server.routes import ROUTES
+from server.session.log import events as e
+from server.store.federation import outbox
+from server.store.federation import peers as store
+from tests.server.federation.installations import (
+    SESSION,
+    Installation,
+    meeting_of,
+    ok,
+    send_once,
+    signed_post,
+    until,
+)
+from tests.server.federation.test_delivery import closed
+from tests.server.session.meeting import Meeting
+from voting.signing import statement_hash
+
+Pair = tuple[Installation, Installation]
+FORMATS, CHUNKS = "/api/peer/formats", "/api/peer/parcels/"
+
+
+def ours_but(**changes: Any) -> Formats:
+    return own_formats().model_copy(update=changes)
+
+
+def without_type(kind: type[e.Event]) -> Formats:
+    return ours_but(release="0.2.9", entry_types=sorted(set(e.BY_TYPE) - {kind.TYPE}))
+
+
+@asynccontextmanager
+async def without_routes(committee: Installation, *paths: str) -> AsyncIterator[None]:
+    """The committee runs a release that lacks these routes, and is upgraded afterwards."""
+    await committee.stop()
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(app, "ROUTES", [one for one in ROUTES if not one.path.startswith(paths)])
+        await committee.start()
+    yield
+    await committee.stop()
+    await committee.start()
+
+
+async def alarms(side: Installation) -> dict[str, str]:
+    async with await side.officer("administrator") as administrator:
+        shown = ok(await administrator.get("/api/admin/alarms"))["alarms"]
+    codes = ("committee_older", "cell_newer")
+    return {one["code"]: one["title"] for one in shown if one["code"] in codes}
+
+
+async def why_it_waits(cell_side: Installation) -> str:
+    async def reason() -> str:
+        errors = await cell_side.services.database.read(outbox.errors, "report", SESSION)
+        return "".join(errors.values())
+
+    return await until(reason)
+
+
+@pytest.mark.parametrize(
+    "older",
+    [without_type(e.BallotCast), ours_but(release="0.2.9", versions={"law": e.LAW, "wording": 0})],
+    ids=["entry type", "wording"],
+)
+async def test_a_report_waits_for_the_committees_upgrade_and_then_goes_by_itself(
+    pair: Pair, older: Formats
+) -> None:
+    cell_side, committee = pair
+    async with cell_side.worker():
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(peer_api, "own_formats", lambda: older)
+            await cell_side.hold(closed(cell_side))
+            assert "phiên bản 0.2.9, chưa kiểm tra được báo cáo" in await why_it_waits(cell_side)
+            assert "Đảng ủy xã Thử (0.2.9)" in (await alarms(cell_side))["committee_older"]
+            assert await until(lambda: cell_side.events("head-witnessed"))
+            read = committee.services.database.read
+            assert await read(store.inbox_row, "installation1", SESSION) is None
+        assert await until(lambda: cell_side.events("report-received"))
+    assert await alarms(cell_side) == await alarms(committee) == {}
+
+
+async def test_a_report_that_needs_nothing_new_goes_to_an_older_committee(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cell_side, _ = pair
+    monkeypatch.setattr(peer_api, "own_formats", lambda: without_type(e.RecessBegun))
+    async with cell_side.worker():
+        await cell_side.hold(closed(cell_side))
+        assert await until(lambda: cell_side.events("report-received"))
+    assert list(await alarms(cell_side)) == ["committee_older"]
+
+
+@pytest.mark.parametrize("law", [1, 2])
+async def test_a_committee_without_the_route_is_taken_as_release_0_2_0(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch, law: int
+) -> None:
+    cell_side, committee = pair
+    monkeypatch.setattr(e, "LAW", max(law, e.LAW))
+    m = Meeting(replace(meeting_of(cell_side).state.convened, law=law, wording=1))
+    m.gather().open().roll_call().to_items().to_vote().voted(p01="approve").to_close()
+    async with without_routes(committee, FORMATS), cell_side.worker():
+        await cell_side.hold(m)
+        if law == 1:
+            assert await until(lambda: cell_side.events("report-received"))
+        else:
+            assert "phiên bản 0.2.0" in await why_it_waits(cell_side)
+
+
+async def test_a_committee_without_chunked_upload_is_taken_as_release_0_1_0(pair: Pair) -> None:
+    cell_side, committee = pair
+    async with without_routes(committee, FORMATS, CHUNKS):
+        await send_once(cell_side.services, "formats")
+        assert "(0.1.0)" in (await alarms(cell_side))["committee_older"]
+    await send_once(cell_side.services, "formats")
+    assert await alarms(cell_side) == {}
+
+
+async def test_the_committee_is_told_of_a_newer_cell_until_its_own_upgrade(
+    pair: Pair, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cell_side, committee = pair
+    newer = ours_but(release="9.0.0", versions={"law": e.LAW + 1, "wording": e.WORDING})
+    answer = await signed_post(cell_side, committee, FORMATS, newer.model_dump_json().encode())
+    assert ok(answer) == own_formats().model_dump()
+    assert "Chi bộ bản Thử (9.0.0)" in (await alarms(committee))["cell_newer"]
+    monkeypatch.setattr(e, "LAW", e.LAW + 1)
+    assert await alarms(committee) == {}
+
+
+async def test_an_older_cell_raises_no_alarm(pair: Pair) -> None:
+    cell_side, committee = pair
+    older = without_type(e.RecessBegun).model_dump_json().encode()
+    ok(await signed_post(cell_side, committee, FORMATS, older))
+    assert await alarms(committee) == {}
+
+
+async def test_an_entry_of_an_unknown_type_is_witnessed(pair: Pair) -> None:
+    """A countersignature cannot be made up for later, so witnessing never waits."""
+    cell_side, committee = pair
+    m = meeting_of(cell_side)
+    first = m.entries[0]
+    unknown = replace(first, seq=2, prev=first.hash, type="of-a-later-release")
+    unknown = replace(unknown, hash=statement_hash(unknown.header()))
+    status = build_live_status(m.state, [header_of(first), header_of(unknown)], [], 0)
+    body = status.model_dump_json().encode()
+    signed = ok(await signed_post(cell_side, committee, "/api/peer/running", body))
+    assert (signed["seq"], signed["head"]) == (2, unknown.hash)
+
+
+def test_this_release_judges_all_that_release_0_2_0_writes() -> None:
+    assert own_formats().lacks(RELEASE_0_2_0) == []
+
+
+def test_a_format_that_a_peer_does_not_name_is_one_that_it_lacks() -> None:
+    assert own_formats().lacks(ours_but(versions={"manifest": 2})) == ["manifest 2"]
