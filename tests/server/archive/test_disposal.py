@@ -49,7 +49,7 @@ async def left(site) -> list[int]:
     """Files of papers and of documents, after the worker's next step."""
     async with PeerClient(site.services.keys, site.services.clock) as client:
         await dispose_due(site.services, client)
-    under = site.services.blobs.under
+    under = site.services.blobs.list_folder
     return [len(await under("document") + await under("paper")), len(await under("issued"))]
 
 

@@ -26,6 +26,7 @@ from server.outbox_kinds import lanes
 from server.session.log.state import State
 from server.store.core import CoreServices
 from server.store.database import Connection
+from server.store.documents.reports import unreported
 from server.store.federation import peers as store
 from server.store.meeting import events as event_store
 from server.store.tables.federation import followed, followed_header, key_directory
@@ -262,3 +263,13 @@ async def send_once(services: CoreServices, *names: str) -> None:
         every = {one.name: one for lane in lanes(services, client, app).values() for one in lane}
         await Outbox(services, client, lambda: 0.0, [every[name] for name in names]).send_due()
     await app.close()
+
+
+async def report_delivered(cell_side: Installation) -> None:
+    """Runs a worker until the report is acknowledged."""
+
+    async def acknowledged() -> bool:
+        return not await cell_side.services.database.read(unreported)
+
+    async with cell_side.worker():
+        await until(acknowledged)

@@ -15,7 +15,15 @@ from server.session.log import events as e
 from server.store.federation import peers as store
 from server.store.meeting import events as event_store
 from server.verify.command import verify
-from tests.server.federation.installations import SESSION, Installation, ok, review, until
+from tests.server.federation.installations import (
+    SESSION,
+    Installation,
+    ok,
+    report_delivered,
+    review,
+    send_once,
+    until,
+)
 from tests.server.federation.test_delivery import closed, deliver, package_of
 from tests.server.session.meeting import Meeting, meeting
 from voting.signing import PublicKey, from_base64url
@@ -80,12 +88,12 @@ async def test_a_returned_report_comes_back_as_a_second_version_beside_the_first
     cell_side, committee = pair
     meeting = closed(cell_side)
     await cell_side.hold(meeting)
-    async with cell_side.worker() as worker, await committee.officer() as officer:
+    async with cell_side.worker(), await committee.officer() as officer:
         await until(lambda: cell_side.events("report-received"))
         first = ok(await officer.get(DOSSIER))
         assert (first["version"], first["former"]) == (1, [])
         ok(await review(officer, accept=False, note=NOTE))
-        await worker._reviews()
+        await send_once(cell_side.services, "review")
         decided = (await cell_side.events("report-reviewed"))[0].event
         key = (await cell_side.services.database.read(store.committee))["spki"]
         said = statements.review(
@@ -128,12 +136,12 @@ async def test_a_review_that_is_asked_for_again_is_written_once(pair: Pair):
     cell_side, _ = pair
     await cell_side.hold(closed(cell_side))
     database = cell_side.services.database
-    async with cell_side.worker() as worker, await pair[1].officer() as officer:
-        await until(lambda: cell_side.events("report-received"))
+    await report_delivered(cell_side)
+    async with await pair[1].officer() as officer:
 
         async def asked(state: str) -> tuple[str, Any] | None:
             """What is kept of the answer, and the log's head, once it is this answer."""
-            await worker._reviews()
+            await send_once(cell_side.services, "review")
             head = await database.read(event_store.head, SESSION)
             kept = (await database.read(store.report_message, SESSION))["body"]
             known = kept and ReportStatus.model_validate_json(kept).state == state

@@ -83,9 +83,9 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
     assert list(by_name(await officer.get(RECEIVED))) == ["minutes", "resolution", "report"]
     ok(await scribe.issue("resolution", plan="Làm 30 m mương."))
 
-    async def asked_after(worker, reports: int, accept: bool) -> None:
+    async def asked_after(reports: int, accept: bool) -> None:
         async def heard() -> bool:
-            await worker._reviews()
+            await send_once(cell.services, "review")
             return len(await cell.events("report-reviewed")) == reports
 
         ok(await review(officer, accept, "[Nghị quyết] Xem lại số mét"))
@@ -94,8 +94,8 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
     async def second_is_there() -> bool:
         return len(await cell.events("report-received")) == 2
 
-    async with cell.worker() as worker:
-        await asked_after(worker, 1, accept=False)
+    async with cell.worker():
+        await asked_after(1, accept=False)
         await corrected(cell)
         await until(second_is_there)
     assert (
@@ -141,8 +141,8 @@ async def test_submitted_returned_corrected_signed_accepted_and_all_of_it_after_
     assert (CHAIR in second, "chi bộ cấp, không độc lập" in second) == (True, True)
     assert (await officer.get(f"{minutes['url']}.pdf")).content.startswith(signed)
 
-    async with cell.worker() as worker:
-        await asked_after(worker, 2, accept=True)
+    async with cell.worker():
+        await asked_after(2, accept=True)
         verdict, tasks = await headline(committee, 1)
         assert (verdict.unsigned, tasks) == (False, [])
         verdict, tasks = await headline(committee, 3)

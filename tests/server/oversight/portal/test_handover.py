@@ -289,7 +289,7 @@ async def test_a_full_committee_says_so_and_gets_the_rest_once_there_is_room(
         tried = []
         for hour in range(4):
             await worker_of(pair[0], later=24 * day + hour).send_due()
-            tried.append((await failures(pair[0]))[0].attempts)
+            tried.append(sum(row.attempts for row in await failures(pair[0])))
         monkeypatch.undo()
         assert tried[1:] == list(range(tried[1], tried[1] + 3))  # each pause is longer
         (row,) = await failures(pair[0])

@@ -23,9 +23,10 @@ from tests.server.federation.installations import (
     as_it_ran,
     meeting_of,
     ok,
+    report_delivered,
     review,
+    send_once,
     signed_post,
-    until,
 )
 from tests.server.federation.test_witness import say, told
 from tests.server.session.meeting import Meeting
@@ -179,12 +180,12 @@ async def test_a_returned_dossier_is_told_to_the_cells_leaders(pair: Pair):
         conn.execute(role.insert().values(**office, cell_id="cell1", granted_at=now))
 
     await services.database.write(write)
-    async with cell_side.worker() as worker, await committee.officer() as officer:
-        await until(lambda: cell_side.events("report-received"))
+    await report_delivered(cell_side)
+    async with await committee.officer() as officer:
         note = "Thiếu chữ ký"
         assert ok(await review(officer, accept=False, note=note))["state"] == "returned"
-        await worker._reviews()
-        await worker._reviews()
+        await send_once(services, "review")
+        await send_once(services, "review")
         from server.store.accounts import accounts
 
         told_to = await services.database.read(accounts.unseen_notices, secretary)
