@@ -22,6 +22,7 @@ import structlog
 
 from server.accounts.identity.installation import first_administrator_link, register_installation
 from server.base import machine
+from server.base.child_processes import die_with_parent
 from server.base.errors import Unavailable
 from server.base.keys import ensure_secret, write_secret
 from server.base.settings.reader import settings_reader
@@ -35,7 +36,6 @@ from server.ops.supervisor import (
     Program,
     Supervisor,
     bind_errno,
-    die_with_parent,
     stop_event,
 )
 from server.ops.upgrade import upgrade_database

@@ -7,7 +7,6 @@ supervisor itself is killed, the kernel signals them.
 """
 
 import asyncio
-import ctypes
 import errno
 import os
 import secrets
@@ -22,11 +21,11 @@ from typing import BinaryIO
 
 import structlog
 
+from server.base.child_processes import die_with_parent
 from signaling.endpoint import open_port
 
 log = structlog.get_logger()
 
-PR_SET_PDEATHSIG = 1  # prctl(2)
 STOP_SECONDS = 4.0  # from SIGTERM to SIGKILL; all are told at once
 FIRST_BACKOFF, MAX_BACKOFF = 0.1, 10.0  # seconds before a restart; doubled while it keeps dying
 STEADY_SECONDS = 10.0  # a child that lived this long is started again without any pause
@@ -224,20 +223,6 @@ def restart_backoff(lived: float, pause: float) -> float:
 def _tell(child: Child, number: signal.Signals) -> None:
     if child.process and child.process.returncode is None:
         child.process.send_signal(number)
-
-
-def die_with_parent(parent: int) -> Callable[[], None]:
-    """Linux only: SIGTERM when the parent dies, also if it died before we asked."""
-    if not sys.platform.startswith("linux"):
-        return lambda: None
-    prctl = ctypes.CDLL(None, use_errno=True).prctl
-
-    def ask() -> None:
-        prctl(PR_SET_PDEATHSIG, signal.SIGTERM)
-        if os.getppid() != parent:
-            os.kill(os.getpid(), signal.SIGTERM)
-
-    return ask
 
 
 def stop_event() -> asyncio.Event:

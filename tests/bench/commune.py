@@ -17,10 +17,10 @@ from pathlib import Path
 from typing import Any
 
 from server.app import build_services
+from server.base.child_processes import die_with_parent
 from server.config import Config
 from server.http.origin import csrf_token
 from server.ops.launch import prepare_database, with_secrets
-from server.ops.supervisor import die_with_parent
 from tests.bench.processes import tree
 from tests.bench.results import ROOT
 from tests.bench.scenery import LAYERS
@@ -36,7 +36,7 @@ START_WITHIN = 90.0  # seconds; a guard
 class Commune:
     """`cells` holds the devices of each cell, the chair's first; session N is that of cell N."""
 
-    def __init__(self, folder: Path, cells: int, members: int) -> None:
+    def __init__(self, folder: Path, cells: int, members: int, **settings: str) -> None:
         self.port, self.media_port, tcp, udp = free_ports(4)
         self.host = f"127.0.0.1:{self.port}"
         self._data = folder / "data"
@@ -53,9 +53,10 @@ class Commune:
                 "CHIBO_MEDIA_PORT": str(self.media_port),
                 "CHIBO_MEDIA_TCP_PORT": str(tcp),
                 "CHIBO_MEDIA_UDP_PORT": str(udp),
+                **settings,
             }
         )
-        config = Config.load(self._env)
+        self.config = config = Config.load(self._env)
         prepare_database(config)
         self.cells = asyncio.run(_settle(config, self.host, cells, members))
         self.pids: dict[str, int] = {}
@@ -80,6 +81,10 @@ class Commune:
             for name in ROLES:
                 if name.encode() in words:
                     self.pids.setdefault(name, pid)
+
+    @property
+    def pid(self) -> int:
+        return self._child.pid
 
     def _ready(self) -> bool:
         url = f"http://{self.host}/readyz"

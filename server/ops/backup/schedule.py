@@ -1,12 +1,15 @@
 """Backup schedule and retention, and the outcome of the last attempt."""
 
 import asyncio
+import os
+import signal
 from collections.abc import Iterable
+from contextlib import suppress
 from datetime import datetime, time, timedelta
 
 import structlog
 
-from server.base.priority import lower_priority
+from server.base.child_processes import background_child
 from server.base.times import VIETNAM
 from server.ops.condition import BackupStatus
 from server.ops.supervisor import CHIBO
@@ -91,13 +94,14 @@ async def back_up_when_due(services: CoreServices) -> None:
         stdin=asyncio.subprocess.DEVNULL,
         stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.STDOUT,
-        preexec_fn=lower_priority,
+        preexec_fn=background_child(),
     )
     try:
         said = (await process.communicate())[0].decode().strip()
     finally:
         if process.returncode is None:
-            process.terminate()
+            with suppress(ProcessLookupError):
+                os.killpg(process.pid, signal.SIGTERM)  # and its pg_dump
             await process.wait()
     if process.returncode:
         log.error("backup_failed", reason=said)

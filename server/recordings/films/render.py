@@ -14,8 +14,8 @@ from typing import Any
 import ffmpeg
 import structlog
 
+from server.base.child_processes import background_child
 from server.base.errors import Conflict, Unavailable
-from server.base.priority import lower_priority
 from server.base.texts import say
 from server.base.threads import to_thread_uninterrupted
 from server.recordings.films import cards
@@ -149,7 +149,7 @@ async def _run(graph: Any, folder: Path) -> None:
         *graph.compile(program),
         cwd=folder,
         stderr=asyncio.subprocess.PIPE,
-        preexec_fn=lower_priority,
+        preexec_fn=background_child(),
     )
     try:
         async with asyncio.timeout(FFMPEG_TIMEOUT):

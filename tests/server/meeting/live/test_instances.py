@@ -117,7 +117,7 @@ async def test_a_pooler_that_forgets_the_wish_to_listen_is_noticed(
 ) -> None:
     """Taken for a good line, it would leave the other instance's screens behind."""
     monkeypatch.setattr(notifications, "PING_TIMEOUT", 0.2)
-    monkeypatch.setattr(notifications, "notify_appended", lambda conn, session_id, seq: None)
+    monkeypatch.setattr(notifications, "_notify", lambda conn, channel, payload: None)
     database = Database(postgres_url)
     with pytest.raises(notifications.ListenFailed):
         await anext(notifications.listen_for_appends(database, asyncio.Event().wait))
@@ -129,7 +129,7 @@ async def test_a_line_that_falls_silent_later_is_noticed(
 ) -> None:
     async def falls_silent() -> None:
         monkeypatch.setattr(notifications, "PING_TIMEOUT", 0.2)
-        monkeypatch.setattr(notifications, "notify_appended", lambda conn, session_id, seq: None)
+        monkeypatch.setattr(notifications, "_notify", lambda conn, channel, payload: None)
 
     monkeypatch.setattr(notifications, "PING_INTERVAL", 0.1)
     database = Database(postgres_url)

@@ -1,0 +1,36 @@
+"""Set-up of child processes, so that none outlives the process that started it."""
+
+import ctypes
+import os
+import signal
+import sys
+from collections.abc import Callable
+
+from server.base.priority import lower_priority
+
+PR_SET_PDEATHSIG = 1  # prctl(2)
+
+
+def die_with_parent(parent: int) -> Callable[[], None]:
+    """Linux only: SIGTERM when the parent dies, also if it died before we asked."""
+    if not sys.platform.startswith("linux"):
+        return lambda: None
+    prctl = ctypes.CDLL(None, use_errno=True).prctl
+
+    def ask() -> None:
+        prctl(PR_SET_PDEATHSIG, signal.SIGTERM)
+        if os.getppid() != parent:
+            os.kill(os.getpid(), signal.SIGTERM)
+
+    return ask
+
+
+def background_child() -> Callable[[], None]:
+    """The `preexec_fn` of a job's child: low priority, its own process group, dies with us."""
+    follow_parent = die_with_parent(os.getpid())
+
+    def set_up() -> None:
+        follow_parent()
+        lower_priority()
+
+    return set_up

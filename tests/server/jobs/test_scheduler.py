@@ -1,0 +1,217 @@
+"""The scheduler on a real database: what wakes a job, and what is stored of it."""
+
+import asyncio
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, closing
+from datetime import UTC, datetime, timedelta
+from itertools import pairwise
+from pathlib import Path
+from time import monotonic
+
+import pytest
+from sqlalchemy import delete, insert
+
+from server.base.errors import Unavailable
+from server.base.keys import new_id
+from server.config import Config
+from server.jobs import scheduler
+from server.jobs.scheduler import Job, Scheduler, retry_backoff
+from server.store import changes, key_values, notifications
+from server.store.composition import build_core
+from server.store.core import CoreServices
+from server.store.database import Connection, Database
+from server.store.ops import jobs as store
+from server.store.ops.jobs import JobStatus
+from server.store.tables.main import cell
+from tests.server.federation.installations import until
+
+QUIET = 0.4  # seconds in which a needless run would have happened
+
+
+@pytest.fixture
+def services(
+    tmp_path: Path, database_url: str, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[CoreServices]:
+    monkeypatch.setattr(scheduler, "SAVE_DELAY", 0.01)
+    env = {"CHIBO_DATA": str(tmp_path), "CHIBO_DATABASE_URL": database_url}
+    built = build_core(Config.load(env, at_work=False))
+    with closing(built.database):
+        yield built
+
+
+class Runs(list[float]):
+    """A job's function that notes when it ran."""
+
+    async def __call__(self) -> None:
+        self.append(monotonic())
+
+    async def reach(self, count: int) -> None:
+        async def reached() -> bool:
+            return len(self) >= count
+
+        await until(reached, 20)
+
+    async def settle(self) -> None:
+        """Waits until it runs no more, and forgets the runs so far."""
+        async with asyncio.timeout(20):
+            await self.reach(1)
+            while self:
+                self.clear()
+                await asyncio.sleep(QUIET + scheduler.FALLBACK_POLL_INTERVAL)
+
+
+@asynccontextmanager
+async def running(services: CoreServices, *jobs: Job) -> AsyncIterator[None]:
+    task = asyncio.create_task(Scheduler(services, jobs).run())
+    try:
+        yield
+        assert not task.done()
+    finally:
+        task.cancel()
+        await asyncio.gather(task, return_exceptions=True)
+
+
+def add_cell(conn: Connection) -> None:
+    conn.execute(insert(cell).values(id=new_id(), created_at=datetime.now(UTC)))
+
+
+def add_cell_and_fail(conn: Connection) -> None:
+    add_cell(conn)
+    raise ZeroDivisionError
+
+
+async def stored(database: Database, name: str, failing: bool = False) -> JobStatus:
+    async def found() -> JobStatus | None:
+        for one in await database.read(store.all_statuses):
+            if one.name == name and (one.failures or one.last_success_at):
+                return one if bool(one.failures) == failing else None
+        return None
+
+    status: JobStatus = await until(found, 20)
+    return status
+
+
+async def test_a_job_is_woken_by_committed_changes_to_its_tables_and_by_nothing_else(
+    services: CoreServices, database: Database
+) -> None:
+    """`database` has connections of its own, like another process."""
+    runs = Runs()
+    async with running(services, Job("cells", runs, ["cell", "a_key"], min_interval=0)):
+        await runs.settle()
+        await database.write(lambda conn: conn.execute(delete(cell)))  # of no row
+        await database.write(key_values.put, "another_key", {}, datetime.now(UTC))
+        with pytest.raises(ZeroDivisionError):
+            await database.write(add_cell_and_fail)
+        await database.write(lambda conn: None)  # on the connection that was rolled back
+        await asyncio.sleep(QUIET)
+        assert not runs
+        await database.write(add_cell)
+        await runs.reach(1)
+        await database.write(key_values.put, "a_key", {}, datetime.now(UTC))
+        await runs.reach(2)
+
+
+async def test_a_job_wakes_others_but_not_itself(services: CoreServices) -> None:
+    writes, reads = Runs(), Runs()
+
+    async def write() -> None:
+        await writes()
+        await services.database.write(add_cell)
+
+    writer = Job("writer", write, ["cell", "a_key"], min_interval=0)
+    async with running(services, writer, Job("reader", reads, ["cell"], min_interval=0)):
+        await writes.settle()
+        reads.clear()
+        await services.database.write(key_values.put, "a_key", {}, datetime.now(UTC))
+        await reads.reach(1)
+        await asyncio.sleep(QUIET)
+    assert len(writes) == 1
+
+
+async def test_a_burst_of_changes_becomes_few_runs_and_the_last_change_is_not_missed(
+    services: CoreServices,
+) -> None:
+    runs, wrote = Runs(), 0.0
+    async with running(services, Job("cells", runs, ["cell"], min_interval=0.3)):
+        await runs.settle()
+        for _ in range(50):
+            wrote = monotonic()
+            await services.database.write(add_cell)
+
+        async def ran_since() -> bool:
+            return bool(runs) and runs[-1] > wrote
+
+        await until(ran_since, 20)
+    assert all(later - earlier > 0.25 for earlier, later in pairwise(runs))
+
+
+async def test_a_job_runs_when_it_said_and_at_its_longest_interval(services: CoreServices) -> None:
+    soon, late = Runs(), Runs()
+
+    async def due_soon() -> datetime:
+        await soon()
+        return services.clock() + timedelta(seconds=0.1)
+
+    async def due_tomorrow() -> datetime:
+        await late()
+        return services.clock() + timedelta(days=1)
+
+    async with running(
+        services, Job("soon", due_soon, [], 300, 0), Job("late", due_tomorrow, [], 0.1, 0)
+    ):
+        await soon.reach(3)
+        await late.reach(3)
+    assert soon[2] - soon[0] > 0.15
+
+
+async def test_a_failing_job_backs_off_stops_no_other_and_its_error_outlives_the_worker(
+    services: CoreServices, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(scheduler, "FIRST_BACKOFF", 0.05)
+    attempts, others = Runs(), Runs()
+
+    async def fail() -> None:
+        await attempts()
+        raise Unavailable("storage_away")
+
+    async with running(services, Job("bad", fail, [], 300, 0), Job("good", others, [], 0.05, 0)):
+        await attempts.reach(4)
+        await others.reach(4)
+        status = await stored(services.database, "bad", failing=True)
+    assert attempts[3] - attempts[2] > 0.18
+    assert (status.last_error, status.last_success_at) == ("storage_away", None)
+
+    async with running(services, Job("bad", Runs())):
+        status = await stored(services.database, "bad")
+    assert status.last_error == "storage_away"
+    assert status.last_error_at
+    assert status.last_success_at
+    assert status.last_error_at < status.last_success_at
+    assert status.due_at - status.last_success_at == timedelta(minutes=5)
+    assert [one.name for one in await services.database.read(store.all_statuses)] == ["bad"]
+
+
+def test_the_backoff_doubles_up_to_half_a_minute() -> None:
+    assert [retry_backoff(n) for n in (1, 2, 3, 7, 10**6)] == [0.5, 1, 2, 30, 30]
+
+
+async def test_runs_that_change_nothing_are_not_stored_one_by_one(services: CoreServices) -> None:
+    runs = Runs()
+    async with running(services, Job("often", runs, [], 0.01, 0)):
+        await stored(services.database, "often")
+        await asyncio.sleep(QUIET)
+        first = await stored(services.database, "often")
+        await runs.reach(len(runs) + 20)
+        assert await stored(services.database, "often") == first
+
+
+async def test_jobs_are_polled_while_notifications_do_not_work(
+    services: CoreServices, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """As behind a connection pooler, or on a file system without named pipes."""
+    monkeypatch.setattr(changes, "pipe_path", lambda url: f"{url.database}/no/such/folder")
+    monkeypatch.setattr(notifications, "_notify", lambda conn, channel, payload: None)
+    monkeypatch.setattr(notifications, "PING_TIMEOUT", 0.1)
+    runs = Runs()
+    async with running(services, Job("cells", runs, ["cell"], min_interval=0)):
+        await runs.reach(4)
