@@ -355,6 +355,7 @@ ROUTES: list[Route] = [
     Route("GET", "/healthz", None, None, Who.ANYONE, operations.healthz),
     Route("GET", "/readyz", None, None, Who.ANYONE, operations.readyz),
     Route("GET", "/api/admin/alarms", None, o.Alarms, Who.ADMINISTRATOR, operations.list_alarms),
+    Route("GET", "/api/admin/jobs", None, o.BackgroundJobs, Who.ADMINISTRATOR, operations.list_jobs),
     Route("GET", "/metrics", None, None, Who.METRICS, operations.metrics),
     Route("GET", "/api/openapi.json", None, None, Who.ANYONE, openapi),
 ]

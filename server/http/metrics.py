@@ -1,5 +1,7 @@
 """Prometheus metrics: counts and times per route template, never per person."""
 
+from collections.abc import Mapping
+
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 
 
@@ -32,6 +34,16 @@ class Metrics:
         if name not in self._gauges:
             self._gauges[name] = Gauge(f"chibo_{name}", text, registry=self.registry)
         self._gauges[name].set(value)
+
+    def set_labelled_gauge(
+        self, name: str, text: str, label: str, values: Mapping[str, float]
+    ) -> None:
+        """Replaces all series of `chibo_<name>`, one for each value of the label."""
+        if name not in self._gauges:
+            self._gauges[name] = Gauge(f"chibo_{name}", text, (label,), registry=self.registry)
+        self._gauges[name].clear()
+        for labelled, value in values.items():
+            self._gauges[name].labels(labelled).set(value)
 
     def render(self) -> bytes:
         """The text format that Prometheus scrapes."""

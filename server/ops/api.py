@@ -1,4 +1,4 @@
-"""Handlers for operators and monitoring: health, readiness, metrics and alarms."""
+"""Handlers for operators and monitoring: health, readiness, metrics, alarms and jobs."""
 
 from contextlib import suppress
 
@@ -9,10 +9,11 @@ from server.base.errors import Unavailable
 from server.http.call import Call
 from server.ops.alarm_texts import describe_alarm
 from server.ops.condition import evaluate_alarms
-from server.ops.models import Alarms
+from server.ops.models import Alarms, BackgroundJobs
 from server.ops.monitoring.gauges import gauges
 from server.ops.monitoring.health_checks import check_health
-from server.store.ops import counts
+from server.ops.monitoring.job_status import describe_job, job_gauges
+from server.store.ops import counts, jobs
 
 COUNTED = {
     "sign_ins": "Sign-ins that have not ended.",
@@ -58,6 +59,9 @@ async def metrics(call: Call) -> Response:
         with suppress(Unavailable):
             for name, count in (await services.database.read(counts.all_counts, call.now)).items():
                 services.metrics.set_gauge(name, COUNTED[name], count)
+            statuses = await services.database.read(jobs.all_statuses)
+            for name, (text, values) in job_gauges(statuses).items():
+                services.metrics.set_labelled_gauge(name, text, "name", values)
     for name, (text, value) in gauges(seen, call.now).items():
         services.metrics.set_gauge(name, text, value)
     return Response(services.metrics.render(), media_type="text/plain; version=0.0.4")
@@ -68,6 +72,12 @@ async def list_alarms(call: Call) -> Alarms:
     services = call.services
     seen = await check_health(services, services.probes, call.now)
     return Alarms(alarms=[describe_alarm(alarm) for alarm in evaluate_alarms(seen, call.now)])
+
+
+async def list_jobs(call: Call) -> BackgroundJobs:
+    """The worker's background jobs: when each is due, last succeeded and last failed."""
+    statuses = await call.services.database.read(jobs.all_statuses)
+    return BackgroundJobs(jobs=[describe_job(status) for status in statuses])
 
 
 async def _sign_in(call: Call) -> str:

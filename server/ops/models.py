@@ -1,4 +1,6 @@
-"""Response models for the alarms on the administrator's page."""
+"""Response models for the alarms and background jobs on the administrator's page."""
+
+from datetime import datetime
 
 from server.base.model import Model
 
@@ -12,3 +14,17 @@ class AlarmShown(Model):
 
 class Alarms(Model):
     alarms: list[AlarmShown]
+
+
+class BackgroundJob(Model):
+    name: str
+    title: str
+    due_at: datetime
+    last_success_at: datetime | None
+    last_error_at: datetime | None
+    last_error: str
+    failures: int  # since the last success
+
+
+class BackgroundJobs(Model):
+    jobs: list[BackgroundJob]

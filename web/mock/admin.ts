@@ -169,6 +169,29 @@ export const alarms = () => ({
   ],
 });
 
+const job = (name: string, title: string) => ({
+  name,
+  title,
+  due_at: at('19:35:00'),
+  last_success_at: at('19:30:00'),
+  last_error_at: null,
+  last_error: '',
+  failures: 0,
+});
+
+export const jobs = () => ({
+  jobs: [
+    job('email', 'Gửi thư điện tử'),
+    {
+      ...job('fixity_checks', 'Kiểm tra hồ sơ lưu trữ còn nguyên vẹn'),
+      last_error_at: at('19:34:30'),
+      last_error: 'Kho tài liệu không trả lời',
+      failures: 3,
+    },
+    job('reports', 'Lập và ký báo cáo sau buổi họp'),
+  ],
+});
+
 export const health = () => ({
   status: 'ok',
   checks: { database: 'ok', media: 'ok', recorder: 'ok', storage: 'ok', worker: 'ok' },

@@ -1,6 +1,16 @@
 /** What the fictional server answers to each question of the pages. */
 import type { SessionView } from '../src/lib/api/types.ts';
-import { alarms, audit, followers, grants, health, peers, readings, resets } from './admin.ts';
+import {
+  alarms,
+  audit,
+  followers,
+  grants,
+  health,
+  jobs,
+  peers,
+  readings,
+  resets,
+} from './admin.ts';
 import { cells, detail, eligibility, listed, members, permits } from './convene.ts';
 import { demo, installation, me, notices, signIns } from './me.ts';
 import { issued } from './issued.ts';
@@ -124,6 +134,7 @@ const plain: Record<string, () => unknown> = {
   '/api/rules': rules,
   '/api/admin/rulings': rules,
   '/api/admin/alarms': alarms,
+  '/api/admin/jobs': jobs,
   '/api/admin/audit': audit,
   '/api/admin/peers': peers,
   '/api/admin/resets': resets,

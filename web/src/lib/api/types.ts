@@ -56,6 +56,7 @@ export type RulingBody = S['RulingBody'];
 export type RulingListed = S['RulingListed'];
 export type Alarms = S['Alarms'];
 export type AlarmShown = S['AlarmShown'];
+export type BackgroundJob = S['BackgroundJob'];
 export type Audit = S['Audit'];
 export type AuditLine = S['AuditLine'];
 

@@ -10,6 +10,7 @@
   import Card from '$lib/ui/Card.svelte';
   import { admin } from '$texts/vi/admin';
   import FixityChecks from '../archive/FixityChecks.svelte';
+  import JobList from './JobList.svelte';
 
   const t = texts(admin);
   const readiness = resource(async () => ({ ...(await getReadiness()), at: new Date() }));
@@ -50,6 +51,7 @@
   <p class="second">{t('loading')}</p>
 {/if}
 <div><Button small kind="quiet" onclick={readiness.reload}>{t('health.again')}</Button></div>
+<JobList />
 <FixityChecks />
 
 <style>

@@ -224,6 +224,17 @@ export const admin = {
   'alarms.count': 'Máy chủ có {n} việc cần xem',
   'alarms.show': 'Xem việc cần làm',
 
+  'jobs.title': 'Việc máy chủ tự làm',
+  'jobs.none': 'Máy chủ chưa chạy việc nào.',
+  'jobs.none_fail': 'Không việc nào đang lỗi.',
+  'jobs.some_fail': 'Có {n} việc đang lỗi. Máy chủ tự thử lại.',
+  'jobs.others': 'Xem {n} việc không lỗi',
+  'jobs.failing': '{error}. Lỗi {n} lần liền, gần nhất lúc {time}, {day}.',
+  'jobs.failed': 'Từng lỗi lúc {time}, {day}: {error}.',
+  'jobs.done': 'Xong lúc {time}, {day}.',
+  'jobs.never': 'Chưa xong lần nào.',
+  'jobs.due': 'Lần tới: {time}, {day}.',
+
   'health.ready': 'Sẵn sàng cho buổi họp',
   'health.not_ready': 'Chưa sẵn sàng',
   'health.checked': 'Kiểm tra lúc {time}',

@@ -1,0 +1,62 @@
+"""The worker's table of jobs, and what operators see of it."""
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+from prometheus_client.parser import text_string_to_metric_families
+
+from server import worker as worker_module
+from server.archive.fixity_job import CHECK_REQUESTED_KEY
+from server.base.errors import Unavailable
+from server.base.texts import catalogue
+from server.store import changes
+from server.store.tables.main import metadata
+from server.worker import Worker
+from tests.server.federation.installations import until
+from tests.server.site import Site
+
+
+async def test_every_job_has_a_title_and_is_woken_by_what_is_published(tmp_path: Path) -> None:
+    site = Site(tmp_path)
+    async with site.running(), Worker(site.services, lambda: 0.0) as worker:
+        jobs = worker.scheduler.jobs
+    assert {f"jobs.{name}" for name in jobs} == {c for c in catalogue() if c.startswith("jobs.")}
+    published = {*metadata.tables, CHECK_REQUESTED_KEY} - changes.UNPUBLISHED
+    assert {topic for job in jobs.values() for topic in job.woken_by} <= published
+
+
+async def test_the_administrator_and_prometheus_see_which_job_fails(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def storage_is_away(_services: object) -> None:
+        raise Unavailable("storage_away")
+
+    monkeypatch.setattr(worker_module, "run_due_fixity_checks", storage_is_away)
+    site = Site(tmp_path)
+    async with site.running(), Worker(site.services, lambda: 0.0):
+        await site.person("0900000101", "Đinh Thị Vân", "administrator")
+        browser = await site.signed_in("0900000101")
+
+        async def all_have_run() -> dict[str, Any]:
+            jobs = (await browser.ok("GET", "/api/admin/jobs"))["jobs"]
+            ran = all(one["last_success_at"] or one["failures"] for one in jobs)
+            return {one["name"]: one for one in jobs} if ran else {}
+
+        shown = await until(all_have_run)
+        text = (await browser("GET", "/metrics")).text
+    assert [name for name, one in shown.items() if one["failures"]] == ["fixity_checks"]
+    assert shown["fixity_checks"]["title"] == "Kiểm tra hồ sơ lưu trữ còn nguyên vẹn"
+    assert shown["fixity_checks"]["last_error"] == "Kho tài liệu không trả lời"
+    values = {
+        (sample.name.removeprefix("chibo_job_"), sample.labels.get("name")): sample.value
+        for family in text_string_to_metric_families(text)
+        for sample in family.samples
+    }
+    now = site.clock().timestamp()
+    assert values["failures", "fixity_checks"] >= 1
+    assert values["last_success_timestamp_seconds", "fixity_checks"] == 0
+    assert values["last_error_timestamp_seconds", "fixity_checks"] == pytest.approx(now, abs=60)
+    assert values["failures", "films"] == 0
+    assert values["last_success_timestamp_seconds", "films"] == pytest.approx(now, abs=60)
+    assert values["due_timestamp_seconds", "films"] == pytest.approx(now + 300, abs=60)
