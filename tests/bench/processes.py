@@ -24,6 +24,12 @@ def processor_seconds(pid: int) -> float:
     return total / TICKS
 
 
+def running_seconds(pid: int) -> float:
+    """Processor time of one process's present threads, in nanoseconds' resolution, not ticks'."""
+    threads = Path(f"/proc/{pid}/task").glob("*/schedstat")
+    return sum(int(thread.read_text().split()[0]) for thread in threads) / 1e9
+
+
 def machine_seconds() -> float:
     """Processor time of all programs on this machine so far."""
     words = Path("/proc/stat").read_text().partition("\n")[0].split()[1:]
