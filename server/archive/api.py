@@ -31,6 +31,7 @@ from server.store.accounts import assignments
 from server.store.accounts.audit_log import name_of
 from server.store.accounts.rulings import rules_on
 from server.store.archive import sessions as store
+from server.store.archive.rows import ArchivedSession, FilingRow
 from server.store.database import Connection, RowMapping
 from voting.ruleset import RuleSet
 
@@ -107,14 +108,14 @@ async def show_archive_status(call: Call) -> Archived:
     kept = await read(store.get_session, call.path["session_id"])
     if kept is None:
         raise Conflict("archive_not_ended")
-    filings = await read(store.filings, kept["session_id"])
-    owner = "officer" if row else f"cells/{kept['cell_id']}"
+    filings = await read(store.filings, kept.session_id)
+    owner = "officer" if row else f"cells/{kept.cell_id}"
     return Archived(
-        retention=retention_schedule(await read(_rules, call.now), kept["starts_at"]),
-        disposals=await read(disposal.of_session, kept["session_id"], call.actor),
-        filings=[Filing(**{name: one[name] for name in Filing.model_fields}) for one in filings],
-        checked_at=kept["checked_at"],
-        faults=kept["faults"] or [],
+        retention=retention_schedule(await read(_rules, call.now), kept.starts_at),
+        disposals=await read(disposal.of_session, kept.session_id, call.actor),
+        filings=[Filing.from_row(one) for one in filings],
+        checked_at=kept.checked_at,
+        faults=kept.faults or [],
         transfer_list=f"/api/{owner}/transfer-list",
     )
 
@@ -155,13 +156,9 @@ async def download_transfer_list(call: Call) -> Response:
             sees = assignments.access_scope(
                 conn, call.principal.account_id or "", today
             ).covers_session
-            kept = [
-                s
-                for s in kept
-                if s["peer_id"] and sees((s["peer_id"], s["cell_id"]), s["session_id"])
-            ]
+            kept = [s for s in kept if s.peer_id and sees((s.peer_id, s.cell_id), s.session_id)]
         rules, gone = _rules(conn, call.now), store.transferred(conn)
-        return [[n, *_listed(s, rules, gone.get(s["session_id"]))] for n, s in enumerate(kept, 1)]
+        return [[n, *_listed(s, rules, gone.get(s.session_id))] for n, s in enumerate(kept, 1)]
 
     head = [
         say(f"archive.field.{name}") for name in ("order", "identifier", "creator", "title", "day")
@@ -173,33 +170,33 @@ async def download_transfer_list(call: Call) -> Response:
     return _download(data, "muc-luc-ho-so-nop-luu.xlsx", SHEET_FORMATS["xlsx"][0])
 
 
-def _listed(kept: RowMapping, rules: RuleSet, gone: RowMapping | None) -> list[Value]:
-    found = "archive.damaged" if kept["faults"] else "archive.sound"
+def _listed(kept: ArchivedSession, rules: RuleSet, gone: FilingRow | None) -> list[Value]:
+    found = "archive.damaged" if kept.faults else "archive.sound"
     return [
-        *(one_line(kept[name]) for name in ("session_id", "cell_name", "title")),
-        kept["starts_at"].astimezone(VIETNAM).date(),
-        *(one.words for one in retention_schedule(rules, kept["starts_at"]) if one.kind in KINDS),
-        say(found, day=date_vi(kept["checked_at"])) if kept["checked_at"] else None,
-        f"{date_vi(gone['at'])}, {gone['by']}: {gone['reference']}" if gone else None,
+        *map(one_line, (kept.session_id, kept.cell_name, kept.title)),
+        kept.starts_at.astimezone(VIETNAM).date(),
+        *(one.words for one in retention_schedule(rules, kept.starts_at) if one.kind in KINDS),
+        say(found, day=date_vi(kept.checked_at)) if kept.checked_at else None,
+        f"{date_vi(gone.at)}, {gone.by}: {gone.reference}" if gone else None,
     ]
 
 
 async def show_fixity_status(call: Call) -> StoreChecked:
     def read(conn: Connection) -> StoreChecked:
         asked = key_values.get(conn, CHECK_REQUESTED_KEY)
-        damaged = [Damaged(**{n: s[n] for n in Damaged.model_fields}) for s in store.damaged(conn)]
+        damaged = [Damaged.from_row(row) for row in store.damaged(conn)]
         sums = store.archive_totals(conn, asked[1] if asked else None)
         whole, named = (
             store.last_full_fixity_check(conn),
             {fault for one in damaged for fault in one.faults},
         )
-        return StoreChecked(
+        return StoreChecked.from_row(
+            sums,
             disposals=disposal.pending(conn, call.actor),
-            stored=whole["files"] if whole else 0,
-            faults=[one for one in whole["faults"] if one not in named] if whole else [],
+            stored=whole.files if whole else 0,
+            faults=[one for one in whole.faults if one not in named] if whole else [],
             every_days=_rules(conn, call.now).number(CHECK_PERIOD_RULE),
             damaged=damaged,
-            **sums,
         )
 
     return await call.services.database.read(read)

@@ -3,10 +3,10 @@
 As with a recording, one person requests the destruction and another approves it.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import Any, Literal, get_args
+from typing import get_args
 
 from server.archive.metadata import Retention, retention_schedule
 from server.base.errors import Conflict
@@ -18,19 +18,18 @@ from server.recordings.retention_models import Keeping, KeepingBody
 from server.store.accounts.rulings import rules_on
 from server.store.archive import disposals as store
 from server.store.archive import sessions as sessions_store
+from server.store.archive.rows import DisposalKind, DisposalRow
 from server.store.caller import Actor
 from server.store.database import Connection, RowMapping
 from server.store.recordings import retention
 
-Kind = Literal["documents", "papers"]
-
 
 class DisposalBody(KeepingBody):
-    kind: Kind
+    kind: DisposalKind
 
 
 class Disposal(Keeping):
-    kind: Kind
+    kind: DisposalKind
     label: str
 
 
@@ -57,7 +56,7 @@ class DisposalState(RetentionState):
 
 
 def load_disposal_state(
-    conn: Connection, session_id: str, kind: str, today: date
+    conn: Connection, session_id: str, kind: DisposalKind, today: date
 ) -> tuple[DisposalState, RowMapping]:
     """With the session's row of `vault.subject`. Raises Conflict."""
     ended = sessions_store.get_session(conn, session_id)
@@ -65,17 +64,17 @@ def load_disposal_state(
         raise Conflict("archive_not_ended")
     recording, subject = retention_status.load_retention_state(conn, session_id, today)
     terms, row = (
-        retention_schedule(rules_on(conn, today), ended["starts_at"]),
+        retention_schedule(rules_on(conn, today), ended.starts_at),
         store.get_disposal(conn, session_id, kind),
     )
     now = DisposalState(
         term=recording.term,
-        since=ended["since"],
+        since=ended.since,
         accepted=recording.accepted,
-        hold=row.get("hold"),
-        asked=row.get("asked"),
-        approved=row.get("approved"),
-        destroyed=bool(row.get("destroyed")),
+        hold=row.hold,
+        asked=row.asked,
+        approved=row.approved,
+        destroyed=bool(row.destroyed),
         kept=next(one for one in terms if one.kind == kind),
         recording_held=bool(recording.hold),
     )
@@ -109,7 +108,7 @@ def subject_of(now: DisposalState, row: RowMapping) -> str:
 
 
 def describe_disposal(
-    conn: Connection, session_id: str, kind: Kind, actor: Actor, admin: bool
+    conn: Connection, session_id: str, kind: DisposalKind, actor: Actor, admin: bool
 ) -> Disposal:
     now, row = load_disposal_state(conn, session_id, kind, actor.today)
     said = _sentences(now, store.get_disposal(conn, session_id, kind), actor.today)
@@ -119,27 +118,29 @@ def describe_disposal(
 
 def of_session(conn: Connection, session_id: str, actor: Actor) -> list[Disposal]:
     """Of what is kept for ever there is nothing to decide."""
-    found = (describe_disposal(conn, session_id, kind, actor, False) for kind in get_args(Kind))
+    found = (
+        describe_disposal(conn, session_id, kind, actor, False) for kind in get_args(DisposalKind)
+    )
     return [one for one in found if one.kept_until or one.state != "kept"]
 
 
 def pending(conn: Connection, actor: Actor) -> list[Disposal]:
     """For an administrator, who may be the second person."""
     return [
-        describe_disposal(conn, row["session_id"], row["kind"], actor, True)
+        describe_disposal(conn, row.session_id, row.kind, actor, True)
         for row in store.pending(conn)
     ]
 
 
-def _sentences(now: DisposalState, row: Mapping[str, Any], today: date) -> Iterator[str]:
-    if done := row.get("destroyed"):
+def _sentences(now: DisposalState, row: DisposalRow, today: date) -> Iterator[str]:
+    if done := row.destroyed:
         yield say("archive.disposal.done", day=date_vi(from_text(done["time"])), rule=done["rule"])
-        if not row["wiped_at"]:
+        if not row.wiped_at:
             yield say("archive.disposal.wiping")
         return
     yield from retention_status.describe_actions(now)
-    if now.approved and row["waits"]:
-        yield row["waits"]
+    if now.approved and row.waits:
+        yield row.waits
     elif (
         not now.hold
         and now.until

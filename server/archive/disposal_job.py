@@ -21,6 +21,7 @@ from server.federation.protocol.models import Holdings
 from server.recordings.keys.session_keys import is_cell
 from server.store.accounts import people
 from server.store.archive import disposals as store
+from server.store.archive.rows import DisposalKind
 from server.store.attachment_blobs import file_blob, page_blob
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
@@ -37,14 +38,14 @@ async def dispose_due(services: CoreServices, client: PeerClient) -> datetime | 
     """Carries out the approved disposals. Returns when to retry those that have to wait."""
     database, retry_at = services.database, None
     for row in await database.read(store.pending):
-        if not row["approved"]:
+        if not row.approved:
             continue
-        of, done = (row["session_id"], row["kind"]), row["destroyed"]
+        of, done = (row.session_id, row.kind), row.destroyed
         try:
             if not done:
-                await _require_no_hold_above(services, client, row["session_id"])
+                await _require_no_hold_above(services, client, row.session_id)
                 done = await database.write(_mark_destroyed, *of, services.clock())
-            await _wipe(services, row["session_id"], done)
+            await _wipe(services, row.session_id, done)
         except (Refused, PeerUnavailable) as error:
             why = error.message if isinstance(error, Refused) else say("vault.waits.away")
             await database.write(store.change, *of, {"waits": why})
@@ -72,7 +73,9 @@ async def _require_no_hold_above(
         raise Conflict("disposal_held_above")
 
 
-def _mark_destroyed(conn: Connection, session_id: str, kind: str, at: datetime) -> dict[str, Any]:
+def _mark_destroyed(
+    conn: Connection, session_id: str, kind: DisposalKind, at: datetime
+) -> dict[str, Any]:
     """If the rules and the two people still say so. Raises Conflict."""
     retention.lock_row(conn, session_id)
     today = at.astimezone(VIETNAM).date()
@@ -95,14 +98,18 @@ def _mark_destroyed(conn: Connection, session_id: str, kind: str, at: datetime) 
 def _drop_attachments(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
     blobs = list(attachments.received(conn, peer_id, session_id).values())
     for one in () if peer_id else convening.documents(conn, session_id, None):
-        blobs += [file_blob(one["id"]), *(page_blob(one["id"], n + 1) for n in range(one["pages"]))]
-        convening.delete_document(conn, one["id"])
+        blobs += [file_blob(one.id), *(page_blob(one.id, n + 1) for n in range(one.pages))]
+        convening.delete_document(conn, one.id)
     return {"blobs": blobs, "documents": {}}
 
 
 def _drop_documents(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
     rows = issuing.versions(conn, peer_id, session_id)
-    records = [Record.from_row(row) for row in rows if row["name"] in DISPOSABLE_DOCUMENTS]
+    records = [
+        Record.from_signed_json(row["sealed"])
+        for row in rows
+        if row["name"] in DISPOSABLE_DOCUMENTS
+    ]
     issuing.drop(conn, peer_id, session_id, DISPOSABLE_DOCUMENTS)
     index_issued(conn, peer_id, session_id)
     update_signature_summary(conn, peer_id, session_id)
@@ -128,5 +135,5 @@ async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -
                     doomed.add(name)
     rows = await services.database.read(issuing.session_versions, session_id)
     # What a sender said of one document's bytes must not take another document along.
-    for name in doomed - {Record.from_row(row).blob_name() for row in rows}:
+    for name in doomed - {Record.from_signed_json(row["sealed"]).blob_name() for row in rows}:
         await blobs.delete(name)

@@ -137,14 +137,14 @@ class SessionFixityCheck:
         """Those of the recorder that the log names."""
         if named := {one["hash"] for one in payloads_of(self._log, e.Checkpointed.TYPE)}:
             rows = await self.read(sessions.checkpoints, self.session)
-            there = {sha256_of(row["body"].encode()) for row in rows}
+            there = {sha256_of(row.body.encode()) for row in rows}
             self._found(named <= there, say("archive.part.checkpoint"))
 
     async def headers(self) -> None:
         if rows := await self.read(store.witnessed, self._sender, self.session):
-            headers = [json.loads(row["header"]) for row in rows]
+            headers = [json.loads(row.header) for row in rows]
             await in_long_task_pool(check_hash_chain, self.session, headers)
-            same = [one["hash"] for one in headers] == [row["hash"] for row in rows]
+            same = [one["hash"] for one in headers] == [row.hash for row in rows]
             self._found(same, say("archive.part.followed_header"))
 
     async def records(self) -> None:

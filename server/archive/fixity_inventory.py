@@ -33,9 +33,9 @@ async def check_store_fixity(
     while rows := await database.read(store.due_for_fixity_check, before, after, BATCH_SIZE):
         if not await goes_on():
             return None
-        found = [(row, await _fault(services, row["name"], row["sha256"])) for row in rows]
+        found = [(row, await _fault(services, row.name, row.sha256)) for row in rows]
         await database.write(store.record_fixity_checks, found, services.clock())
-        after = rows[-1]["name"]
+        after = rows[-1].name
     faults = await database.read(store.faults)
     for peer in await database.read(peers.peers):
         if not await _dispatches_hold(services, peer["id"]):

@@ -69,9 +69,9 @@ def _store_check_due(conn: Connection, now: datetime) -> datetime | None:
     """Since when a file must have been read, if it is time to look: daily, for those that are new,
     damaged or due."""
     asked, last = key_values.get(conn, CHECK_REQUESTED_KEY), store.last_full_fixity_check(conn)
-    if asked and asked[1] <= now and (last is None or last["checked_at"] < asked[1]):
+    if asked and asked[1] <= now and (last is None or last.checked_at < asked[1]):
         return asked[1]
-    if reports.running(conn) or (last and now - DAY <= last["checked_at"]):
+    if reports.running(conn) or (last and now - DAY <= last.checked_at):
         return None
     return now - _period(conn, now)
 

@@ -1,5 +1,7 @@
 """The pydantic base class of every request and response model."""
 
+from typing import Self
+
 from pydantic import BaseModel, ConfigDict
 
 
@@ -9,6 +11,12 @@ class Model(BaseModel):
     model_config = ConfigDict(
         frozen=True, extra="forbid", hide_input_in_errors=True, populate_by_name=True
     )
+
+    @classmethod
+    def from_row(cls, row: object, /, **others: object) -> Self:
+        """Takes each field from `others`, or else from the row's attribute of that name."""
+        found = {name: getattr(row, name) for name in cls.model_fields if hasattr(row, name)}
+        return cls.model_validate(found | others)
 
 
 class Done(Model):

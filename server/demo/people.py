@@ -138,8 +138,8 @@ def _messages(conn: Connection, person: FictionalPerson, public_url: str) -> lis
     """With links that lead to their own address."""
     shown, base = [], address(person.slug, public_url)
     for message in messages.sent_lately(conn, person.phone):
-        written = wording.sms_text if message["way"] == "sms" else wording.email_body
-        shown.append(written(message["kind"], message["starts_at"], link_to(base, message)))
+        written = wording.sms_text if message.way == "sms" else wording.email_body
+        shown.append(written(message.kind, message.starts_at, link_to(base, message)))
     return shown
 
 
@@ -158,10 +158,10 @@ async def _people_there(other_url: str) -> list[models.DemoPerson]:
 def _next_code(conn: Connection, services: Services, phone: str, now: datetime) -> tuple[str, int]:
     """The first code that will still be taken, and for how many seconds."""
     account = people.account_by_phone(conn, phone)
-    held = factors.confirmed(conn, account["id"]) if account else []
-    row = next((factor for factor in held if factor["kind"] == "totp"), None)
+    held = factors.confirmed(conn, account.id) if account else []
+    row = next((factor for factor in held if factor.kind == "totp"), None)
     if row is None:
         return "", 0
-    step = max(codes.totp_step(now), row["counter"] + 1)
+    step = max(codes.totp_step(now), row.counter + 1)
     until = (step + 2) * codes.STEP  # one step late is still taken
     return pyotp.HOTP(secret_of(services.keys, row)).at(step), int(until - now.timestamp())

@@ -251,8 +251,8 @@ def next_code(config: Config, phone: str) -> tuple[int, str]:
         with database.engine.connect() as conn:
             account = people.account_by_phone(conn, phone)
             assert account is not None
-            row = next(f for f in factors.confirmed(conn, account["id"]) if f["kind"] == "totp")
-            step = max(codes.totp_step(datetime.now(UTC)), row["counter"] + 1)
+            row = next(f for f in factors.confirmed(conn, account.id) if f.kind == "totp")
+            step = max(codes.totp_step(datetime.now(UTC)), row.counter + 1)
             return step, pyotp.HOTP(secret_of(keys, row)).at(step)
     finally:
         database.close()
@@ -265,7 +265,7 @@ def _give_accounts(config: Config, wanted: list[FictionalPerson]) -> None:
         for person in wanted:
             with database.engine.connect() as conn:
                 known = people.account_by_phone(conn, person.phone)
-            if known is None or known["password_hash"] is None:
+            if known is None or known.password_hash is None:
                 hashed = hash_blocking(person.password)
                 database.write_blocking(_give_account, keys, person, hashed)
     finally:
@@ -275,7 +275,7 @@ def _give_accounts(config: Config, wanted: list[FictionalPerson]) -> None:
 def _give_account(conn: Connection, keys: Keyring, person: FictionalPerson, hashed: str) -> None:
     now = datetime.now(UTC)
     known = people.account_by_phone(conn, person.phone)
-    account_id = str(known["id"]) if known else new_id()
+    account_id = str(known.id) if known else new_id()
     if known is None:
         people.create_account(conn, account_id, person.phone, person.name, now)
         for role in person.roles:
@@ -283,7 +283,7 @@ def _give_account(conn: Connection, keys: Keyring, person: FictionalPerson, hash
             people.grant_role(conn, {**values, "granted_at": now})
     accounts.set_password(conn, account_id, hashed)
     # What they were told while the demo was made is no news to whoever plays them.
-    told = [notice["id"] for notice in accounts.unseen_notices(conn, account_id)]
+    told = [notice.id for notice in accounts.unseen_notices(conn, account_id)]
     accounts.mark_notices_seen(conn, account_id, told, now)
     secret = codes.new_secret()
     add_factor(conn, keys, account_id, new_id(), "totp", secret, now, confirmed=True)

@@ -72,20 +72,20 @@ def _account(conn: Connection, hashed: str, now: datetime) -> tuple[Principal, d
     row = permissions.sign_in_by_token(conn, hashed, now)
     if row is None:
         return ANONYMOUS, now
-    homes = permissions.memberships(conn, row["account_id"])
+    homes = permissions.memberships(conn, row.account_id)
     member_id, cell_id = homes[0] if homes else (None, None)
     principal = Principal(
         kind="account",
-        account_id=row["account_id"],
+        account_id=row.account_id,
         member_id=member_id,
         cell_id=cell_id,
-        roles=permissions.roles_held(conn, row["account_id"]),
-        sign_in_id=row["id"],
-        complete=row["factor_at"] is not None,
-        factor_at=row["factor_at"],
-        stepped_up_at=row["stepped_up_at"],
+        roles=permissions.roles_held(conn, row.account_id),
+        sign_in_id=row.id,
+        complete=row.factor_at is not None,
+        factor_at=row.factor_at,
+        stepped_up_at=row.stepped_up_at,
     )
-    return principal, row["last_seen_at"]
+    return principal, row.last_seen_at
 
 
 async def authorise(

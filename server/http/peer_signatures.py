@@ -13,10 +13,9 @@ from starlette.requests import Request
 from server.base.errors import NotSignedIn
 from server.base.keys import Keyring
 from server.http.rate_limits import RateLimit, RateLimiter
-from server.store.accounts import permissions
 from server.store.caller import Principal
 from server.store.core import CoreServices
-from server.store.federation import nonces
+from server.store.federation import nonces, peers
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
@@ -49,7 +48,7 @@ async def authenticate_peer(
     The body is not read before the sender is authenticated.
     """
     headers = request.headers
-    row = await core.database.read(permissions.peer_by_id, headers.get("x-peer", ""))
+    row = await core.database.read(peers.peer_by_id, headers.get("x-peer", ""))
     if row is None or row["key_id"] != headers.get("x-key-id"):
         raise NotSignedIn("peer_unknown")
     if row["confirmed_at"] is None:

@@ -47,11 +47,11 @@ def _forget(conn: Connection, config: Config, now: datetime) -> tuple[str, list[
     row = accounts.installation_row(conn)
     if row is None:
         raise RotationRefused("Cơ sở dữ liệu còn trống: chỉ cần chạy chibo serve.")
-    if _held(config) == row["id"]:
+    if _held(config) == row.id:
         raise RotationRefused("Khóa vẫn còn đủ. Muốn đổi khóa, hãy chạy: chibo rotate-key")
     accounts.forget_secrets(conn, now)
     people.write_audit(conn, now, None, "keys.replace", "")
-    return str(row["id"]), sessions.titles(conn, sessions.NOT_ENDED)
+    return str(row.id), sessions.titles(conn, sessions.NOT_ENDED)
 
 
 def _held(config: Config) -> str:

@@ -52,7 +52,7 @@ async def list_searches(call: Call) -> ReadingRecord:
 
     def read(conn: Connection) -> ReadingRecord:
         since = call.now - REVIEW_PERIOD
-        chains = {row["session_id"] for row in audit_log.entries_since(conn, since)}
+        chains = {row.session_id for row in audit_log.entries_since(conn, since)}
         records = [
             build_access_log(audit_log.list_entries(conn, one))
             for one in chains
@@ -77,10 +77,10 @@ def _found(conn: Connection, call: Call) -> tuple[list[UnusualAccess], AccessThr
     )
     looks = []
     for row in audit_log.entries_since(conn, call.now - REVIEW_PERIOD):
-        told = json.loads(row["body"])
-        if not row["session_id"].startswith(READER_CHAIN_PREFIX):
+        told = json.loads(row.body)
+        if row.at and not row.session_id.startswith(READER_CHAIN_PREFIX):
             who, glance = (told["account"], told["name"]), told["act"] == "searched"
-            looks.append(AccessEntry(row["at"], *who, row["session_id"], glance))
+            looks.append(AccessEntry(row.at, *who, row.session_id, glance))
     return find_unusual_access(looks, limits), limits
 
 

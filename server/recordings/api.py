@@ -79,9 +79,9 @@ async def receive_checkpoint(call: Call[Checkpoint]) -> Done:
     posted = await _signed(call)
     services, said, now = call.services, call.body, call.now
     last = await services.database.read(sessions.last_checkpoint, said.session_id)
-    if last is not None and last["body"].encode() == posted.body:
+    if last is not None and last.body.encode() == posted.body:
         return Done()
-    require_fresh(said.time_ms, None if last is None else last["body"], now)
+    require_fresh(said.time_ms, None if last is None else last.body, now)
     await session_service(services).record_checkpoint(
         said.session_id, said, posted.key_id, now, posted.body, posted.signature
     )

@@ -25,7 +25,7 @@ from server.http.authorise import is_administrator
 from server.http.call import Call
 from server.http.step_up import playback_lifetime
 from server.store.accounts import assignments as store
-from server.store.accounts.people import Line
+from server.store.accounts.rows import NamedGrant
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 
@@ -82,7 +82,7 @@ def _grants(conn: Connection, call: Call) -> Grants:
     names, assigned, today = store.cells(conn), store.assigned(conn), call.actor.today
     shown = []
     for row in store.grants(conn):
-        cell, mine = (row["peer_id"], row["cell_id"]), row["account_id"] == me
+        cell, mine = (row.peer_id, row.cell_id), row.account_id == me
         keeps = every or me in assigned.get(cell, {})
         if keeps or mine:
             shown.append(_grant(row, names.get(cell, ""), today, keeps and not mine))
@@ -93,24 +93,24 @@ def _most_days(conn: Connection, today: date) -> int:
     return rules_on(conn, today).number("reading.grant_days")
 
 
-def _grant(row: Line, cell_name: str, today: date, keeps: bool) -> Grant:
-    decided = row["decided_at"] is not None
-    state = "ended" if row["ended_at"] else state_of_grant(decided, row["until"], today)
+def _grant(row: NamedGrant, cell_name: str, today: date, keeps: bool) -> Grant:
+    decided = row.decided_at is not None
+    state = "ended" if row.ended_at else state_of_grant(decided, row.until, today)
     return Grant(
-        id=row["id"],
+        id=row.id,
         cell_name=cell_name,
-        session_id=row["session_id"],
-        title=row["title"] or "",
-        starts_at=row["starts_at"],
-        name=row["name"],
-        purpose=row["purpose"],
-        asked_at=row["asked_at"],
+        session_id=row.session_id,
+        title=row.title or "",
+        starts_at=row.starts_at,
+        name=row.name,
+        purpose=row.purpose,
+        asked_at=row.asked_at,
         state=state,
-        until=row["until"],
-        decided_by=row["decider"] or "",
+        until=row.until,
+        decided_by=row.decider or "",
         to_decide=keeps and not decided,
         to_end=keeps and state == "running",
-        ended_at=row["ended_at"],
+        ended_at=row.ended_at,
     )
 
 

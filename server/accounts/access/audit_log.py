@@ -10,8 +10,9 @@ import json
 import time
 from collections import OrderedDict
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
-from typing import Any, Literal
+from typing import Literal
 from weakref import WeakValueDictionary
 
 from server.accounts.access.audit_models import Reading, ReadingRecord
@@ -19,6 +20,7 @@ from server.base.errors import Unavailable
 from server.base.times import from_text, to_text
 from server.http.call import Call
 from server.store.accounts import audit_log as store
+from server.store.accounts.rows import AccessLineRow
 from server.store.database import Connection
 from voting.signing import canonical_bytes
 
@@ -79,7 +81,7 @@ async def log_cross_session_access(
 
 def _append(conn: Connection, call: Call, chain: str, act: str, more: Mapping[str, str]) -> None:
     last, account_id = store.last_entry(conn, chain), call.principal.account_id or ""
-    seq, prev = (last["seq"] + 1, last["hash"]) if last else (1, FIRST_PREV)
+    seq, prev = (last.seq + 1, last.hash) if last else (1, FIRST_PREV)
     told = {
         "time": to_text(call.now),
         "account": account_id,
@@ -87,8 +89,8 @@ def _append(conn: Connection, call: Call, chain: str, act: str, more: Mapping[st
         "act": act,
         **more,
     }
-    line = {"session_id": chain, "seq": seq, "prev": prev, "body": canonical_bytes(told).decode()}
-    store.put(conn, {**line, "hash": _hash(line), "at": call.now})
+    line = AccessLineRow(chain, seq, prev, "", canonical_bytes(told).decode(), call.now)
+    store.put(conn, replace(line, hash=_hash(line)))
 
 
 async def _written(call: Call, write: Callable[[Connection], bool]) -> bool:
@@ -114,18 +116,18 @@ async def log_access_once(call: Call, act: AccessAction, **more: str) -> None:
         _sittings.popitem(last=False)
 
 
-def _hash(line: Mapping[str, Any]) -> str:
-    covered = {name: line[name] for name in ("session_id", "seq", "prev", "body")}
+def _hash(line: AccessLineRow) -> str:
+    covered = {"session_id": line.session_id, "seq": line.seq, "prev": line.prev, "body": line.body}
     return hashlib.sha256(canonical_bytes(covered)).hexdigest()
 
 
-def build_access_log(rows: Sequence[Mapping[str, Any]]) -> ReadingRecord:
+def build_access_log(rows: Sequence[AccessLineRow]) -> ReadingRecord:
     """Return the entries for display, and whether their hash chain is intact."""
     prev, intact, lines = FIRST_PREV, True, []
     for seq, row in enumerate(rows, 1):
-        intact = intact and (row["seq"], row["prev"], row["hash"]) == (seq, prev, _hash(row))
-        prev = row["hash"]
-        told = json.loads(row["body"])
+        intact = intact and (row.seq, row.prev, row.hash) == (seq, prev, _hash(row))
+        prev = row.hash
+        told = json.loads(row.body)
         at: datetime = from_text(told["time"])
         more = {name: told[name] for name in ("about", "purpose") if name in told}
         lines.append(Reading(at=at, name=told["name"], act=told["act"], **more))

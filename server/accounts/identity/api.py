@@ -44,17 +44,15 @@ async def give_password(call: Call[models.PasswordBody]) -> Response:
     await database.write(slow.count_attempt, tries, call.now)
     account = await database.read(people.account_by_phone, phone)
     right = await passwords.verify_password(
-        account["password_hash"] if account else None, body.password
+        account.password_hash if account else None, body.password
     )
-    if account is None or not right or account["disabled"]:
+    if account is None or not right or account.disabled:
         raise NotSignedIn("wrong_password")
     await database.write(slow.record_success, tries, call.now)
     token = keys.token()
-    new = sign_in.NewSignIn(
-        new_id(), account["id"], token_hash(token), describe_device(call.request)
-    )
+    new = sign_in.NewSignIn(new_id(), account.id, token_hash(token), describe_device(call.request))
     await database.write(sign_in.begin, new, call.principal.sign_in_id, call.now)
-    step = await database.read(sign_in.next_step, account["id"], account["name"])
+    step = await database.read(sign_in.next_step, account.id, account.name)
     return with_cookie(call, step, token)
 
 
@@ -76,7 +74,7 @@ async def begin_totp(call: Call) -> models.TotpSecret:
         sign_in.add_factor, keys, account_id, factor_id, "totp", secret, call.now,
         confirmed=False,
     )  # fmt: skip
-    uri = codes.totp_uri(secret, account["phone"], config.name)
+    uri = codes.totp_uri(secret, account.phone, config.name)
     picture = io.BytesIO()
     code = segno.make(uri, error="m")
     # No size of its own: it grows to the place that the page has for it.
@@ -130,9 +128,9 @@ async def change_password(call: Call[models.NewPasswordBody]) -> Done:
     await database.write(slow.count_attempt, tries, call.now)
     account = await database.read(accounts.by_id, account_id)
     assert account is not None
-    if not await passwords.verify_password(account["password_hash"], body.old_password):
+    if not await passwords.verify_password(account.password_hash, body.old_password):
         raise Forbidden("wrong_old_password")
-    passwords.check_password_policy(body.new_password, account["phone"])
+    passwords.check_password_policy(body.new_password, account.phone)
     hashed = await passwords.hash_password(body.new_password)
     await database.write(accounts.set_password, account_id, hashed)
     await database.write(slow.record_success, tries, call.now)
@@ -153,11 +151,11 @@ async def list_sign_ins(call: Call) -> models.SignIns:
     return models.SignIns(
         sign_ins=[
             models.SignInListed(
-                id=row["id"],
-                created_at=row["created_at"],
-                last_seen_at=row["last_seen_at"],
-                device=row["device"],
-                current=row["id"] == call.principal.sign_in_id,
+                id=row.id,
+                created_at=row.created_at,
+                last_seen_at=row.last_seen_at,
+                device=row.device,
+                current=row.id == call.principal.sign_in_id,
             )
             for row in rows
         ]
@@ -180,10 +178,10 @@ async def list_notices(call: Call) -> models.Notices:
     return models.Notices(
         notices=[
             models.Notice(
-                id=row["id"],
-                text=say(f"notice.{row['code']}", **row["params"]),
-                at=row["created_at"],
-                link=row["params"].get("link", ""),
+                id=row.id,
+                text=say(f"notice.{row.code}", **row.params),
+                at=row.created_at,
+                link=row.params.get("link", ""),
             )
             for row in rows
         ]

@@ -21,7 +21,7 @@ async def revoke_device_keys(
     rows = await services.database.read(store.device_keys_of, account_id, sign_in_id)
     found = defaultdict(set)
     for row in rows:
-        if row["sign_in_id"] != but:
-            found[row["session_id"], row["person"]].add(row["key_id"])
+        if row.sign_in_id != but:
+            found[row.session_id, row.person].add(row.key_id)
     for (session_id, person), keys in found.items():
         await services.session.revoke_keys(session_id, person, keys, by, now)

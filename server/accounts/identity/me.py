@@ -42,8 +42,8 @@ def load_account_facts(conn: Connection, principal: Principal, now: datetime) ->
     cells = {c: name for c in wanted if (name := accounts.cell_name(conn, c)) is not None}
     cell_name = cells.get(principal.cell_id or "")
     return AccountFacts(
-        account["name"],
-        account["phone"],
+        account.name,
+        account.phone,
         cell_name,
         cells,
         witness_key(conn),

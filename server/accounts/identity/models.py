@@ -6,9 +6,9 @@ from typing import Any, Literal
 from pydantic import Field
 
 from server.base.model import Model
+from server.store.accounts.rows import FactorKind
 
 CodeKind = Literal["totp", "card", "recovery"]
-FactorKind = Literal["totp", "card", "recovery", "passkey"]
 Role = Literal["secretary", "deputy", "officer", "administrator"]
 
 

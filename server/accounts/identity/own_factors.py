@@ -16,9 +16,7 @@ async def list_factors(call: Call) -> models.Factors:
     rows = await call.services.database.read(factors.confirmed, account_of(call))
     return models.Factors(
         factors=[
-            models.FactorHeld(
-                id=row["id"], kind=row["kind"], label=row["label"], created_at=row["created_at"]
-            )
+            models.FactorHeld(id=row.id, kind=row.kind, label=row.label, created_at=row.created_at)
             for row in rows
         ]
     )
@@ -46,15 +44,13 @@ async def remove_factor(call: Call) -> Done:
 def _remove(conn: Connection, call: Call) -> None:
     account_id, factor_id = account_of(call), call.path["factor_id"]
     held = factors.confirmed(conn, account_id)
-    row = next((one for one in held if one["id"] == factor_id), None)
+    row = next((one for one in held if one.id == factor_id), None)
     if row is None:
         raise NotFound
-    usable = {
-        one["id"] for one in sign_in.usable_factors(conn, account_id) if one["kind"] != "recovery"
-    }
-    if row["kind"] != "recovery" and not usable - {factor_id}:
+    usable = {one.id for one in sign_in.usable_factors(conn, account_id) if one.kind != "recovery"}
+    if row.kind != "recovery" and not usable - {factor_id}:
         raise Conflict("last_way_in")
     factors.revoke_one(conn, factor_id, call.now)
-    words = {"device": row["label"]}
-    access_grants.notify_accounts(conn, f"removed_{row['kind']}", [account_id], words, call.now)
-    people.write_audit(conn, call.now, account_id, "factor.remove", row["label"] or row["kind"])
+    words = {"device": row.label}
+    access_grants.notify_accounts(conn, f"removed_{row.kind}", [account_id], words, call.now)
+    people.write_audit(conn, call.now, account_id, "factor.remove", row.label or row.kind)

@@ -6,7 +6,8 @@ within minutes and is single-use, and a counter that did not advance indicates a
 key.
 """
 
-from datetime import timedelta
+from collections.abc import Sequence
+from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -36,7 +37,8 @@ from server.base.errors import BadInput, Conflict, Forbidden, NotSignedIn
 from server.base.keys import new_id
 from server.http.call import Call
 from server.store.accounts import accounts, factors, people, sign_ins
-from server.store.database import Connection, RowMapping
+from server.store.accounts.rows import AccountPasskey
+from server.store.database import Connection
 
 LASTS = timedelta(minutes=5)  # to answer a question
 MOST = 10  # of one account
@@ -55,8 +57,8 @@ async def registration_options(call: Call) -> models.PasskeyQuestion:
         rp_id=_host(call),
         rp_name=call.services.config.name or _host(call),
         user_id=account_id.encode(),
-        user_name=account["phone"],
-        user_display_name=account["name"],
+        user_name=account.phone,
+        user_display_name=account.name,
         challenge=challenge,
         timeout=int(LASTS.total_seconds() * 1000),
         authenticator_selection=AuthenticatorSelectionCriteria(
@@ -118,7 +120,7 @@ def _keep(conn: Connection, factor: dict[str, Any], passkey: dict[str, Any]) -> 
 async def authentication_options(call: Call) -> models.PasskeyQuestion:
     """What the browser needs to have one of this person's passkeys unlocked."""
     held = await call.services.database.read(factors.passkeys, account_of(call))
-    here = [row for row in held if row["host"] == _host(call)]
+    here = [row for row in held if row.host == _host(call)]
     if not here:
         raise Conflict("passkey_elsewhere" if held else "passkey_none")
     options = webauthn.generate_authentication_options(
@@ -148,7 +150,7 @@ async def _check(call: Call[models.PasskeyAnswer]) -> None:
     challenge, given = await _asked(call), call.body.credential
     await database.write(slow.count_attempt, tries, call.now)
     held = await database.read(factors.passkeys, account_of(call))
-    row = next((one for one in held if one["credential_id"] == given.get("id")), None)
+    row = next((one for one in held if one.credential_id == given.get("id")), None)
     refused = Forbidden if call.principal.complete else NotSignedIn
     if row is None:
         raise refused("passkey_wrong")
@@ -156,9 +158,9 @@ async def _check(call: Call[models.PasskeyAnswer]) -> None:
         used = webauthn.verify_authentication_response(
             credential=given,
             expected_challenge=challenge,
-            expected_rp_id=row["host"],
+            expected_rp_id=row.host,
             expected_origin=_origin(call),
-            credential_public_key=row["public_key"],
+            credential_public_key=row.public_key,
             credential_current_sign_count=0,  # compared below, where it is written
             require_user_verification=True,
         )
@@ -170,11 +172,11 @@ async def _check(call: Call[models.PasskeyAnswer]) -> None:
     await database.write(slow.record_success, tries, call.now)
 
 
-def _count(conn: Connection, row: RowMapping, counter: int, now: Any) -> bool:
+def _count(conn: Connection, row: AccountPasskey, counter: int, now: datetime) -> bool:
     """False, and the owner is told, when the key seems to have been used elsewhere too."""
-    if factors.advance_passkey_counter(conn, row["id"], counter):
+    if factors.advance_passkey_counter(conn, row.id, counter):
         return True
-    _tell(conn, row["account_id"], "passkey_copied", row["label"], now)
+    _tell(conn, row.account_id, "passkey_copied", row.label, now)
     return False
 
 
@@ -206,10 +208,10 @@ def _host(call: Call) -> str:
     return urlsplit(_origin(call)).hostname or ""
 
 
-def _descriptors(rows: Any) -> list[PublicKeyCredentialDescriptor]:
-    return [PublicKeyCredentialDescriptor(base64url_to_bytes(row["credential_id"])) for row in rows]
+def _descriptors(rows: Sequence[AccountPasskey]) -> list[PublicKeyCredentialDescriptor]:
+    return [PublicKeyCredentialDescriptor(base64url_to_bytes(row.credential_id)) for row in rows]
 
 
-def _tell(conn: Connection, account_id: str, code: str, label: str, now: Any) -> None:
+def _tell(conn: Connection, account_id: str, code: str, label: str, now: datetime) -> None:
     access_grants.notify_accounts(conn, code, [account_id], {"device": label}, now)
     people.write_audit(conn, now, account_id, f"factor.{code}", label)

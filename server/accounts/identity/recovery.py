@@ -1,7 +1,6 @@
 """Handlers for account recovery: one-time links, cards and two-person resets."""
 
 from datetime import datetime, timedelta
-from typing import Any
 
 from server.accounts.identity import access_grants, codes, models, passwords, sign_in
 from server.accounts.identity import throttling as slow
@@ -16,6 +15,7 @@ from server.http.call import Call
 from server.http.client_addresses import client_address
 from server.http.services import Services
 from server.store.accounts import accounts, people, permissions, sign_ins
+from server.store.accounts.rows import AccountRow, MemberAccount, NamedReset
 from server.store.caller import Actor
 from server.store.database import Connection
 
@@ -49,10 +49,10 @@ def _use_link(
     used = accounts.use_link(conn, token_hash(body.token), now)
     if used is None:
         raise BadInput("link_unknown")
-    account_id, giver = used["account_id"], used["given_by"]
+    account_id, giver = used.account_id or "", used.given_by
     if giver is not None and not _may_invite(conn, giver, account_id):
         raise BadInput("link_unknown")  # its giver, or the account, holds another role by now
-    if used["purpose"] == "first_administrator":
+    if used.purpose == "first_administrator":
         if not name or not phone:
             raise BadInput("name_and_phone_needed")
         if accounts.count_administrators(conn):
@@ -60,16 +60,16 @@ def _use_link(
         account_id = _administrator(conn, name, phone, now)
     elif account := accounts.by_id(conn, account_id):
         passwords.check_password_policy(
-            body.new_password, account["phone"]
+            body.new_password, account.phone
         )  # refused, the link stays good
     accounts.set_password(conn, account_id, hashed)
     sign_ins.revoke_all(conn, account_id, now)
-    people.write_audit(conn, now, account_id, f"link.{used['purpose']}", "")
+    people.write_audit(conn, now, account_id, f"link.{used.purpose}", "")
 
 
 def _administrator(conn: Connection, name: str, phone: str, now: datetime) -> str:
     known = people.account_by_phone(conn, phone)
-    account_id = str(known["id"]) if known else new_id()
+    account_id = str(known.id) if known else new_id()
     if known is None:
         people.create_account(conn, account_id, phone, name, now)
     if ("administrator", None) not in permissions.roles_held(conn, account_id):
@@ -86,21 +86,23 @@ async def invite(call: Call) -> models.Invitation:
     token, expires = services.keys.token(), call.now + INVITATION_LASTS
     await services.database.write(_invite, giver, account, token, expires)
     return models.Invitation(
-        member_name=account["member_name"],
+        member_name=account.member_name,
         link=one_time_link_url(services.config, token),
         expires_at=expires,
     )
 
 
-def _invite(conn: Connection, giver: Actor, account: Any, token: str, expires: datetime) -> None:
-    known = accounts.by_id(conn, account["id"])
-    if known is None or known["password_hash"] or accounts.was_reset(conn, account["id"]):
+def _invite(
+    conn: Connection, giver: Actor, account: AccountRow, token: str, expires: datetime
+) -> None:
+    known = accounts.by_id(conn, account.id)
+    if known is None or known.password_hash or accounts.was_reset(conn, account.id):
         raise Conflict("has_password")
-    if not _may_invite(conn, giver.account_id or "", account["id"]):
+    if not _may_invite(conn, giver.account_id or "", account.id):
         raise Forbidden("account_elsewhere")
-    access_grants.prepare_grant(conn, access_grants.INVITATION, giver, account["id"])
-    _write_link(conn, giver, account["id"], "invitation", token, expires)
-    giver.audit(conn, "invite", account["name"])
+    access_grants.prepare_grant(conn, access_grants.INVITATION, giver, account.id)
+    _write_link(conn, giver, account.id, "invitation", token, expires)
+    giver.audit(conn, "invite", account.name)
 
 
 def _may_invite(conn: Connection, giver: str, account_id: str) -> bool:
@@ -118,11 +120,11 @@ async def issue_card(call: Call) -> models.Card:
     keys, giver = call.services.keys, call.actor
     await call.services.database.write(_write_card, keys, giver, account, secret)
     return models.Card(
-        member_name=account["member_name"], first_number=1, codes=codes.card_codes(secret)
+        member_name=account.member_name, first_number=1, codes=codes.card_codes(secret)
     )
 
 
-async def _account(call: Call) -> Any:
+async def _account(call: Call) -> MemberAccount:
     account = await call.services.database.read(accounts.account_of_member, call.path["member_id"])
     if account is None:
         raise NotFound
@@ -139,16 +141,16 @@ async def request_reset(call: Call[models.ResetBody]) -> models.Reset:
     reset_id = new_id()
     values = {
         "id": reset_id,
-        "account_id": account["id"],
+        "account_id": account.id,
         "reason": reason,
         "requested_at": call.now,
         "secretary_id": giver.account_id,
     }
 
     def ask(conn: Connection) -> None:
-        access_grants.prepare_grant(conn, access_grants.ASKED, giver, account["id"])
+        access_grants.prepare_grant(conn, access_grants.ASKED, giver, account.id)
         accounts.request_reset(conn, values)
-        giver.audit(conn, "reset.request", account["name"])
+        giver.audit(conn, "reset.request", account.name)
 
     await database.write(ask)
     return await _reset(call.services, reset_id)
@@ -174,22 +176,24 @@ def _approve(conn: Connection, call: Call, reset_id: str, token: str) -> str:
     if not rows:
         raise NotFound
     row, me = rows[0], call.principal.account_id or ""
-    if row["secretary_id"] == me or row["account_id"] == me:
+    if row.secretary_id == me or row.account_id == me:
         raise Forbidden("second_person_needed")
     if not accounts.approve_reset(conn, reset_id, me, call.now):
         raise Conflict("reset_done")
-    account_id, giver = str(row["account_id"]), call.actor
-    told = {row["secretary_id"], *_leaders(conn, account_id), *accounts.administrator_ids(conn)}
+    account_id, giver = row.account_id, call.actor
+    told = {*_leaders(conn, account_id), *accounts.administrator_ids(conn)}
+    if row.secretary_id:
+        told.add(row.secretary_id)
     access_grants.prepare_grant(
-        conn, access_grants.RESET, giver, account_id, told, asker=row["secretary_name"] or ""
+        conn, access_grants.RESET, giver, account_id, told, asker=row.secretary_name or ""
     )
     _write_link(conn, giver, account_id, "reset", token, call.now + RESET_LINK_LASTS)
-    giver.audit(conn, "reset.approve", row["name"])
+    giver.audit(conn, "reset.approve", row.name)
     return account_id
 
 
 def _leaders(conn: Connection, account_id: str) -> set[str]:
-    cells = {line["cell_id"] for line in people.members_of_account(conn, account_id)}
+    cells = {line.cell_id for line in people.members_of_account(conn, account_id)}
     return {leader for cell_id in cells for leader in accounts.leaders_of(conn, cell_id)}
 
 
@@ -208,15 +212,17 @@ def _write_link(
     accounts.create_link(conn, values)
 
 
-def _write_card(conn: Connection, keys: Keyring, giver: Actor, account: Any, secret: str) -> None:
-    account_id = account["id"]
+def _write_card(
+    conn: Connection, keys: Keyring, giver: Actor, account: AccountRow, secret: str
+) -> None:
+    account_id = account.id
     if not permissions.may_manage_account(conn, giver.account_id or "", account_id):
         raise Forbidden("account_elsewhere")
     access_grants.prepare_grant(conn, access_grants.CARD, giver, account_id)
     sign_in.add_factor(
         conn, keys, account_id, new_id(), "card", secret, giver.now, confirmed=True, counter=0
     )
-    giver.audit(conn, "factor.card", account["name"])
+    giver.audit(conn, "factor.card", account.name)
 
 
 async def _reset(services: Services, reset_id: str) -> models.Reset:
@@ -226,14 +232,14 @@ async def _reset(services: Services, reset_id: str) -> models.Reset:
     return _shown(rows[0])
 
 
-def _shown(row: Any) -> models.Reset:
+def _shown(row: NamedReset) -> models.Reset:
     return models.Reset(
-        id=row["id"],
-        account_id=row["account_id"],
-        name=row["name"],
-        reason=row["reason"],
-        requested_at=row["requested_at"],
-        approved_by_secretary=row["secretary_name"],
-        approved_by_administrator=row["administrator_name"],
+        id=row.id,
+        account_id=row.account_id,
+        name=row.name,
+        reason=row.reason,
+        requested_at=row.requested_at,
+        approved_by_secretary=row.secretary_name,
+        approved_by_administrator=row.administrator_name,
         link=None,
     )

@@ -9,7 +9,8 @@ from server.accounts.identity.models import FactorChoice, FactorStep
 from server.base.errors import BadInput
 from server.base.keys import Keyring
 from server.store.accounts import factors, sign_ins
-from server.store.database import Connection, RowMapping
+from server.store.accounts.rows import FactorRow
+from server.store.database import Connection
 
 PENDING_SIGN_IN_LASTS = timedelta(minutes=10)  # to give the second factor after the password
 
@@ -55,21 +56,21 @@ def factor_choices(conn: Connection, account_id: str) -> list[FactorChoice]:
     """
     found: dict[str, FactorChoice] = {}
     for row in usable_factors(conn, account_id):
-        number = row["counter"] + 1 if row["kind"] == "card" else None
-        one = FactorChoice(kind=row["kind"], label=row["label"], next_number=number)
-        found.setdefault(row["kind"], one)
+        number = row.counter + 1 if row.kind == "card" else None
+        one = FactorChoice(kind=row.kind, label=row.label, next_number=number)
+        found.setdefault(row.kind, one)
     return [found[kind] for kind in EASIEST_FIRST if kind in found]
 
 
-def usable_factors(conn: Connection, account_id: str) -> list[RowMapping]:
+def usable_factors(conn: Connection, account_id: str) -> list[FactorRow]:
     """The factors that have a code left, or need none."""
     return [row for row in factors.confirmed(conn, account_id) if _has_more(conn, row)]
 
 
-def _has_more(conn: Connection, row: RowMapping) -> bool:
-    if row["kind"] == "card":
-        return bool(row["counter"] < codes.CARD_CODES)
-    return row["kind"] != "recovery" or factors.recovery_codes_left(conn, row["id"]) > 0
+def _has_more(conn: Connection, row: FactorRow) -> bool:
+    if row.kind == "card":
+        return bool(row.counter < codes.CARD_CODES)
+    return row.kind != "recovery" or factors.recovery_codes_left(conn, row.id) > 0
 
 
 def use_code(
@@ -79,22 +80,22 @@ def use_code(
     return any(
         _use(conn, keys, row, code, now)
         for row in factors.confirmed(conn, account_id)
-        if row["kind"] == kind
+        if row.kind == kind
     )
 
 
-def _use(conn: Connection, keys: Keyring, row: RowMapping, code: str, now: datetime) -> bool:
-    match row["kind"]:
+def _use(conn: Connection, keys: Keyring, row: FactorRow, code: str, now: datetime) -> bool:
+    match row.kind:
         case "recovery":
-            hashed = recovery_hash(keys, row["id"], code)
-            return factors.use_recovery_code(conn, row["id"], hashed, now)
+            hashed = recovery_hash(keys, row.id, code)
+            return factors.use_recovery_code(conn, row.id, hashed, now)
         case "totp":
-            counter = codes.totp_counter(secret_of(keys, row), code, now, row["counter"])
+            counter = codes.totp_counter(secret_of(keys, row), code, now, row.counter)
         case "card":
-            counter = codes.card_counter(secret_of(keys, row), code, row["counter"])
+            counter = codes.card_counter(secret_of(keys, row), code, row.counter)
         case other:
             raise AssertionError(f"a factor of kind {other}")
-    return counter is not None and factors.use_counter(conn, row["id"], counter)
+    return counter is not None and factors.use_counter(conn, row.id, counter)
 
 
 def complete(conn: Connection, sign_in_id: str, token_hash: str, now: datetime) -> None:
@@ -105,10 +106,10 @@ def clock_is_off(
     conn: Connection, keys: Keyring, account_id: str, code: str, now: datetime
 ) -> bool:
     """Whether the refused code comes from an authenticator app whose clock is minutes off."""
-    apps = [row for row in factors.confirmed(conn, account_id) if row["kind"] == "totp"]
+    apps = [row for row in factors.confirmed(conn, account_id) if row.kind == "totp"]
     if waiting := factors.pending(conn, account_id, "totp"):
         apps.append(waiting)
-    return any(codes.clock_is_off(secret_of(keys, row), code, now, row["counter"]) for row in apps)
+    return any(codes.clock_is_off(secret_of(keys, row), code, now, row.counter) for row in apps)
 
 
 def confirm_totp(
@@ -121,13 +122,13 @@ def confirm_totp(
     row = factors.pending(conn, account_id, "totp")
     if row is None:
         raise BadInput("no_pending_totp")
-    counter = codes.totp_counter(secret_of(keys, row), code, now, row["counter"])
+    counter = codes.totp_counter(secret_of(keys, row), code, now, row.counter)
     if counter is None:
         return None
     for old in factors.confirmed(conn, account_id):
-        if old["kind"] in ("totp", "recovery"):
-            factors.revoke_one(conn, old["id"], now)
-    return str(row["id"]) if factors.confirm(conn, row["id"], counter, now) else None
+        if old.kind in ("totp", "recovery"):
+            factors.revoke_one(conn, old.id, now)
+    return str(row.id) if factors.confirm(conn, row.id, counter, now) else None
 
 
 def add_recovery(
@@ -168,9 +169,9 @@ def add_factor(
     factors.create(conn, values)
 
 
-def secret_of(keys: Keyring, row: RowMapping) -> str:
+def secret_of(keys: Keyring, row: FactorRow) -> str:
     """Raises KeysUnusable when the key folder is not the one that wrote this database."""
-    return keys.decrypt(row["secret"], f"factor/{row['id']}").decode()
+    return keys.decrypt(row.secret, f"factor/{row.id}").decode()
 
 
 def recovery_hash(keys: Keyring, factor_id: str, code: str) -> str:

@@ -48,13 +48,13 @@ def key(keys: Keyring, limit: Limit, *parts: str) -> Key:
 def count_attempt(conn: Connection, among: list[Key], now: datetime) -> None:
     """Counts one try against every key. Raises TooMany, counting nothing, while one is blocked."""
     rows = [(one, throttle.lock_row(conn, one.hash, now)) for one in sorted(among, key=_hash)]
-    blocked = [(row["blocked_until"], one.limit) for one, row in rows if row["blocked_until"]]
+    blocked = [(row.blocked_until, one.limit) for one, row in rows if row.blocked_until]
     until, longest = max(blocked, key=lambda each: each[0], default=(now, SOURCE))
     if until > now:
         wait = max(1, round((until - now).total_seconds()))
         raise TooMany("too_many_tries", retry_after=wait).with_message(longest.text)
     for one, row in rows:
-        count = 1 if now - row["last_at"] > FORGET_AFTER else row["failures"] + 1
+        count = 1 if now - row.last_at > FORGET_AFTER else row.failures + 1
         over = count - one.limit.free
         again = now + min(LONGEST, one.limit.first * 2 ** min(over, 10)) if over > 0 else None
         throttle.record(conn, one.hash, count, now, again)

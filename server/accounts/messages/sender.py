@@ -20,7 +20,7 @@ from server.base.names import is_generated_number
 from server.base.texts import say
 from server.config import Config
 from server.store.accounts import messages as store
-from server.store.accounts.people import Line
+from server.store.accounts.rows import AddressedMessage, MessageRow
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.meeting import presence
@@ -44,8 +44,8 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
             try:
                 await _hand_over(config, line, message)
             except NotSent as error:
-                if str(error) != message["error"]:
-                    log.warning("message_not_sent", way=way, kind=message["kind"], why=error.code)
+                if str(error) != message.error:
+                    log.warning("message_not_sent", way=way, kind=message.kind, why=error.code)
                 await database.write(record_failure, message, error, clock())
                 if not error.personal:
                     break
@@ -55,12 +55,14 @@ async def send_due(services: CoreServices, way: str) -> datetime | None:
     return await database.read(store.next_due_at, way)
 
 
-async def _hand_over(config: Config, line: SmtpConnection | None, message: Line) -> None:
-    kind, starts_at, to = message["kind"], message["starts_at"], address(message)
+async def _hand_over(
+    config: Config, line: SmtpConnection | None, message: AddressedMessage
+) -> None:
+    kind, starts_at, to = message.kind, message.starts_at, address(message)
     if config.demo:
         return  # its start page shows the words
     link = link_to(config.public_url, message)
-    if message["way"] == "sms":
+    if message.way == "sms":
         if config.sms is None:
             raise NotSent("sms_unset")
         await sms.send(config.sms, to, wording.sms_text(kind, starts_at, link))
@@ -68,36 +70,36 @@ async def _hand_over(config: Config, line: SmtpConnection | None, message: Line)
     if config.mail is None or line is None:
         raise NotSent("email_unset")
     appointment = Appointment(
-        session_id=message["session_id"],
+        session_id=message.session_id,
         starts_at=starts_at,
-        lasts=timedelta(minutes=message["minutes"] or USUAL),
+        lasts=timedelta(minutes=message.minutes or USUAL),
         link=link,
         organizer=config.mail.sender,
         guest=to,
-        changed_at=message["due_at"],
+        changed_at=message.due_at,
         cancelled=kind == "cancelled",
     )
     mail = Mail(
         to=to,
         subject=wording.subject_line(kind, starts_at),
         text=wording.email_body(kind, starts_at, link),
-        message_id=f"<{message['id']}@{config.mail.domain}>",
+        message_id=f"<{message.id}@{config.mail.domain}>",
         calendar=calendar(appointment) if kind in store.NEWS else None,
     )
     await asyncio.to_thread(line.send, mail)
 
 
-def link_to(url: str, message: Line) -> str:
+def link_to(url: str, message: MessageRow) -> str:
     """The link in a message: the session's page, its entrance or its documents to sign."""
-    page = {"soon": "/vao", "sign": "/van-ban"}.get(message["kind"], "")
-    return f"{url}/phien/{message['session_id']}{page}"
+    page = {"soon": "/vao", "sign": "/van-ban"}.get(message.kind, "")
+    return f"{url}/phien/{message.session_id}{page}"
 
 
-def claim(conn: Connection, message_id: str, now: datetime) -> Line | None:
+def claim(conn: Connection, message_id: str, now: datetime) -> AddressedMessage | None:
     """Claims the message for sending. None if it is not to be sent, or not yet."""
     message = store.get_message(conn, message_id)
-    pending = message is not None and message["state"] in ("waiting", "sending")
-    if message is None or not pending or message["next_try_at"] > now:
+    pending = message is not None and message.state in ("waiting", "sending")
+    if message is None or not pending or message.next_try_at > now:
         return None  # dropped, settled, or another worker's
     if _is_idle(conn, message):
         store.drop(conn, message_id)
@@ -109,51 +111,55 @@ def claim(conn: Connection, message_id: str, now: datetime) -> Line | None:
     return message
 
 
-def _not_now(conn: Connection, message: Line, now: datetime) -> dict[str, object] | None:
+def _not_now(
+    conn: Connection, message: AddressedMessage, now: datetime
+) -> dict[str, object] | None:
     """What becomes of a message that is not sent now."""
-    starts_at, to = message["starts_at"], address(message)
-    if is_too_late(message["kind"], starts_at, now):
-        return {"state": "failed", "error": message["error"] or say("outgoing.error.late")}
+    starts_at, to = message.starts_at, address(message)
+    if is_too_late(message.kind, starts_at, now):
+        return {"state": "failed", "error": message.error or say("outgoing.error.late")}
     if not to:
-        return {"state": "failed", "error": say(f"outgoing.error.no_{message['way']}")}
+        return {"state": "failed", "error": say(f"outgoing.error.no_{message.way}")}
     if (later := defer_past_quiet_hours(now, _needed_by(conn, message, now))) > now:
         return {"next_try_at": later, "error": say("outgoing.error.night")}
-    if message["way"] == "email" and store.already_sent_to(conn, message, to):
+    if message.way == "email" and store.already_sent_to(conn, message, to):
         return {"state": "sent", "sent_at": now, "error": ""}
     return None
 
 
-def _needed_by(conn: Connection, message: Line, now: datetime) -> datetime:
+def _needed_by(conn: Connection, message: AddressedMessage, now: datetime) -> datetime:
     """The session's hour, or the earlier one for which the person would still set out."""
-    starts_at: datetime = message["starts_at"]
-    told = store.last_notified_start(conn, message) if message["kind"] in store.NEWS else None
+    starts_at: datetime = message.starts_at
+    told = store.last_notified_start(conn, message) if message.kind in store.NEWS else None
     return told if told is not None and now < told < starts_at else starts_at
 
 
-def _is_idle(conn: Connection, message: Line) -> bool:
+def _is_idle(conn: Connection, message: AddressedMessage) -> bool:
     """Whether nobody needs it any more."""
-    if message["left_at"] is not None:
+    if message.left_at is not None:
         return True
-    if message["kind"] in ("cancelled", "sign"):
+    if message.kind in ("cancelled", "sign"):
         return False
-    if message["stage"] not in store.AHEAD:
+    if message.stage not in store.AHEAD:
         return True
-    if message["kind"] in store.NEWS:
+    if message.kind in store.NEWS:
         return False
-    here = presence.devices(conn, [message["session_id"]]) if message["kind"] == "soon" else []
-    return message["reply"] == "absent" or message["person"] in {one.person for one in here}
+    here = presence.devices(conn, [message.session_id]) if message.kind == "soon" else []
+    return message.reply == "absent" or message.person in {one.person for one in here}
 
 
-def address(message: Line) -> str:
+def address(message: AddressedMessage) -> str:
     """Empty when they have none."""
-    if message["way"] == "email":
-        return str(message["email"])
-    return "" if is_generated_number(message["phone"]) else str(message["phone"])
+    if message.way == "email":
+        return str(message.email)
+    return "" if is_generated_number(message.phone) else str(message.phone)
 
 
-def record_failure(conn: Connection, message: Line, error: NotSent, now: datetime) -> None:
-    again = now + (retry_backoff(message["due_at"], now) if error.personal else REST)
+def record_failure(
+    conn: Connection, message: AddressedMessage, error: NotSent, now: datetime
+) -> None:
+    again = now + (retry_backoff(message.due_at, now) if error.personal else REST)
     state = "failed" if error.final else "waiting"
-    store.change(conn, message["id"], {"state": state, "next_try_at": again, "error": str(error)})
+    store.change(conn, message.id, {"state": state, "next_try_at": again, "error": str(error)})
     if not error.personal:
-        store.postpone_channel(conn, message["way"], now, again, str(error))
+        store.postpone_channel(conn, message.way, now, again, str(error))

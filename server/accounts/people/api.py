@@ -1,7 +1,7 @@
 """Handlers for cells, members, roles, authorisations and rulings."""
 
 from datetime import date
-from typing import Any, get_args
+from typing import get_args
 
 from server.accounts.identity.models import Role
 from server.accounts.people import members, rulings
@@ -17,6 +17,7 @@ from server.base.times import VIETNAM
 from server.base.user_text import one_line
 from server.http.call import Call
 from server.store.accounts import people as store
+from server.store.accounts.rows import AuthorisationRow, MemberWithFactor, RoleRow
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.meeting import convening
@@ -32,8 +33,8 @@ async def list_cells(call: Call) -> m.Cells:
         only = {cell_id for _, cell_id in principal.roles if cell_id is not None}
         only |= {principal.cell_id} if principal.cell_id is not None else set()
     rows = await call.services.database.read(store.cells, only)
-    ordered = sorted(rows, key=lambda row: title_order(row["name"]))
-    return m.Cells(cells=[_cell(row) for row in ordered])
+    ordered = sorted(rows, key=lambda row: title_order(row.name))
+    return m.Cells(cells=[m.Cell.from_row(row) for row in ordered])
 
 
 async def create_cell(call: Call[m.CellBody]) -> m.Cell:
@@ -64,7 +65,7 @@ async def change_cell(call: Call[m.CellBody]) -> m.Cell:
 async def list_members(call: Call) -> m.Members:
     """Current members in roster order, then former ones."""
     rows, roles = await call.services.database.read(_roster, call.path["cell_id"])
-    ordered = sorted(in_roster_order(rows, roles), key=lambda row: row["left_at"] is not None)
+    ordered = sorted(in_roster_order(rows, roles), key=lambda row: row.left_at is not None)
     listed = [_member(row, roles) for row in ordered]
     return m.Members(members=listed, sessions_touched=await _touched(call))
 
@@ -74,10 +75,9 @@ async def _touched(call: Call) -> list[m.SummonedOtherwise]:
     found = []
     read, sessions = call.services.database.read, call.services.session
     for row in await read(convening.upcoming_sessions, call.path["cell_id"]):
-        names = await sessions.roster_changes(row["id"])
+        names = await sessions.roster_changes(row.id)
         if names:
-            told = {name: row[name] for name in ("id", "title", "starts_at")}
-            found.append(m.SummonedOtherwise(**told, names=list(names)))
+            found.append(m.SummonedOtherwise.from_row(row, names=list(names)))
     return found
 
 
@@ -109,7 +109,7 @@ async def import_csv(call: Call[m.CsvBody]) -> m.CsvPreview:
 
 async def list_authorisations(call: Call) -> m.Authorisations:
     rows = await call.services.database.read(store.authorisations, call.path["cell_id"])
-    return m.Authorisations(authorisations=[_authorisation(row) for row in rows])
+    return m.Authorisations(authorisations=[m.Authorisation.from_row(row) for row in rows])
 
 
 async def create_authorisation(call: Call[m.AuthorisationBody]) -> m.Authorisation:
@@ -117,29 +117,30 @@ async def create_authorisation(call: Call[m.AuthorisationBody]) -> m.Authorisati
     document = validate_document(body, actor.today)
     if body.valid_until < body.date:
         raise BadInput("authorisation_backwards")
-    values: dict[str, Any] = {
-        "id": call.services.new_id(),
-        "cell_id": call.path["cell_id"],
+    row = AuthorisationRow(
+        id=call.services.new_id(),
+        cell_id=call.path["cell_id"],
         **document,
-        "valid_until": body.valid_until,
-    }
+        valid_until=body.valid_until,
+        created_at=call.now,
+    )
 
     def create(conn: Connection) -> None:
-        cell = store.cell_by_id(conn, values["cell_id"])
+        cell = store.cell_by_id(conn, row.cell_id)
         if cell is None:
             raise NotFound()
-        store.create_authorisation(conn, {**values, "created_at": call.now})
+        store.create_authorisation(conn, row)
         names = {name: document[name] for name in ("number", "issuer")}
-        subject = say("people.authorisation_audit", cell=cell["name"], **names)
+        subject = say("people.authorisation_audit", cell=cell.name, **names)
         actor.audit(conn, "authorisation.create", subject)
 
     await call.services.database.write(create)
-    return _authorisation(values)
+    return m.Authorisation.from_row(row)
 
 
 async def show_eligibility(call: Call) -> m.EligibilityView:
     rows, roles = await call.services.database.read(_roster, call.path["cell_id"])
-    current = [row for row in in_roster_order(rows, roles) if row["left_at"] is None]
+    current = [row for row in in_roster_order(rows, roles) if row.left_at is None]
     rules = await call.services.database.read(rules_on, _today(call))
     return eligibility_view(current, rules, _today(call))
 
@@ -163,9 +164,7 @@ async def show_audit(call: Call) -> m.Audit:
     rows = await call.services.database.read(store.audit_lines, AUDIT_LINES)
     return m.Audit(
         lines=[
-            m.AuditLine(
-                at=row["at"], who=row["name"] or "", action=row["action"], subject=row["subject"]
-            )
+            m.AuditLine(at=row.at, who=row.name or "", action=row.action, subject=row.subject)
             for row in rows
         ]
     )
@@ -194,17 +193,13 @@ async def _shown_cell(call: Call, cell_id: str) -> m.Cell:
     row = await call.services.database.read(store.cell_by_id, cell_id)
     if row is None:
         raise NotFound()
-    return _cell(row)
+    return m.Cell.from_row(row)
 
 
-def _cell(row: store.Line) -> m.Cell:
-    return m.Cell.model_validate({name: row[name] for name in m.Cell.model_fields})
-
-
-def _roster(conn: Connection, cell_id: str) -> tuple[list[store.Line], list[store.Line]]:
+def _roster(conn: Connection, cell_id: str) -> tuple[list[MemberWithFactor], list[RoleRow]]:
     rows = store.members(conn, cell_id)
-    roles = store.roles_of(conn, {r["account_id"] for r in rows if r["account_id"]})
-    return sorted(rows, key=lambda row: name_order(row["name"])), list(roles)
+    roles = store.roles_of(conn, {r.account_id for r in rows if r.account_id})
+    return sorted(rows, key=lambda row: name_order(row.name)), list(roles)
 
 
 async def _shown_member(call: Call, member_id: str) -> m.Member:
@@ -212,23 +207,18 @@ async def _shown_member(call: Call, member_id: str) -> m.Member:
         row = store.member_by_id(conn, member_id)
         if row is None:
             raise NotFound()
-        held = store.roles_of(conn, [row["account_id"]] if row["account_id"] else [])
+        held = store.roles_of(conn, [row.account_id] if row.account_id else [])
         return _member(row, list(held))
 
     return await call.services.database.read(read)
 
 
-def _member(row: store.Line, roles: list[store.Line]) -> m.Member:
+def _member(row: MemberWithFactor, roles: list[RoleRow]) -> m.Member:
     """With the roles of this cell and of the installation; not those in another cell."""
     held = {
-        role["role"]
+        role.role
         for role in roles
-        if role["account_id"] == row["account_id"] and role["cell_id"] in (None, row["cell_id"])
+        if role.account_id == row.account_id and role.cell_id in (None, row.cell_id)
     }
-    own = {name: row[name] for name in m.Member.model_fields if name != "roles"}
     ordered = [role for role in get_args(Role) if role in held]
-    return m.Member.model_validate({**own, "roles": ordered})
-
-
-def _authorisation(row: store.Line) -> m.Authorisation:
-    return m.Authorisation.model_validate({n: row[n] for n in m.Authorisation.model_fields})
+    return m.Member.from_row(row, roles=ordered)

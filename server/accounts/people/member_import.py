@@ -10,6 +10,7 @@ from server.base.names import canonical_spelling, is_generated_number, same_name
 from server.base.texts import say
 from server.base.threads import in_thread_pool
 from server.store.accounts import people as store
+from server.store.accounts.rows import MemberWithFactor
 from server.store.caller import Actor
 from server.store.database import Connection, Database
 
@@ -112,33 +113,35 @@ class _Import:
         """Whether anything was written, and what is to be said of it."""
         known = store.member_by_phone(conn, self._cell_id, body.phone) if body.phone else None
         notes: tuple[str, ...] = ()
-        if parsed.shares_with and known and not same_name(known["name"], body.name):
-            notes = (say("csv.phone_shared", name=known["name"]),)
+        if parsed.shares_with and known and not same_name(known.name, body.name):
+            notes = (say("csv.phone_shared", name=known.name),)
             body, known = body.model_copy(update={"phone": ""}), None
         elif not body.phone:
             notes = (say("csv.no_phone"),)
         if known is None and (known := self._without_phone(conn, body)) is not None:
-            self._found.add(known["id"])
-            notes = (say("csv.phone_new", name=known["name"]),) if body.phone else ()
-            body = body.model_copy(update={"phone": body.phone or known["phone"]})
-        elif known is None or known["left_at"] or not same_name(known["name"], body.name):
+            self._found.add(known.id)
+            notes = (say("csv.phone_new", name=known.name),) if body.phone else ()
+            body = body.model_copy(update={"phone": body.phone or known.phone})
+        elif known is None or known.left_at or not same_name(known.name, body.name):
             self._found.add(create_member(conn, self._actor, self._cell_id, body))
             return True, notes
         # What the file has no column for stays as it is.
-        kept = {field: known[field] for field in KEPT if field not in body.model_fields_set}
-        whole = MemberBody.model_validate({**body.model_dump(), **kept, "name": known["name"]})
-        changed = change_member(conn, self._actor, known["id"], whole)
+        kept = {
+            field: getattr(known, field) for field in KEPT if field not in body.model_fields_set
+        }
+        whole = MemberBody.model_validate({**body.model_dump(), **kept, "name": known.name})
+        changed = change_member(conn, self._actor, known.id, whole)
         return changed, notes
 
-    def _without_phone(self, conn: Connection, body: MemberBody) -> store.Line | None:
+    def _without_phone(self, conn: Connection, body: MemberBody) -> MemberWithFactor | None:
         """Whom the cell has by that name without a telephone, if no other line is about them."""
         name = canonical_spelling(body.name)
         alike = [
             member
             for member in store.current_members(conn, self._cell_id)
-            if is_generated_number(member["phone"])
-            and canonical_spelling(member["name"]) == name
-            and member["id"] not in self._found
+            if is_generated_number(member.phone)
+            and canonical_spelling(member.name) == name
+            and member.id not in self._found
         ]
         if body.phone and (len(alike) > 1 or name in self._without):
             return None  # a telephone must not go to the wrong one of two

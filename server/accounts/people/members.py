@@ -1,6 +1,7 @@
 """Changes to members and roles, each one transaction: validate, write, audit."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import date
 from hashlib import sha256
 from typing import Any
@@ -15,6 +16,7 @@ from server.base.texts import say
 from server.base.user_text import one_line
 from server.store.accounts import accounts, messages, permissions
 from server.store.accounts import people as store
+from server.store.accounts.rows import CountedCell, MemberRow, RoleRow
 from server.store.caller import Actor
 from server.store.database import Connection
 
@@ -32,22 +34,22 @@ def create_member(conn: Connection, actor: Actor, cell_id: str, body: MemberBody
     values["phone"] = values["phone"] or _made_number(conn, actor)
     known = store.member_by_phone(conn, cell_id, values["phone"])
     if known is not None:
-        if known["left_at"] is None or not same_name(known["name"], values["name"]):
-            raise Conflict("phone_in_cell", name=known["name"])
-        change_member(conn, actor, known["id"], body)
-        return str(known["id"])
+        if known.left_at is None or not same_name(known.name, values["name"]):
+            raise Conflict("phone_in_cell", name=known.name)
+        change_member(conn, actor, known.id, body)
+        return str(known.id)
     found = store.account_by_phone(conn, values["phone"])
-    if found is not None and not same_name(found["name"], values["name"]):
+    if found is not None and not same_name(found.name, values["name"]):
         raise Conflict("phone_of_another", phone=values["phone"])
-    account_id = found["id"] if found is not None else actor.new_id()
+    account_id = found.id if found is not None else actor.new_id()
     if found is None:
         store.create_account(conn, account_id, values["phone"], values["name"], actor.now)
     else:
-        _hand_out(conn, access_grants.ENTRY, actor, account_id, cell=cell["name"])
+        _hand_out(conn, access_grants.ENTRY, actor, account_id, cell=cell.name)
     member_id = actor.new_id()
     ids = {"id": member_id, "cell_id": cell_id, "account_id": account_id}
     store.create_member(conn, {**values, **ids, "created_at": actor.now})
-    actor.audit(conn, "member.create", f"{values['name']} ({cell['name']})")
+    actor.audit(conn, "member.create", f"{values['name']} ({cell.name})")
     return member_id
 
 
@@ -56,40 +58,40 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
     before = store.member_by_id(conn, member_id)
     if before is None:
         raise NotFound()
-    cell = _locked_cell(conn, before["cell_id"])
-    values = _checked(actor, body, before["phone"])
+    cell = _locked_cell(conn, before.cell_id)
+    values = _checked(actor, body, before.phone)
     if not values["phone"]:
-        made = is_generated_number(before["phone"])
-        values["phone"] = before["phone"] if made else _made_number(conn, actor)
-    changed = {name: value for name, value in values.items() if before[name] != value}
+        made = is_generated_number(before.phone)
+        values["phone"] = before.phone if made else _made_number(conn, actor)
+    changed = {name: value for name, value in values.items() if getattr(before, name) != value}
     if not changed:
         return False
-    leads = [r for r in _roles(conn, before) if r["cell_id"] == before["cell_id"]]
+    leads = [r for r in _roles(conn, before) if r.cell_id == before.cell_id]
     leaves = values["left_at"] is not None
-    if leads and not leaves and not _may_lead(values):
-        raise Conflict("leader_must_be_official", name=before["name"])
+    if leads and not leaves and not _may_lead(replace(before, **values)):
+        raise Conflict("leader_must_be_official", name=before.name)
     if "phone" in changed:
-        other = store.member_by_phone(conn, before["cell_id"], values["phone"])
+        other = store.member_by_phone(conn, before.cell_id, values["phone"])
         if other is not None:
-            raise Conflict("phone_in_cell", name=other["name"])
+            raise Conflict("phone_in_cell", name=other.name)
         if store.account_by_phone(conn, values["phone"]) is not None:
             raise Conflict("phone_of_another", phone=values["phone"])
-    account_id, returns = before["account_id"], before["left_at"] is not None and not leaves
+    account_id, returns = before.account_id, before.left_at is not None and not leaves
     if account_id and ("phone" in changed or "name" in changed):
         _require_keeper(conn, actor, account_id)
         if "phone" in changed:
             _hand_out(conn, access_grants.NUMBER, actor, account_id, phone=values["phone"])
         store.change_account(conn, account_id, values["phone"], values["name"])
     if returns and account_id:
-        _hand_out(conn, access_grants.RETURN, actor, account_id, cell=cell["name"])
+        _hand_out(conn, access_grants.RETURN, actor, account_id, cell=cell.name)
     if leaves or returns:
         for held in leads:
-            _end(conn, actor, held, before["name"], cell["name"])
+            _end(conn, actor, held, before.name, cell.name)
     # Who returns comes last: a cell that took them in meanwhile answers for them.
     store.change_member(conn, member_id, changed | ({"created_at": actor.now} if returns else {}))
     if "phone" in changed or "email" in changed:
         messages.requeue_failed(conn, member_id, actor.now)
-    subject = f"{values['name']} ({cell['name']}): {_differences(before, changed)}"
+    subject = f"{values['name']} ({cell.name}): {_differences(before, changed)}"
     actor.audit(conn, "member.change", subject)
     return True
 
@@ -97,33 +99,33 @@ def change_member(conn: Connection, actor: Actor, member_id: str, body: MemberBo
 def change_roles(conn: Connection, actor: Actor, member_id: str, wanted: set[Role]) -> None:
     """Makes the member's roles exactly those; a cell has one secretary at a time."""
     member = store.member_by_id(conn, member_id)
-    if member is None or member["left_at"] is not None or member["account_id"] is None:
+    if member is None or member.left_at is not None or member.account_id is None:
         raise NotFound()
-    cell = _locked_cell(conn, member["cell_id"])
-    held = {r["role"]: r for r in _roles(conn, member) if r["cell_id"] in (None, cell["id"])}
+    cell = _locked_cell(conn, member.cell_id)
+    held = {r.role: r for r in _roles(conn, member) if r.cell_id in (None, cell.id)}
     if wanted >= set(LEADERS):
         raise BadInput("one_leading_role")
     if wanted & set(LEADERS) and not _may_lead(member):
-        raise Conflict("leader_must_be_official", name=member["name"])
+        raise Conflict("leader_must_be_official", name=member.name)
     for name in sorted(wanted - set(held)):
-        cell_id = cell["id"] if name in LEADERS else None
+        cell_id = cell.id if name in LEADERS else None
         if name == "secretary" and (there := store.holders(conn, name, cell_id)):
-            raise Conflict("secretary_exists", name=there[0]["name"])
-        ids = {"id": actor.new_id(), "account_id": member["account_id"], "cell_id": cell_id}
-        words = {"role": say(f"role.{name}"), "cell": cell["name"]}
+            raise Conflict("secretary_exists", name=there[0].name)
+        ids = {"id": actor.new_id(), "account_id": member.account_id, "cell_id": cell_id}
+        words = {"role": say(f"role.{name}"), "cell": cell.name}
         others = accounts.administrator_ids(conn)
         access_grants.prepare_grant(
-            conn, access_grants.ROLE, actor, member["account_id"], others, **words
+            conn, access_grants.ROLE, actor, member.account_id, others, **words
         )
         store.grant_role(conn, {**ids, "role": name, "granted_at": actor.now})
-        actor.audit(conn, "role.grant", _role_subject(name, member["name"], cell["name"]))
-    for name in sorted(set(held) - wanted):
-        if name == "administrator" and len(store.holders(conn, name, None)) < 2:
+        actor.audit(conn, "role.grant", _role_subject(name, member.name, cell.name))
+    for ended in sorted(set(held) - wanted):
+        if ended == "administrator" and len(store.holders(conn, ended, None)) < 2:
             raise Conflict("last_administrator")
-        _end(conn, actor, held[name], member["name"], cell["name"])
+        _end(conn, actor, held[ended], member.name, cell.name)
 
 
-def _locked_cell(conn: Connection, cell_id: str) -> store.Line:
+def _locked_cell(conn: Connection, cell_id: str) -> CountedCell:
     # Two administrators naming two secretaries at once must meet here.
     store.lock_cell(conn, cell_id)
     cell = store.cell_by_id(conn, cell_id)
@@ -165,10 +167,10 @@ def _checked(actor: Actor, body: MemberBody, present: str) -> dict[str, Any]:
     return values | {"circumstance": body.circumstance.value}
 
 
-def _may_lead(member: Mapping[str, Any]) -> bool:
+def _may_lead(member: MemberRow) -> bool:
     """Điều lệ art. 3.4: leading bodies are of official members; of this cell, and active."""
-    barred = member["suspended"] or member["detained"] or member["temporary"] != "none"
-    return member["kind"] == "official" and not barred
+    barred = member.suspended or member.detained or member.temporary != "none"
+    return member.kind == "official" and not barred
 
 
 def _require_keeper(conn: Connection, actor: Actor, account_id: str) -> None:
@@ -188,31 +190,33 @@ def _hand_out(
 ) -> None:
     """Whoever has no password yet gets nothing by it: for them the invitation is the way in."""
     account = accounts.by_id(conn, account_id)
-    if account is not None and account["password_hash"]:
+    if account is not None and account.password_hash:
         access_grants.prepare_grant(conn, way, actor, account_id, **words)
     elif way is access_grants.NUMBER:  # the link may have gone to the wrong one
         accounts.end_links(conn, account_id, actor.now)
 
 
-def _roles(conn: Connection, member: store.Line) -> list[store.Line]:
-    return list(store.roles_of(conn, [member["account_id"]] if member["account_id"] else []))
+def _roles(conn: Connection, member: MemberRow) -> list[RoleRow]:
+    return list(store.roles_of(conn, [member.account_id] if member.account_id else []))
 
 
-def _end(conn: Connection, actor: Actor, held: store.Line, name: str, cell: str) -> None:
-    store.end_role(conn, held["id"], actor.now)
-    actor.audit(conn, "role.end", _role_subject(held["role"], name, cell))
+def _end(conn: Connection, actor: Actor, held: RoleRow, name: str, cell: str) -> None:
+    store.end_role(conn, held.id, actor.now)
+    actor.audit(conn, "role.end", _role_subject(held.role, name, cell))
 
 
 def _role_subject(role: str, name: str, cell: str) -> str:
     return f"{name} ({cell}): {say(f'role.{role}')}"
 
 
-def _differences(before: store.Line, changed: Mapping[str, Any]) -> str:
+def _differences(before: MemberRow, changed: Mapping[str, Any]) -> str:
     """What changed, from and to; of name, phone and honour only that they did."""
     parts = []
     for name, value in changed.items():
         label = say(f"member_field.{name}")
-        shown = [_shown(name, v) for v in (before[name], value)] if name in _AUDITED else []
+        shown = (
+            [_shown(name, v) for v in (getattr(before, name), value)] if name in _AUDITED else []
+        )
         parts.append(f"{label} {' → '.join(shown)}".strip())
     return "; ".join(parts)
 

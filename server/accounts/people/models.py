@@ -8,10 +8,10 @@ from pydantic import Field
 
 from server.accounts.identity.models import Role
 from server.base.model import Model
+from server.store.accounts.rows import Temporary
 from voting.eligibility import Circumstance, NotCounted
 
 MemberKind = Literal["official", "probationary"]
-Temporary = Literal["none", "elsewhere", "here"]
 
 
 class Cell(Model):

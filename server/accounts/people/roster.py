@@ -1,13 +1,14 @@
 """The roster as the rules see it: members' standings and the eligibility test."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date
+from typing import TypeVar
 
 from server.accounts.people.models import EligibilityRow, EligibilityView
 from server.base.names import name_order
 from server.base.texts import say
-from server.store.accounts.people import Line
+from server.store.accounts.rows import MemberRow, RoleRow
 from voting.electorate import Category, MemberStanding
 from voting.eligibility import (
     Circumstance,
@@ -18,40 +19,41 @@ from voting.eligibility import (
 )
 from voting.rules import RuleSet
 
+M = TypeVar("M", bound=MemberRow)
 _TITLE_ORDER = {"secretary": 0, "deputy": 1}
 
 
-def standing_of(row: Line) -> MemberStanding:
+def standing_of(row: MemberRow) -> MemberStanding:
     return MemberStanding(
-        member=row["id"],
-        category=Category(row["kind"]),
-        exempt=row["exempt"],
-        suspended=row["suspended"],
-        prosecuted=row["detained"],
-        temporary_elsewhere=row["temporary"] == "elsewhere",
-        temporary_here=row["temporary"] == "here",
+        member=row.id,
+        category=Category(row.kind),
+        exempt=row.exempt,
+        suspended=row.suspended,
+        prosecuted=row.detained,
+        temporary_elsewhere=row.temporary == "elsewhere",
+        temporary_here=row.temporary == "here",
     )
 
 
-def in_roster_order(rows: Iterable[Line], roles: Iterable[Line]) -> list[Line]:
+def in_roster_order(rows: Iterable[M], roles: Iterable[RoleRow]) -> list[M]:
     """Secretary, deputies, then the others by given name."""
-    rank: dict[tuple[str, str], int] = {}
+    rank: dict[tuple[str | None, str | None], int] = {}
     for held in roles:
-        if held["role"] in _TITLE_ORDER:
-            rank[held["account_id"], held["cell_id"]] = _TITLE_ORDER[held["role"]]
+        if held.role in _TITLE_ORDER:
+            rank[held.account_id, held.cell_id] = _TITLE_ORDER[held.role]
 
-    def order(row: Line) -> tuple[object, ...]:
-        return (rank.get((row["account_id"], row["cell_id"]), 2), name_order(row["name"]))
+    def order(row: MemberRow) -> tuple[object, ...]:
+        return (rank.get((row.account_id, row.cell_id), 2), name_order(row.name))
 
     return sorted(rows, key=order)
 
 
-def cell_eligibility(rows: Iterable[Line], rules: RuleSet, day: date) -> Eligibility:
-    members = (MemberCircumstance(standing_of(r), Circumstance(r["circumstance"])) for r in rows)
+def cell_eligibility(rows: Iterable[MemberRow], rules: RuleSet, day: date) -> Eligibility:
+    members = (MemberCircumstance(standing_of(r), Circumstance(r.circumstance)) for r in rows)
     return eligibility(members, rules, day)
 
 
-def eligibility_view(rows: list[Line], rules: RuleSet, day: date) -> EligibilityView:
+def eligibility_view(rows: Sequence[MemberRow], rules: RuleSet, day: date) -> EligibilityView:
     """The sum as a screen shows it; `rows` are the current members in the order to list them."""
     found = cell_eligibility(rows, rules, day)
     why = dict(found.excluded)
@@ -70,12 +72,12 @@ def eligibility_view(rows: list[Line], rules: RuleSet, day: date) -> Eligibility
         sentence=eligibility_sentence(found),
         rows=[
             EligibilityRow(
-                member_id=row["id"],
-                name=row["name"],
-                counted=row["id"] not in why,
-                cannot_meet=row["id"] in cannot,
-                circumstance=Circumstance(row["circumstance"]),
-                excluded_why=why.get(row["id"]),
+                member_id=row.id,
+                name=row.name,
+                counted=row.id not in why,
+                cannot_meet=row.id in cannot,
+                circumstance=Circumstance(row.circumstance),
+                excluded_why=why.get(row.id),
             )
             for row in rows
         ],

@@ -6,7 +6,7 @@ from typing import Any
 
 from server.accounts.people.models import RuleChoice, RuleListed, RulesInForce, RulingListed
 from server.base.texts import UnknownText, say
-from server.store.accounts.people import Line
+from server.store.accounts.rows import RulingRow
 from server.store.accounts.rulings import cited, rules_on, standing_rulings, value_of
 from server.store.database import Connection
 from voting.eligibility import Circumstance
@@ -36,16 +36,16 @@ def rules_in_force(conn: Connection, day: date) -> RulesInForce:
     )
 
 
-def _listed(key: str, rulings: Sequence[Line]) -> list[RulingListed]:
+def _listed(key: str, rulings: Sequence[RulingRow]) -> list[RulingListed]:
     return [
         RulingListed(
-            id=row["id"],
+            id=row.id,
             words=format_value(key, value_of(row)),
             source=cited(row),
-            effective_from=row["effective_from"],
+            effective_from=row.effective_from,
         )
         for row in rulings
-        if row["key"] == key
+        if row.key == key
     ]
 
 

@@ -12,7 +12,7 @@ from server.base.user_text import one_line
 from server.store.accounts import accounts
 from server.store.accounts import people as store
 from server.store.accounts import rulings as kept
-from server.store.accounts.people import Line
+from server.store.accounts.rows import RulingRow
 from server.store.caller import Actor
 from server.store.database import Connection
 from voting.errors import RuleMissing, RuleNotAdjustable
@@ -26,12 +26,19 @@ def rule_on(conn: Connection, actor: Actor, body: RulingBody) -> None:
         raise BadInput("ruling_backwards", day=f"{body.date:%d/%m/%Y}")
     decided = [_decided(setting, rules_at(since)) for setting in body.settings]
     for rule, value in decided:
-        made = {"account_id": actor.account_id, "created_at": actor.now}
-        ruled = {"id": actor.new_id(), "key": rule.key, "value": value, "effective_from": since}
-        _enter(conn, actor, rule, {**ruled, **document, **made})
+        row = RulingRow(
+            id=actor.new_id(),
+            key=rule.key,
+            value=value,
+            effective_from=since,
+            **document,
+            account_id=actor.account_id or "",
+            created_at=actor.now,
+        )
+        _enter(conn, actor, rule, row)
 
 
-def _enter(conn: Connection, actor: Actor, rule: Rule, row: Line) -> None:
+def _enter(conn: Connection, actor: Actor, rule: Rule, row: RulingRow) -> None:
     before = _value_on(conn, actor, row)
     kept.create_ruling(conn, row)
     words = _words(rule, row)
@@ -51,7 +58,7 @@ def withdraw(conn: Connection, actor: Actor, ruling_id: str, reason: str) -> Non
     before = _value_on(conn, actor, row)
     line = {"ruling_id": ruling_id, "reason": reason, "account_id": actor.account_id}
     kept.withdraw_ruling(conn, {**line, "created_at": actor.now})
-    rule = rules_at(row["effective_from"]).rule(row["key"])
+    rule = rules_at(row.effective_from).rule(row.key)
     words = {**_words(rule, row), "reason": reason}
     actor.audit(conn, "rule.withdraw", say("people.ruling_withdrawn_audit", **words))
     if (now := _value_on(conn, actor, row)) != before:
@@ -83,21 +90,20 @@ def _decided(setting: RuleSetting, rules: RuleSet) -> tuple[Rule, RuleValue]:
     return rule, value
 
 
-def _felt(actor: Actor, row: Line) -> date:
+def _felt(actor: Actor, row: RulingRow) -> date:
     """The first day, not past, on which the ruling counts."""
-    since: date = row["effective_from"]
-    return max(actor.today, since)
+    return max(actor.today, row.effective_from)
 
 
-def _value_on(conn: Connection, actor: Actor, row: Line) -> RuleValue:
-    return kept.rules_on(conn, _felt(actor, row)).rule(row["key"]).value
+def _value_on(conn: Connection, actor: Actor, row: RulingRow) -> RuleValue:
+    return kept.rules_on(conn, _felt(actor, row)).rule(row.key).value
 
 
-def _words(rule: Rule, row: Line) -> dict[str, Any]:
+def _words(rule: Rule, row: RulingRow) -> dict[str, Any]:
     return {
         "rule": rule.note_vi,
         "value": format_value(rule.key, kept.value_of(row)),
-        "day": f"{row['effective_from']:%d/%m/%Y}",
+        "day": f"{row.effective_from:%d/%m/%Y}",
         "document": kept.cited(row),
     }
 

@@ -86,7 +86,7 @@ async def sign_here(call: Call[SignBody]) -> IssuedDocuments:
     if body.way == "server":
         account = await services.database.read(accounts.by_id, call.principal.account_id or "")
         if account is None or not await passwords.verify_password(
-            account["password_hash"], body.secret
+            account.password_hash, body.secret
         ):
             raise Forbidden("sign_password")
         key = await personal_keys.unlock_personal_key(

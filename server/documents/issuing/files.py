@@ -87,7 +87,7 @@ async def issued_files(services: CoreServices, session_id: str) -> dict[str, byt
     sent = await services.database.read(peers.received, session_id)
     sender, files = sent["peer_id"] if sent else store.OURS, {}
     for row in await services.database.read(store.versions, sender, session_id):
-        record = Record.from_row(row)
+        record = Record.from_signed_json(row["sealed"])
         files[record.file_name("json")] = row["sealed"].encode()
         for form in ("pdf",) if sent else ("pdf", "docx"):
             with suppress(BlobMissing):

@@ -59,7 +59,7 @@ def verify_dossier_document(
     found = offline_check.verify_signed_document(sealed, file, now, trust_dir)
     if not log or any(one.level == "broken" for one in found):
         return found
-    record = Record.from_row({"sealed": sealed})
+    record = Record.from_signed_json(sealed)
     one = compare_with_log(record, file, log)
     of = {"title": record.title, "version": record.version}
     return [*found, Finding(one.level, say("issuing.found.of", **of, sentence=one.sentence))]

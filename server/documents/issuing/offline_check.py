@@ -58,7 +58,7 @@ def verify_signed_document(
 ) -> list[Finding]:
     """Findings that each name the document. The caller verifies the record's signature."""
     try:
-        record = Record.from_row({"sealed": sealed})
+        record = Record.from_signed_json(sealed)
         found = verify_signatures(record, pdf, now, trust_dir)
     except (ValueError, VotingError):
         return [Finding("broken", SignatureFault("unreadable").sentence)]

@@ -4,7 +4,7 @@ It states how the version was derived from the log. The cell's installation sign
 """
 
 import hashlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import datetime
 from pathlib import Path
 from typing import Annotated, Any, Literal, Self
@@ -42,8 +42,8 @@ class Record(Model):
     authorities: tuple[str, ...] = Field(default=(), max_length=10)  # its own, base64url
 
     @classmethod
-    def from_row(cls, row: Mapping[Any, Any]) -> Self:
-        return cls.model_validate(Sealed.model_validate_json(row["sealed"]).record, extra="ignore")
+    def from_signed_json(cls, sealed: str | bytes) -> Self:
+        return cls.model_validate(Sealed.model_validate_json(sealed).record, extra="ignore")
 
     @property
     def next_signer(self) -> Signer | None:

@@ -41,7 +41,7 @@ class DocumentVersion:
 
     @classmethod
     def from_row(cls, row: RowMapping, error: str = "") -> "DocumentVersion":
-        record = Record.from_row(row)
+        record = Record.from_signed_json(row["sealed"])
         blobs = {form: record.blob_name(form) for form in ("pdf", "html", "docx")}
         return cls(record, row, blobs, error)
 

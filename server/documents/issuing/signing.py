@@ -106,7 +106,7 @@ async def renew_timestamp(services: CoreServices, row: RowMapping) -> bool:
     Returns False if no longer-lived time stamp is available.
     """
     now = services.clock()
-    record, expected, stamping = _prepared(services, Record.from_row(row), now)
+    record, expected, stamping = _prepared(services, Record.from_signed_json(row["sealed"]), now)
     if not stamping.url:
         return False  # our own stamp prolongs no independent one
     pdf = await read_issued_blob(services, record.blob_name())

@@ -14,6 +14,7 @@ from server.base.times import VIETNAM
 from server.federation.outbox import Kind, Message, Peer, RetryLater, address, poll
 from server.federation.protocol.client import PeerAddress, PeerClient
 from server.store.accounts import accounts, people
+from server.store.accounts.rows import AuthorisationRow
 from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import dispatch_envelopes, peer_keys
@@ -99,13 +100,15 @@ class DispatchSync:
         if not store.put(conn, one.sender, envelope, now):
             return
         receipt = dispatch_envelopes.sign_reply(
-            keys, now, envelope, kind="receipt", issuer=cell["name"], by=""
+            keys, now, envelope, kind="receipt", issuer=cell.name, by=""
         )
         store.put(conn, one.sender, receipt, now)
         if one.kind == "permit" and one.until:
-            permit = one.model_dump(include={"id", "cell_id", "issuer", "number"})
-            days = {"date": one.at.astimezone(VIETNAM).date(), "valid_until": one.until}
-            people.create_authorisation(conn, {**permit, **days, "created_at": now})
+            day = one.at.astimezone(VIETNAM).date()
+            permit = AuthorisationRow(
+                one.id, one.cell_id, one.issuer, one.number, day, one.until, now
+            )
+            people.create_authorisation(conn, permit)
         if one.kind != "visit":  # of which the chair is told in the session
             self._notify_leaders(conn, one, now)
 

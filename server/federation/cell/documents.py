@@ -17,7 +17,7 @@ PATH = "/api/peer/issued"
 
 def document_kind(services: CoreServices, client: PeerClient) -> Kind[RowMapping]:
     async def send(to: Peer, row: RowMapping) -> None:
-        pdf = await services.blobs.get(Record.from_row(row).blob_name())
+        pdf = await services.blobs.get(Record.from_signed_json(row["sealed"]).blob_name())
         again = await services.database.read(has_failed, to, store.OUTBOX_KIND, row["sha256"])
         data = row["sealed"].encode() + b"\n" + pdf
         await upload_resumable(client, address(to), PATH, data, Done, again)

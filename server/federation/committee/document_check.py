@@ -30,7 +30,7 @@ RECHECK_INTERVAL = timedelta(days=30)  # revocations become known, stamps end, d
 
 async def verify_received_document(services: CoreServices, row: RowMapping) -> None:
     """Verifies a document and stores the findings. Raises Unavailable without its report."""
-    record, now = Record.from_row(row), services.clock()
+    record, now = Record.from_signed_json(row["sealed"]), services.clock()
     try:
         data = await services.blobs.get(record.blob_name())
     except BlobMissing:

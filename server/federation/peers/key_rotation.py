@@ -108,7 +108,7 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
     key = PublicKey.from_text(proposal["spki"])
     account = accounts.by_id(conn, actor.account_id or "")
     said = statements.key_acceptance(
-        row["id"], row["spki"], proposal["spki"], actor.now, str(account["name"]) if account else ""
+        row["id"], row["spki"], proposal["spki"], actor.now, str(account.name) if account else ""
     )
     told = {name: value for name, value in said.items() if name != "purpose"}
     word = KeyAcceptance(**told, key_id=keys.seal.key_id, signature=keys.seal.sign(said))

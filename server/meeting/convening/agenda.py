@@ -3,7 +3,7 @@
 It also finds the agenda items that the rules bar from online sessions.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from server.base.errors import BadInput, Conflict
@@ -74,7 +74,7 @@ def validate_items(
             "decision": body.decision if body.kind == "vote" else "ordinary",
             "contents": sorted(set(body.contents)),
         }
-        if bars := item_bars(item, draft.mode, rules):
+        if bars := item_bars(item["decision"], item["contents"], draft.mode, rules):
             raise Conflict("item_barred", number=number, why=bars[0])
         if body.kind == "vote" and not may_decide(draft.kind, body.decision, rules):
             raise Conflict("item_for_the_cell", number=number)
@@ -82,13 +82,13 @@ def validate_items(
     return items
 
 
-def item_bars(item: Any, mode: str, rules: RuleSet) -> list[str]:
+def item_bars(decision: str, contents: Sequence[str], mode: str, rules: RuleSet) -> list[str]:
     """Why an item may not be held in that mode, each with the rule's source, as sentences."""
     try:
-        kind = DecisionKind(item["decision"])
-        bars = bars_in(mode, kind, [Content(name) for name in item["contents"]], rules)
+        kind = DecisionKind(decision)
+        bars = bars_in(mode, kind, [Content(name) for name in contents], rules)
     except (ValueError, RuleMissing):
-        return [say("convening.decision_unknown", decision=str(item["decision"])[:40])]
+        return [say("convening.decision_unknown", decision=decision[:40])]
     return [
         say("convening.barred", why=bar.text_vi, source=_source(bar, kind, rules)) for bar in bars
     ]

@@ -35,6 +35,7 @@ from server.store.accounts import permissions
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.meeting import convening as store
+from server.store.meeting import sessions
 from voting.signing import to_base64url
 
 
@@ -44,8 +45,8 @@ async def list_sessions(call: Call) -> m.Sessions:
     assert viewer.account_id is not None
     led = [cell for _, cell in viewer.roles if cell is not None and leads(viewer, cell)]
     rows = await database.read(store.sessions_for, viewer.account_id, led)
-    receipts = await database.read(store.receipts, [row["id"] for row in rows])
-    shown = [session_list_item(row, receipts.get(row["id"], ("", None)), viewer) for row in rows]
+    receipts = await database.read(store.receipts, [row.id for row in rows])
+    shown = [session_list_item(row, receipts.get(row.id, ("", None)), viewer) for row in rows]
     held = [one.id for one in shown if one.stage in _HELD]
     out = await database.read(permissions.removed_from, held, viewer.account_id)
     shown = [one.model_copy(update={"removed": one.id in out}) for one in shown]
@@ -79,7 +80,7 @@ async def change_session(call: Call[m.SessionBody]) -> m.SessionDetail:
 
     def change(conn: Connection) -> None:
         papers.require_draft(store.lock_session(conn, session_id))
-        known = [row["id"] for row in store.agenda(conn, session_id)]
+        known = [row.id for row in store.agenda(conn, session_id)]
         items = validate_items(body, known, rules_on(conn, day), call.services.new_id)
         papers.require_none_secret(conn, session_id, items)
         values["participants"] = validate_participants(conn, call.principal.cell_id or "", body)
@@ -123,12 +124,12 @@ async def download_document(call: Call) -> Response:
 
 async def mark_read(call: Call[m.ReadBody]) -> Done:
     document, member_id = await papers.find_attachment(call), call.principal.member_id
-    if not 1 <= call.body.page <= document["pages"]:
-        raise BadInput("page_unknown", pages=document["pages"])
+    if not 1 <= call.body.page <= document.pages:
+        raise BadInput("page_unknown", pages=document.pages)
     if member_id is None:
         raise NotFound()
     await call.services.database.write(
-        store.mark_read, document["id"], member_id, call.body.page, call.now
+        store.mark_read, document.id, member_id, call.body.page, call.now
     )
     return Done()
 
@@ -188,7 +189,7 @@ async def reply(call: Call[m.ReplyBody]) -> Done:
 
 async def _detail(call: Call, session_id: str) -> m.SessionDetail:
     services = call.services
-    stage = await services.database.read(store.stage_of, session_id)
+    stage = await services.database.read(sessions.stage, session_id)
     begun = stage is not None and stage != "draft"
     state = await services.session.state(session_id) if begun else None
     return await session_detail(call, session_id, state)
@@ -201,9 +202,9 @@ def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()
-    if session["convened_at"] is not None:
+    if session.convened_at is not None:
         raise Conflict("already_convened")
-    if session["head_seq"] > 0:
+    if session.head_seq > 0:
         return None
     prepared = load_preparation(conn, session)
     if found := convening_obstacles(
@@ -212,7 +213,7 @@ def _begin_convening(conn: Connection, call: Call) -> Preparation | None:
         raise Conflict("cannot_convene", why=" ".join(found))
     names = prepared.pseudonyms
     rows = [
-        {"member_id": row["id"], "person": names[row["id"]], "sent_at": call.now}
+        {"member_id": row.id, "person": names[row.id], "sent_at": call.now}
         for row in prepared.summoned
     ]
     store.put_summonses(conn, session_id, rows)
@@ -224,20 +225,20 @@ def _finish_convening(conn: Connection, call: Call) -> None:
     session_id = call.path["session_id"]
     store.lock_session(conn, session_id)
     session = store.session_by_id(conn, session_id)
-    if session is None or session["convened_at"] is not None:
+    if session is None or session.convened_at is not None:
         return
     values: dict[str, Any] = {"convened_at": call.now}
-    if session["stage"] == "draft":
+    if session.stage == "draft":
         values["stage"] = "convened"
     store.change_session(conn, session_id, values)
     message = ScheduleBody(
         session_id=session_id,
-        cell_id=session["cell_id"],
-        cell_name=session["cell_name"],
-        title=session["title"],
-        starts_at=session["starts_at"],
+        cell_id=session.cell_id,
+        cell_name=session.cell_name,
+        title=session.title,
+        starts_at=session.starts_at,
         stage="convened",
     )
     queue_schedule(conn, call.actor, message)
-    enqueue_notifications(conn, call.actor, session_id, session["starts_at"], "summons")
-    call.actor.audit(conn, "session.convene", session["title"])
+    enqueue_notifications(conn, call.actor, session_id, session.starts_at, "summons")
+    call.actor.audit(conn, "session.convene", session.title)

@@ -34,14 +34,15 @@ from server.session.law.case import Events
 from server.session.law.convened import add_document, needs_late_reason
 from server.session.law.kinds import content_bars
 from server.session.log.events import DocumentLine
+from server.session.log.events_convened import Declared
 from server.session.log.state import State
-from server.store.accounts.people import Line
 from server.store.accounts.rulings import rules_on
 from server.store.archive import disposals
 from server.store.attachment_blobs import file_blob, page_blob
 from server.store.blobs import BlobMissing
 from server.store.database import Connection
 from server.store.meeting import convening as store
+from server.store.meeting.rows import CellSession, DocumentRow
 from voting.decision import Content
 
 MAX_DOCUMENTS = 60  # of one session
@@ -61,7 +62,7 @@ class Upload:
     late_reason: str | None
     replaces: str | None  # a paper of the convened session
     reason: str  # why it is replaced
-    contents: list[str]  # as declared
+    contents: list[Declared]  # as declared
 
 
 @asynccontextmanager
@@ -120,25 +121,26 @@ async def store_attachment(call: Call, upload: Upload) -> str:
     async with _one_at_a_time:
         files = [await file.read() for file in upload.files]
         stored = await _store(services, document_id, files)
-    values = {
-        "id": document_id,
-        "session_id": session_id,
-        "item_id": upload.item_id,
-        "name": upload.name,
+    row = DocumentRow(
+        id=document_id,
+        session_id=session_id,
+        item_id=upload.item_id,
+        name=upload.name,
         **stored,
-        "uploaded_at": call.now,
-        "uploaded_by": call.principal.account_id,
-        "late_reason": upload.late_reason,
-        "contents": upload.contents,
-    }
+        uploaded_at=call.now,
+        uploaded_by=call.actor.account_id or "",
+        late_reason=upload.late_reason,
+        contents=upload.contents,
+        stays=False,
+    )
 
     def add(conn: Connection) -> None:
         session = _require_place(conn, session_id, upload, call)
         for other in store.documents(conn, session_id, None):
-            if (other["sha256"], other["item_id"]) == (values["sha256"], values["item_id"]):
-                raise Conflict("document_twice", name=other["name"])
-        store.create_document(conn, values)
-        call.actor.audit(conn, "document.create", f"{upload.name} ({session['title']})")
+            if (other.sha256, other.item_id) == (row.sha256, row.item_id):
+                raise Conflict("document_twice", name=other.name)
+        store.create_document(conn, row)
+        call.actor.audit(conn, "document.create", f"{upload.name} ({session.title})")
 
     def add_to_draft(conn: Connection) -> bool:
         """False when the session has been convened: then it enters the log as well."""
@@ -151,7 +153,7 @@ async def store_attachment(call: Call, upload: Upload) -> str:
 
     try:
         if not await database.write(add_to_draft):
-            await _add_to_convened(call, upload, document_line(values), add)
+            await _add_to_convened(call, upload, document_line(row), add)
     except Exception:
         await delete_blobs(services, document_id, stored["pages"])
         raise
@@ -183,8 +185,8 @@ async def _add_to_convened(
 
     def beside(conn: Connection, state: State) -> None:
         if old is not None:
-            store.delete_document(conn, old["id"])
-            words = {"title": state.convened.title, "name": old["name"], "reason": upload.reason}
+            store.delete_document(conn, old.id)
+            words = {"title": state.convened.title, "name": old.name, "reason": upload.reason}
             told = SessionNotice("document_replaced", words)
             notify_summoned(conn, call.actor, session_id, told)
         add(conn)
@@ -192,7 +194,7 @@ async def _add_to_convened(
     member_id = call.principal.member_id
     await call.services.session.change_convened(session_id, member_id, call.now, decided, beside)
     if old is not None:
-        await delete_blobs(call.services, old["id"], old["pages"])
+        await delete_blobs(call.services, old.id, old.pages)
 
 
 async def delete_attachment(call: Call) -> None:
@@ -204,8 +206,8 @@ async def delete_attachment(call: Call) -> None:
         if found is None:
             raise NotFound()
         store.delete_document(conn, document_id)
-        call.actor.audit(conn, "document.delete", found["name"])
-        return int(found["pages"])
+        call.actor.audit(conn, "document.delete", found.name)
+        return int(found.pages)
 
     pages = await call.services.database.write(drop)
     await delete_blobs(call.services, document_id, pages)
@@ -213,9 +215,9 @@ async def delete_attachment(call: Call) -> None:
 
 async def page_response(call: Call) -> Response:
     document, page = await find_attachment(call), call.path["page"]
-    if not page.isdecimal() or not 1 <= int(page) <= document["pages"]:
+    if not page.isdecimal() or not 1 <= int(page) <= document.pages:
         raise NotFound()
-    data = await _blob(call.services, page_blob(document["id"], int(page)))
+    data = await _blob(call.services, page_blob(document.id, int(page)))
     # Read again without a line, but not by who uses the computer next: theirs is another cookie.
     headers = {"Cache-Control": "private, max-age=3600, immutable", "Vary": "Cookie"}
     return Response(data, headers=headers | _INERT, media_type=WEBP)
@@ -225,7 +227,7 @@ async def file_response(call: Call) -> Response:
     """The PDF as it came, always to be saved, never opened inside our own origin."""
     assert isinstance(call.request, Request)
     document = await find_attachment(call)
-    blob, headers = file_blob(document["id"]), download_headers(document["name"])
+    blob, headers = file_blob(document.id), download_headers(document.name)
     try:
         return await blob_response(
             call.request, call.services.blobs, blob, "application/pdf", headers
@@ -246,7 +248,7 @@ def download_headers(name: str) -> dict[str, str]:
 _INERT = {"X-Content-Type-Options": "nosniff"}
 
 
-async def find_attachment(call: Call) -> Line:
+async def find_attachment(call: Call) -> DocumentRow:
     session_id, document_id = call.path["session_id"], call.path["document_id"]
     found = await call.services.database.read(store.document_by_id, session_id, document_id)
     if found is None:
@@ -267,34 +269,34 @@ def require_none_secret(conn: Connection, session_id: str, items: list[dict[str,
     """An item becomes secret only once its papers have left the server."""
     secret = {i["id"]: i["number"] for i in items if Content.STATE_SECRET in i["contents"]}
     for paper in store.documents(conn, session_id, None):
-        if number := secret.get(paper["item_id"]):
-            raise Conflict("secret_item_has_paper", number=number, name=paper["name"])
+        if number := secret.get(paper.item_id):
+            raise Conflict("secret_item_has_paper", number=number, name=paper.name)
 
 
 def _require_gathering(conn: Connection, session_id: str) -> None:
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()
-    if session["stage"] not in ("draft", "convened", "waiting"):
+    if session.stage not in ("draft", "convened", "waiting"):
         raise Conflict("too_late_to_upload")
 
 
-def _require_place(conn: Connection, session_id: str, upload: Upload, call: Call) -> Line:
+def _require_place(conn: Connection, session_id: str, upload: Upload, call: Call) -> CellSession:
     """The session, if it can take this document now."""
     _require_gathering(conn, session_id)
     session = store.session_by_id(conn, session_id)
     assert session is not None
     if len(store.documents(conn, session_id, None)) >= MAX_DOCUMENTS + bool(upload.replaces):
         raise Conflict("too_many_documents", most=MAX_DOCUMENTS)
-    declared = {item["id"]: item["contents"] for item in store.agenda(conn, session_id)}
-    if Content.STATE_SECRET in declared.get(upload.item_id, ()):
+    declared = {item.id: item.contents for item in store.agenda(conn, session_id)}
+    if Content.STATE_SECRET in declared.get(upload.item_id or "", ()):
         raise Conflict("secret_paper")
     if upload.item_id and upload.item_id not in declared:
         raise BadInput("item_unknown", number=0)
-    rules = rules_on(conn, vietnamese_day(session["starts_at"]))
-    if bars := content_bars(session["mode"], upload.contents, rules):
+    rules = rules_on(conn, vietnamese_day(session.starts_at))
+    if bars := content_bars(session.mode, upload.contents, rules):
         raise Conflict("paper_barred", why=bars[0].text_vi)
-    if needs_late_reason(rules, session["starts_at"], call.now) and not upload.late_reason:
+    if needs_late_reason(rules, session.starts_at, call.now) and not upload.late_reason:
         raise Conflict("late_reason_needed", days=rules.number("materials.lead_days"))
     return session
 

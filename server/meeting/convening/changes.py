@@ -1,6 +1,7 @@
 """HTTP handlers for a convened session: reschedule, cancel, withdraw an attachment."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import datetime
 
 from server.accounts.messages.queue import enqueue_notifications
@@ -37,6 +38,7 @@ from server.session.log.stages import Stage
 from server.session.log.state import State
 from server.store.database import Connection
 from server.store.meeting import convening as store
+from server.store.meeting import sessions
 from voting.electorate import barred_from_attending
 
 
@@ -109,14 +111,14 @@ def reschedule_obstacles(prepared: Preparation, state: State) -> list[str]:
     ):
         found.append(say("convening.roster_changed", names=", ".join(names)))
     for document in prepared.documents:
-        if prepared.is_late(document) and not document["late_reason"]:
-            found.append(say("convening.document_would_be_late", name=document["name"]))
+        if prepared.is_late(document) and not document.late_reason:
+            found.append(say("convening.document_would_be_late", name=document.name))
     return found
 
 
 def _called_otherwise(prepared: Preparation, state: State) -> list[str]:
     """Names of those whom the new day's rules summon and the log's did not, or the reverse."""
-    now = {row["id"]: prepared.barred(row) is not None for row in prepared.members}
+    now = {row.id: prepared.barred(row) is not None for row in prepared.members}
     return [
         member.line.name
         for member in state.members.values()
@@ -144,15 +146,15 @@ async def withdraw_document(call: Call[ReasonBody]) -> SessionDetail:
 
     def beside(conn: Connection, state: State) -> None:
         store.delete_document(conn, document_id)
-        words = {"title": state.convened.title, "name": document["name"], "reason": reason}
+        words = {"title": state.convened.title, "name": document.name, "reason": reason}
         told = SessionNotice("document_withdrawn", words)
         notify_summoned(conn, call.actor, session_id, told)
-        call.actor.audit(conn, "document.withdraw", document["name"])
+        call.actor.audit(conn, "document.withdraw", document.name)
 
     detail = await _change(
         call, lambda state, actor: law.withdraw_document(state, actor, document_id, reason), beside
     )
-    await papers.delete_blobs(call.services, document_id, document["pages"])
+    await papers.delete_blobs(call.services, document_id, document.pages)
     return detail
 
 
@@ -166,7 +168,7 @@ def validate_reason(text: str) -> str:
 async def _state(call: Call) -> State:
     """The fold. Raises Conflict for a draft, which is simply edited."""
     session_id = call.path["session_id"]
-    stage = await call.services.database.read(store.stage_of, session_id)
+    stage = await call.services.database.read(sessions.stage, session_id)
     if stage is None:
         raise NotFound()
     if stage == "draft":
@@ -178,7 +180,7 @@ def _prepared(conn: Connection, session_id: str, starts_at: datetime) -> Prepara
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()
-    return load_preparation(conn, {**session, "starts_at": starts_at})
+    return load_preparation(conn, replace(session, starts_at=starts_at))
 
 
 async def _change(

@@ -3,7 +3,7 @@
 The draft has the same agenda and attachments, for another day.
 """
 
-from typing import Any
+from dataclasses import replace
 
 from server.base.errors import BadInput, Conflict, NotFound
 from server.base.user_text import one_line
@@ -14,10 +14,10 @@ from server.meeting.convening.models import AgendaItemBody, CopyBody, SessionBod
 from server.meeting.convening.preparation import vietnamese_day
 from server.meeting.convening.views import session_detail
 from server.session.law.convened import needs_late_reason
-from server.store.accounts.people import Line
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.meeting import convening as store
+from server.store.meeting.rows import AgendaItemRow, DocumentRow, SessionRow
 from voting.rules import RuleSet
 
 
@@ -26,57 +26,72 @@ async def copy_session(call: Call[CopyBody]) -> SessionDetail:
     services, old_id, body = call.services, call.path["session_id"], call.body
     old, agenda, documents = await services.database.read(_called_off, old_id)
     draft = _as_body(old, agenda, body)
-    values = validate_session(draft) | {"participants": old["participants"]}
+    values = validate_session(draft) | {"participants": old.participants}
     rules = await services.database.read(rules_on, vietnamese_day(body.starts_at))
     late = _late_reason(body, documents, rules, call)
     items = validate_items(draft, (), rules, services.new_id)
     new_id = services.new_id()
-    values |= {"id": new_id, "cell_id": old["cell_id"], "stage": "draft", "created_at": call.now}
-    item_ids = {row["id"]: item["id"] for row, item in zip(agenda, items, strict=True)}
-    copies = [_document_row(row, services.new_id(), item_ids, late, call) for row in documents]
+    values |= {"id": new_id, "cell_id": old.cell_id, "stage": "draft", "created_at": call.now}
+    item_ids = {row.id: item["id"] for row, item in zip(agenda, items, strict=True)}
+    copies = [
+        replace(
+            row,
+            id=services.new_id(),
+            session_id=new_id,
+            item_id=item_ids.get(row.item_id or ""),
+            uploaded_at=call.now,
+            uploaded_by=call.actor.account_id or "",
+            late_reason=late,
+        )
+        for row in documents
+    ]
     for row, copied in zip(documents, copies, strict=True):
-        await papers.copy_blobs(services, row["id"], copied["id"], row["pages"])
+        await papers.copy_blobs(services, row.id, copied.id, row.pages)
 
     def create(conn: Connection) -> None:
         store.create_session(conn, values)
         store.put_agenda(conn, new_id, items)
         for copied in copies:
-            store.create_document(conn, {**copied, "session_id": new_id})
+            store.create_document(conn, copied)
         call.actor.audit(conn, "session.copy", values["title"])
 
     try:
         await services.database.write(create)
     except Exception:
         for copied in copies:
-            await papers.delete_blobs(services, copied["id"], copied["pages"])
+            await papers.delete_blobs(services, copied.id, copied.pages)
         raise
     return await session_detail(call, new_id, None)
 
 
-def _called_off(conn: Connection, session_id: str) -> tuple[Line, list[Line], list[Line]]:
+def _called_off(
+    conn: Connection, session_id: str
+) -> tuple[SessionRow, list[AgendaItemRow], list[DocumentRow]]:
     """That session, its agenda and papers. Raises Conflict for one that was held or still may be:
     what was decided in it must not come up again by itself."""
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()
-    if session["stage"] not in ("abandoned", "adjourned") or session["opened_at"] is not None:
+    if session.stage not in ("abandoned", "adjourned") or session.opened_at is not None:
         raise Conflict("not_called_off")
     documents = store.documents(conn, session_id, None)
     return session, list(store.agenda(conn, session_id)), list(documents)
 
 
-def _as_body(old: Line, agenda: list[Line], body: CopyBody) -> SessionBody:
+def _as_body(old: SessionRow, agenda: list[AgendaItemRow], body: CopyBody) -> SessionBody:
     return SessionBody(
-        title=old["title"],
+        title=old.title,
         starts_at=body.starts_at,
-        place=old["place"],
-        mode=old["mode"],
-        kind=old["kind"],
-        items=[_item_body(row) for row in agenda],
+        place=old.place,
+        mode=old.mode,
+        kind=old.kind,
+        items=[AgendaItemBody.from_row(row, id=None) for row in agenda],
     )
 
 
-def _late_reason(body: CopyBody, documents: list[Line], rules: RuleSet, call: Call) -> str | None:
+def _late_reason(
+    body: CopyBody, documents: list[DocumentRow], rules: RuleSet, call: Call
+) -> str | None:
     """The papers count as sent now. Raises Conflict when that is late and no reason is given."""
     late = one_line(body.late_reason or "")
     if late and not 3 <= len(late) <= 500:
@@ -86,21 +101,3 @@ def _late_reason(body: CopyBody, documents: list[Line], rules: RuleSet, call: Ca
     if not late:
         raise Conflict("late_reason_needed", days=rules.number("materials.lead_days"))
     return late
-
-
-def _item_body(row: Line) -> AgendaItemBody:
-    names = ("kind", "title", "minutes", "motion", "decision", "contents")
-    return AgendaItemBody(**{name: row[name] for name in names})
-
-
-def _document_row(
-    row: Line, new_id: str, items: dict[str, str], late: str | None, call: Call
-) -> dict[str, Any]:
-    return {
-        "id": new_id,
-        "item_id": items.get(row["item_id"] or ""),
-        **{name: row[name] for name in ("name", "pages", "size", "sha256", "contents", "stays")},
-        "uploaded_at": call.now,
-        "uploaded_by": call.principal.account_id,
-        "late_reason": late,
-    }

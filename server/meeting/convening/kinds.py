@@ -11,9 +11,10 @@ from server.base.texts import say
 from server.base.times import VIETNAM
 from server.meeting.convening.models import SessionBody
 from server.store.accounts import people
-from server.store.accounts.people import Line
+from server.store.accounts.rows import MemberWithFactor, RoleRow
 from server.store.database import Connection
 from server.store.meeting import convening as store
+from server.store.meeting.rows import CellSession
 from voting.kinds import PARTIAL
 from voting.ruleset import RuleSet
 
@@ -22,37 +23,37 @@ def validate_participants(conn: Connection, cell_id: str, body: SessionBody) -> 
     """Raises BadInput when one of them is not of the cell."""
     if body.kind not in PARTIAL:
         return []
-    if not set(body.participants) <= {row["id"] for row in people.current_members(conn, cell_id)}:
+    if not set(body.participants) <= {row.id for row in people.current_members(conn, cell_id)}:
         raise BadInput("participant_unknown")
     return list(dict.fromkeys(body.participants))
 
 
 def participating_members(
-    session: Line, members: Sequence[Line], roles: Sequence[Line]
-) -> list[Line]:
+    session: CellSession, members: Sequence[MemberWithFactor], roles: Sequence[RoleRow]
+) -> list[MemberWithFactor]:
     """The members who take part in this kind of session.
 
     Secretary and deputy belong to the cell's committee without being named.
     """
-    if session["kind"] not in PARTIAL:
+    if session.kind not in PARTIAL:
         return list(members)
     leading = {
-        held["account_id"]
+        held.account_id
         for held in roles
-        if session["kind"] == "committee"
-        and held["role"] in ("secretary", "deputy")
-        and held["cell_id"] == session["cell_id"]
+        if session.kind == "committee"
+        and held.role in ("secretary", "deputy")
+        and held.cell_id == session.cell_id
     }
-    named = session["participants"]
-    return [row for row in members if row["id"] in named or row["account_id"] in leading]
+    named = session.participants
+    return [row for row in members if row.id in named or row.account_id in leading]
 
 
-def group_months(conn: Connection, session: Line, day: date) -> frozenset[int]:
+def group_months(conn: Connection, session: CellSession, day: date) -> frozenset[int]:
     """The other months of that year in which the cell meets by groups; all groups of a month are
     one time."""
-    if session["kind"] != "group":
+    if session.kind != "group":
         return frozenset()
-    hours = store.group_session_times(conn, session["cell_id"], session["id"])
+    hours = store.group_session_times(conn, session.cell_id, session.id)
     days = [at.astimezone(VIETNAM) for at in hours]
     return frozenset(one.month for one in days if one.year == day.year) - {day.month}
 

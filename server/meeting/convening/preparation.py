@@ -37,10 +37,11 @@ from server.session.log import events as e
 from server.session.log.rosters import COUNTED_FIELDS, compare_rosters
 from server.session.log.state import State
 from server.store.accounts import people
-from server.store.accounts.people import Line
+from server.store.accounts.rows import AuthorisationRow, MemberRow, RoleRow
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.meeting import convening as store
+from server.store.meeting.rows import AgendaItemRow, CellSession, DocumentRow, ReadDocument
 from voting.electorate import (
     Exclusion,
     barred_from_attending,
@@ -59,12 +60,12 @@ TITLES = {"secretary": "Bí thư", "deputy": "Phó Bí thư"}
 class Preparation:
     """A draft with its cell as it stands now, in one reading of the database."""
 
-    session: Line
-    items: Sequence[Line]
-    documents: Sequence[Line]
-    members: Sequence[Line]  # current ones whose session it is, in roster order
-    roles: Sequence[Line]
-    authorisation: Line | None  # in force on the session's day
+    session: CellSession
+    items: Sequence[AgendaItemRow]
+    documents: Sequence[ReadDocument]
+    members: Sequence[MemberRow]  # current ones whose session it is, in roster order
+    roles: Sequence[RoleRow]
+    authorisation: AuthorisationRow | None  # in force on the session's day
     rules: RuleSet  # of that day
     cell_members: int
     group_months: frozenset[int]
@@ -73,11 +74,11 @@ class Preparation:
 
     @property
     def applicable_rules(self) -> RuleSet:
-        return held_under(self.rules, self.session["kind"], self.session["mode"])
+        return held_under(self.rules, self.session.kind, self.session.mode)
 
     @property
     def one_room(self) -> bool:
-        return bool(self.session["mode"] == ONE_ROOM)
+        return bool(self.session.mode == ONE_ROOM)
 
     @property
     def eligible(self) -> bool:
@@ -85,7 +86,7 @@ class Preparation:
 
     @property
     def day(self) -> date:
-        return vietnamese_day(self.session["starts_at"])
+        return vietnamese_day(self.session.starts_at)
 
     @property
     def eligibility(self) -> Eligibility:
@@ -97,63 +98,61 @@ class Preparation:
             "online.authorisation_required"
         )
 
-    def holds_role(self, row: Line, role: str) -> bool:
+    def holds_role(self, row: MemberRow, role: str) -> bool:
         return any(
-            held["role"] == role
-            and held["account_id"] == row["account_id"]
-            and held["cell_id"] == row["cell_id"]
+            held.role == role and held.account_id == row.account_id and held.cell_id == row.cell_id
             for held in self.roles
         )
 
-    def leaders(self, role: str) -> list[Line]:
+    def leaders(self, role: str) -> list[MemberRow]:
         """Members who hold that role and can act in it."""
         return [row for row in self.summoned if self.holds_role(row, role)]
 
     @property
-    def presiding(self) -> list[Line]:
+    def presiding(self) -> list[MemberRow]:
         """The chair, then who may take their place."""
         leaders = [*self.leaders("secretary"), *self.leaders("deputy")]
-        if self.session["kind"] != "group":
+        if self.session.kind != "group":
             return leaders
-        first = self.session["participants"][:1]
-        chair = [row for row in self.summoned if row["id"] in first and row["kind"] == "official"]
+        first = self.session.participants[:1]
+        chair = [row for row in self.summoned if row.id in first and row.kind == "official"]
         return chair and [*chair, *(row for row in leaders if row not in chair)]
 
     @property
-    def summoned(self) -> list[Line]:
+    def summoned(self) -> list[MemberRow]:
         """The roster without those whom suspension or prosecution keeps away."""
         return [row for row in self.members if self.barred(row) is None]
 
-    def barred(self, row: Line) -> Exclusion | None:
+    def barred(self, row: MemberRow) -> Exclusion | None:
         return barred_from_attending(standing_of(row), self.rules)
 
-    def is_late(self, document: Line) -> bool:
-        return needs_late_reason(self.rules, self.session["starts_at"], document["uploaded_at"])
+    def is_late(self, document: ReadDocument) -> bool:
+        return needs_late_reason(self.rules, self.session.starts_at, document.uploaded_at)
 
     @property
     def pseudonyms(self) -> dict[str, str]:
         """p01, p02, ... in roster order, by member id."""
         width = max(2, len(str(len(self.members))))
-        return {row["id"]: f"p{n:0{width}d}" for n, row in enumerate(self.members, 1)}
+        return {row.id: f"p{n:0{width}d}" for n, row in enumerate(self.members, 1)}
 
 
 def vietnamese_day(time: datetime) -> date:
     return time.astimezone(VIETNAM).date()
 
 
-def load_preparation(conn: Connection, session: Line) -> Preparation:
-    members = people.current_members(conn, session["cell_id"])
-    roles = people.roles_of(conn, {row["account_id"] for row in members if row["account_id"]})
-    day = vietnamese_day(session["starts_at"])
+def load_preparation(conn: Connection, session: CellSession) -> Preparation:
+    members = people.current_members(conn, session.cell_id)
+    roles = people.roles_of(conn, {row.account_id for row in members if row.account_id})
+    day = vietnamese_day(session.starts_at)
     return Preparation(
         session=session,
-        items=store.agenda(conn, session["id"]),
-        documents=store.documents(conn, session["id"], None),
+        items=store.agenda(conn, session.id),
+        documents=store.documents(conn, session.id, None),
         members=in_roster_order(participating_members(session, members, roles), roles),
         roles=roles,
-        authorisation=people.authorisation_on(conn, session["cell_id"], day),
+        authorisation=people.authorisation_on(conn, session.cell_id, day),
         rules=rules_on(conn, day),
-        cell_members=sum(row["temporary"] != "here" for row in members),
+        cell_members=sum(row.temporary != "here" for row in members),
         group_months=group_months(conn, session, day),
     )
 
@@ -172,18 +171,18 @@ def convening_obstacles(
     """
     session = prepared.session
     found: list[str] = []
-    if session["starts_at"] <= now:
+    if session.starts_at <= now:
         found.append(say("convening.time_past"))
     found += capacity_obstacles(conn, prepared, now, at_once)
     if not prepared.items:
         found.append(say("convening.no_items"))
     found += rule_violations(prepared)
     if not prepared.presiding:
-        group = session["kind"] == "group"
+        group = session.kind == "group"
         found.append(say("course.no_group_chair" if group else "convening.no_chair"))
     for document in prepared.documents:
-        if prepared.is_late(document) and not document["late_reason"]:
-            found.append(say("convening.document_late", name=document["name"]))
+        if prepared.is_late(document) and not document.late_reason:
+            found.append(say("convening.document_late", name=document.name))
     return found
 
 
@@ -193,11 +192,11 @@ def capacity_obstacles(
     """An obstacle if capacity is exhausted at that time, naming other start times."""
     if not at_once or prepared.one_room:
         return []
-    session, minutes = prepared.session, sum(item["minutes"] for item in prepared.items)
-    starts_at = session["starts_at"]
+    session, minutes = prepared.session, sum(item.minutes for item in prepared.items)
+    starts_at = session.starts_at
     others = [
         CapacitySlot.for_session(*one)
-        for one in store.sessions_near(conn, starts_at, 2 * SEARCH_RANGE, session["id"])
+        for one in store.sessions_near(conn, starts_at, 2 * SEARCH_RANGE, session.id)
     ]
     if has_capacity(others, starts_at, minutes, at_once):
         return []
@@ -223,18 +222,18 @@ def rule_violations(prepared: Preparation) -> list[str]:
     """How the agenda, the cell or the authorisation break the rules of the session's day."""
     rules, kind, mode = (
         prepared.applicable_rules,
-        prepared.session["kind"],
-        prepared.session["mode"],
+        prepared.session.kind,
+        prepared.session.mode,
     )
     found = [
-        say("convening.item", number=item["number"], why=why)
+        say("convening.item", number=item.number, why=why)
         for item in prepared.items
-        for why in item_bars(item, mode, rules)
+        for why in item_bars(item.decision, item.contents, mode, rules)
     ]
     found += [
-        say("course.paper_barred", name=paper["name"], why=bar.text_vi)
+        say("course.paper_barred", name=paper.name, why=bar.text_vi)
         for paper in prepared.documents
-        for bar in content_bars(mode, paper["contents"], rules)
+        for bar in content_bars(mode, paper.contents, rules)
     ]
     found += [say("course.kind_barred", why=bar.text_vi) for bar in kind_bars(kind, mode, rules)]
     if kind == "group":
@@ -257,21 +256,21 @@ def convened_event(
 ) -> e.Convened:
     """The first event of the log. Call it only when nothing stands in the way."""
     session, names = prepared.session, prepared.pseudonyms
-    chair, *others = [names[row["id"]] for row in prepared.presiding]
+    chair, *others = [names[row.id] for row in prepared.presiding]
     return e.Convened(
         installation=installation,
         seal_key=seal_key,
         seal_spki=seal_spki,
-        cell_id=session["cell_id"],
-        cell_name=session["cell_name"],
-        committee=session["committee"],
-        title=session["title"],
-        starts_at=to_text(session["starts_at"]),
-        place=session["place"],
-        mode=session["mode"],
+        cell_id=session.cell_id,
+        cell_name=session.cell_name,
+        committee=session.committee,
+        title=session.title,
+        starts_at=to_text(session.starts_at),
+        place=session.place,
+        mode=session.mode,
         chair=chair,
         deputy=others[0] if others else None,
-        roster=tuple(roster_line(prepared, row, names[row["id"]]) for row in prepared.members),
+        roster=tuple(roster_line(prepared, row, names[row.id]) for row in prepared.members),
         items=tuple(_agenda_line(row) for row in prepared.items),
         documents=tuple(document_line(row) for row in prepared.documents),
         authorisation=authorisation_line(prepared.authorisation),
@@ -283,7 +282,7 @@ def convened_event(
         wording=e.WORDING,
         tasks=prepared.tasks,
         answers=prepared.answers,
-        kind=session["kind"],
+        kind=session.kind,
         cell_members=prepared.cell_members,
     )
 
@@ -292,8 +291,8 @@ def with_noted_standings(prepared: Preparation, state: State) -> Preparation:
     """With the standings that the log has noted since the convening."""
     noted = {m.line.member_id: m.standing for m in state.members.values() if m.noted}
     members = [
-        {**row, "suspended": noted[row["id"]].suspended, "detained": noted[row["id"]].prosecuted}
-        if row["id"] in noted
+        replace(row, suspended=noted[row.id].suspended, detained=noted[row.id].prosecuted)
+        if row.id in noted
         else row
         for row in prepared.members
     ]
@@ -310,59 +309,59 @@ def members_changed_since(
     return sorted((*changes.gone, *changes.new, *changes.other))
 
 
-def roster_line(prepared: Preparation, row: Line, person: str) -> e.RosterLine:
+def roster_line(prepared: Preparation, row: MemberRow, person: str) -> e.RosterLine:
     held = next((role for role in TITLES if prepared.holds_role(row, role)), None)
     return e.RosterLine(
         id=person,
-        member_id=row["id"],
-        name=row["name"],
+        member_id=row.id,
+        name=row.name,
         title=TITLES[held] if held else "",
-        honour=row["honour"],
-        official=row["kind"] == "official",
-        exempt=row["exempt"],
-        suspended=row["suspended"],
-        prosecuted=row["detained"],
-        temporary=row["temporary"],
-        circumstance=row["circumstance"],
+        honour=row.honour,
+        official=row.kind == "official",
+        exempt=row.exempt,
+        suspended=row.suspended,
+        prosecuted=row.detained,
+        temporary=row.temporary,
+        circumstance=row.circumstance,
     )
 
 
-def _agenda_line(row: Line) -> e.AgendaLine:
+def _agenda_line(row: AgendaItemRow) -> e.AgendaLine:
     return e.AgendaLine(
-        id=row["id"],
-        number=row["number"],
-        kind=row["kind"],
-        title=row["title"],
-        minutes=row["minutes"],
-        motion=row["motion"],
-        decision=row["decision"],
-        contents=tuple(row["contents"]),
+        id=row.id,
+        number=row.number,
+        kind=row.kind,
+        title=row.title,
+        minutes=row.minutes,
+        motion=row.motion,
+        decision=row.decision,
+        contents=tuple(row.contents),
     )
 
 
-def document_line(row: Line) -> e.DocumentLine:
+def document_line(row: DocumentRow) -> e.DocumentLine:
     """A document as it stands in the log."""
     return e.DocumentLine(
-        id=row["id"],
-        item_id=row["item_id"],
-        name=row["name"],
-        pages=row["pages"],
-        size=row["size"],
-        sha256=row["sha256"],
-        uploaded_at=to_text(row["uploaded_at"]),
-        late_reason=row["late_reason"],
-        contents=tuple(row["contents"]),
+        id=row.id,
+        item_id=row.item_id,
+        name=row.name,
+        pages=row.pages,
+        size=row.size,
+        sha256=row.sha256,
+        uploaded_at=to_text(row.uploaded_at),
+        late_reason=row.late_reason,
+        contents=tuple(row.contents),
     )
 
 
-def authorisation_line(row: Line | None) -> e.Authorisation:
+def authorisation_line(row: AuthorisationRow | None) -> e.Authorisation:
     if row is None:  # only when the rules of the day ask for none
         return e.Authorisation(issuer="", number="", date="", valid_until="")
     return e.Authorisation(
-        issuer=row["issuer"],
-        number=row["number"],
-        date=row["date"].isoformat(),
-        valid_until=row["valid_until"].isoformat(),
+        issuer=row.issuer,
+        number=row.number,
+        date=row.date.isoformat(),
+        valid_until=row.valid_until.isoformat(),
     )
 
 

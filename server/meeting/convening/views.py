@@ -20,10 +20,17 @@ from server.session.log.stages import GATHERING, Stage
 from server.session.log.state import AttachmentWithdrawal, ScheduleChange, State
 from server.session.view.agenda_models import AgendaItem, Document
 from server.store.accounts import messages
-from server.store.accounts.people import Line
+from server.store.accounts.rows import MessageRow
 from server.store.caller import Principal
 from server.store.database import Connection
 from server.store.meeting import convening as store
+from server.store.meeting.rows import (
+    AgendaItemRow,
+    CellSession,
+    ListedSession,
+    NamedSummons,
+    ReadDocument,
+)
 from voting.electorate import Exclusion, barred_from_attending
 
 
@@ -47,19 +54,19 @@ def _detail(
     session = store.session_by_id(conn, session_id)
     if session is None:
         raise NotFound()
-    i_lead = leads(viewer, session["cell_id"])
-    prepared = load_preparation(conn, session) if session["stage"] == "draft" else None
+    i_lead = leads(viewer, session.cell_id)
+    prepared = load_preparation(conn, session) if session.stage == "draft" else None
     work = with_open_work(conn, prepared) if prepared else state and state.convened
     news = messages.latest_notifications(conn, session_id)
     summonses = [
         row
         for row in store.summonses(conn, session_id)
-        if prepared is None and (i_lead or row["member_id"] == viewer.member_id)
+        if prepared is None and (i_lead or row.member_id == viewer.member_id)
     ]
     own = ("id", "cell_id", "cell_name", "committee", "title", "starts_at", "place", "mode")
     return m.SessionDetail.model_validate(
         {
-            **{name: session[name] for name in (*own, "stage", "kind", "participants")},
+            **{name: getattr(session, name) for name in (*own, "stage", "kind", "participants")},
             "items": agenda_items(store.agenda(conn, session_id)),
             "documents": attachment_views(store.documents(conn, session_id, viewer.member_id)),
             "summons": [_summons(row, news) for row in summonses],
@@ -75,7 +82,7 @@ def _detail(
 
 
 def _since_convening(
-    conn: Connection, session: Line, state: State | None, i_lead: bool
+    conn: Connection, session: CellSession, state: State | None, i_lead: bool
 ) -> dict[str, object]:
     if state is None:
         return {"end_reason": "", "rescheduled": [], "withdrawn": [], "roster_changed": []}
@@ -93,7 +100,7 @@ def _since_convening(
 def _not_summoned(prepared: Preparation | None, state: State | None) -> list[str]:
     barred: list[tuple[str, Exclusion | None]] = []
     if prepared is not None:
-        barred = [(row["name"], prepared.barred(row)) for row in prepared.members]
+        barred = [(row.name, prepared.barred(row)) for row in prepared.members]
     elif state is not None:
         people = state.members.values()
         barred = [(m.line.name, barred_from_attending(m.standing, state.rules)) for m in people]
@@ -123,8 +130,8 @@ def _withdrawal(state: State, gone: AttachmentWithdrawal) -> m.WithdrawnDocument
     )
 
 
-def _cancelled(session: Line) -> bool:
-    return session["stage"] == Stage.ABANDONED and session["opened_at"] is None
+def _cancelled(session: CellSession) -> bool:
+    return session.stage == Stage.ABANDONED and session.opened_at is None
 
 
 def _readiness(
@@ -139,43 +146,32 @@ def _readiness(
     }
 
 
-def agenda_items(rows: Sequence[Line]) -> list[AgendaItem]:
-    names = AgendaItem.model_fields
-    return [AgendaItem.model_validate({name: row[name] for name in names}) for row in rows]
+def agenda_items(rows: Sequence[AgendaItemRow]) -> list[AgendaItem]:
+    return [AgendaItem.from_row(row) for row in rows]
 
 
-def attachment_views(rows: Sequence[Line]) -> list[Document]:
-    names = Document.model_fields
-    return [Document.model_validate({name: row[name] for name in names}) for row in rows]
+def attachment_views(rows: Sequence[ReadDocument]) -> list[Document]:
+    return [Document.from_row(row) for row in rows]
 
 
 def session_list_item(
-    row: Line, known: tuple[str, str | None], viewer: Principal
+    row: ListedSession, known: tuple[str, str | None], viewer: Principal
 ) -> m.SessionListed:
     """`known`: the committee's receipt of the report and its answer to it, if any, as JSON."""
     receipt, answer = known
-    ours = {"i_chair", "report_received_at", "report_returned", "cancelled", "removed"}
-    names = set(m.SessionListed.model_fields) - ours
-    return m.SessionListed.model_validate(
-        {
-            **{name: row[name] for name in names},
-            "cancelled": _cancelled(row),
-            "i_chair": ("secretary", row["cell_id"]) in viewer.roles and row["kind"] != "group",
-            "report_received_at": json.loads(receipt)["received_at"] if receipt else None,
-            "report_returned": json.loads(answer)["state"] == "returned" if answer else False,
-        }
+    return m.SessionListed.from_row(
+        row,
+        cancelled=_cancelled(row),
+        i_chair=("secretary", row.cell_id) in viewer.roles and row.kind != "group",
+        report_received_at=json.loads(receipt)["received_at"] if receipt else None,
+        report_returned=json.loads(answer)["state"] == "returned" if answer else False,
     )
 
 
-def _summons(row: Line, news: Sequence[Line]) -> m.Summons:
-    theirs = [one for one in news if one["member_id"] == row["member_id"]]
-    sent = [one["sent_at"] for one in theirs if one["sent_at"]]
-    why = dict.fromkeys(one["error"] for one in theirs if one["error"])
-    names = ("member_id", "name", "phone", "sent_at", "seen_at", "reply", "reason")
-    return m.Summons.model_validate(
-        {
-            **{name: row[name] for name in names},
-            "reached_at": max(sent, default=None),
-            "not_reached": "" if sent else " ".join(why),
-        }
+def _summons(row: NamedSummons, news: Sequence[MessageRow]) -> m.Summons:
+    theirs = [one for one in news if one.member_id == row.member_id]
+    sent = [one.sent_at for one in theirs if one.sent_at]
+    why = dict.fromkeys(one.error for one in theirs if one.error)
+    return m.Summons.from_row(
+        row, reached_at=max(sent, default=None), not_reached="" if sent else " ".join(why)
     )

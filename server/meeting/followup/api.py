@@ -21,10 +21,10 @@ from server.meeting.followup.calendar import (
 from server.meeting.followup.open_tasks import list_petitions, open_tasks
 from server.meeting.followup.session_summary import Roll
 from server.store.accounts import assignments
-from server.store.accounts.people import Line
 from server.store.accounts.rulings import rules_on
 from server.store.database import Connection
 from server.store.meeting import followup as store
+from server.store.meeting.rows import CalendarEntry
 
 
 async def show_calendar(call: Call) -> m.CellCalendar:
@@ -51,7 +51,7 @@ async def list_calendars(call: Call) -> m.Calendars:
         sight = assignments.access_scope(conn, call.principal.account_id or "", today)
         rules, held = rules_on(conn, today), defaultdict[Cell, list[CalendarSession]](list)
         for row in store.followed_sessions(conn, sight, _since(call)):
-            held[row["peer_id"], row["cell_id"]].append(_sitting(row))
+            held[row.peer_id, row.cell_id].append(_sitting(row))
         return [
             m.CellDuties(
                 peer_id=cell[0],
@@ -85,10 +85,8 @@ def _since(call: Call) -> datetime:
     return call.now - timedelta(days=2 * 31 * MONTHS_BACK)
 
 
-def _sitting(row: Line) -> CalendarSession:
-    kept = (row["figures"] or {}).get("roll")
+def _sitting(row: CalendarEntry) -> CalendarSession:
+    kept = (row.figures or {}).get("roll")
     roll = Roll.model_validate(kept) if kept else None
-    kind = roll.kind if roll else row.get("kind", "")
-    return CalendarSession(
-        row["title"], kind, row["starts_at"], row["stage"], row["received"], roll
-    )
+    kind = roll.kind if roll else row.kind
+    return CalendarSession(row.title, kind, row.starts_at, row.stage, row.received, roll)

@@ -7,10 +7,10 @@ from dataclasses import dataclass, replace
 from server.base.times import VIETNAM
 from server.meeting.followup.models import PetitionListed
 from server.session.log import events as e
-from server.store.accounts.people import Line
 from server.store.database import Connection
 from server.store.federation.dispatches import answers_to_petitions
 from server.store.meeting import followup as store
+from server.store.meeting.rows import CellSession, EndedSessionEntry
 from voting.kinds import REGULAR
 
 
@@ -20,12 +20,12 @@ class OpenTask:
     kind: str  # of the session that gave it
 
 
-def event_of(row: Line) -> e.Event:
-    return e.from_data(row["type"], json.loads(row["body"])["data"])
+def event_of(row: EndedSessionEntry) -> e.Event:
+    return e.from_data(row.type, json.loads(row.body)["data"])
 
 
-def _day(row: Line) -> str:
-    return f"{row['opened_at'].astimezone(VIETNAM):%Y-%m-%d}"
+def _day(row: EndedSessionEntry) -> str:
+    return f"{row.opened_at.astimezone(VIETNAM):%Y-%m-%d}"
 
 
 def open_tasks(conn: Connection, cell_id: str) -> list[OpenTask]:
@@ -35,7 +35,7 @@ def open_tasks(conn: Connection, cell_id: str) -> list[OpenTask]:
     tasks: dict[str, OpenTask] = {}
     reviews: dict[tuple[str, str], e.TaskReviewed] = {}  # each session's last word on a task
     for row in rows:
-        session = row["session_id"]
+        session = row.session_id
         match event_of(row):
             case e.TaskGiven(name, person, text, due):
                 member_id, who = people[session, person]
@@ -47,7 +47,7 @@ def open_tasks(conn: Connection, cell_id: str) -> list[OpenTask]:
                     due=due,
                     given_on=_day(row),
                 )
-                tasks[line.id] = OpenTask(line, row["kind"])
+                tasks[line.id] = OpenTask(line, row.kind)
             case e.TaskWithdrawn(name):
                 tasks.pop(f"{session}:{name}", None)
             case e.TaskReviewed() as review:
@@ -62,14 +62,16 @@ def open_tasks(conn: Connection, cell_id: str) -> list[OpenTask]:
     return sorted(tasks.values(), key=lambda task: task.line.due)
 
 
-def tasks_for(conn: Connection, session: Line, members: Collection[str]) -> tuple[e.TaskLine, ...]:
+def tasks_for(
+    conn: Connection, session: CellSession, members: Collection[str]
+) -> tuple[e.TaskLine, ...]:
     """The committee reviews its own tasks, a monthly session all others, a group its members'."""
-    kind = session["kind"]
+    kind = session.kind
     if kind not in (*REGULAR, "committee", "group"):
         return ()
     return tuple(
         task.line
-        for task in open_tasks(conn, session["cell_id"])
+        for task in open_tasks(conn, session.cell_id)
         if (task.kind == "committee") == (kind == "committee")
         and (kind != "group" or task.line.member_id in members)
     )
@@ -80,7 +82,7 @@ def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionLi
     answers = answers_to_petitions(conn, cell_id)
     found: dict[tuple[str, str], tuple[str, PetitionListed]] = {}
     for row in store.log_entries(conn, cell_id, ("petition-made", "petition-withdrawn")):
-        session, event = row["session_id"], event_of(row)
+        session, event = row.session_id, event_of(row)
         if isinstance(event, e.PetitionWithdrawn):
             found.pop((session, event.petition), None)
         elif isinstance(event, e.PetitionMade):
@@ -90,13 +92,13 @@ def list_petitions(conn: Connection, cell_id: str) -> list[tuple[str, PetitionLi
                 made_on=_day(row),
                 answer=answers.get((session, event.id), ""),
             )
-            found[session, event.id] = row["kind"], listed
+            found[session, event.id] = row.kind, listed
     return list(found.values())
 
 
-def answers_for(conn: Connection, session: Line) -> tuple[e.AnswerLine, ...]:
+def answers_for(conn: Connection, session: CellSession) -> tuple[e.AnswerLine, ...]:
     """Those that no minutes have been read with yet; the committee's go to the committee."""
-    kind, cell_id = session["kind"], session["cell_id"]
+    kind, cell_id = session.kind, session.cell_id
     if kind not in (*REGULAR, "committee"):
         return ()
     answers = [
@@ -105,6 +107,6 @@ def answers_for(conn: Connection, session: Line) -> tuple[e.AnswerLine, ...]:
         if one.answer and (made_in == "committee") == (kind == "committee")
     ]
     rows = store.log_entries(conn, cell_id, ("convened",)) if answers else ()
-    held = (event_of(row) for row in rows if row["stage"] == "closed")
+    held = (event_of(row) for row in rows if row.stage == "closed")
     read = {line for first in held if isinstance(first, e.Convened) for line in first.answers}
     return tuple(line for line in answers if line not in read)

@@ -4,9 +4,8 @@ The data comes from the database and from this process.
 """
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import datetime, timedelta
-from typing import Any
 
 from server.base.keys import Keyring
 from server.meeting.convening.preparation import load_preparation, members_changed_since
@@ -20,7 +19,7 @@ from server.session.view.context import (
     PersonConnection,
     ViewContext,
 )
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.meeting import convening, presence
 from server.store.meeting import sessions as store
 
@@ -35,7 +34,7 @@ def load_view_context(conn: Connection, session_id: str, ended: bool) -> ViewCon
     delivery = _delivery(conn, session_id) if ended else DeliveryFacts()
     return ViewContext(
         people=_people(devices),
-        recorder=recorder_facts(store.last_checkpoint(conn, session_id)),
+        recorder=last_recorder_facts(conn, session_id),
         documents=_documents(conn, session_id),
         delivery=delivery,
         certified=store.certified_sign_ins(conn, session_id),
@@ -51,17 +50,20 @@ def roster_changes_since_convening(conn: Connection, state: State) -> tuple[str,
     return tuple(members_changed_since(load_preparation(conn, session), state, COUNTED_FIELDS))
 
 
-def recorder_facts(row: Mapping[str, Any] | RowMapping | None) -> RecorderFacts | None:
-    """The recorder's last statement as the law reads it."""
-    if row is None:
-        return None
-    said = json.loads(row["body"])
+def last_recorder_facts(conn: Connection, session_id: str) -> RecorderFacts | None:
+    row = store.last_checkpoint(conn, session_id)
+    return None if row is None else recorder_facts(row.body, row.received_at)
+
+
+def recorder_facts(statement: str, received_at: datetime) -> RecorderFacts:
+    """A statement of the recorder as the law reads it."""
+    said = json.loads(statement)
     tracks = tuple(
         TrackFact(person_of(t["participant"]), t["source"], t["muted"], t["fresh"])
         for t in said["tracks"]
     )
     problem = said.get("problem", "")
-    return RecorderFacts(row["received_at"], said["state"], tracks, said["disk_free"], problem)
+    return RecorderFacts(received_at, said["state"], tracks, said["disk_free"], problem)
 
 
 def person_of(identity: str) -> str:
@@ -86,18 +88,18 @@ def _people(devices: Iterable[presence.Device]) -> dict[str, PersonConnection]:
 def _documents(conn: Connection, session_id: str) -> tuple[DocumentShown, ...]:
     pages: dict[str, dict[str, int]] = {}
     for mark in store.read_marks(conn, session_id):
-        pages.setdefault(mark["document_id"], {})[mark["member_id"]] = mark["last_page"]
+        pages.setdefault(mark.document_id, {})[mark.member_id] = mark.last_page
     return tuple(
         DocumentShown(
-            id=row["id"],
-            item_id=row["item_id"],
-            name=row["name"],
-            pages=row["pages"],
-            size=row["size"],
-            sha256=row["sha256"],
-            uploaded_at=row["uploaded_at"],
-            late_reason=row["late_reason"],
-            last_pages=pages.get(row["id"], {}),
+            id=row.id,
+            item_id=row.item_id,
+            name=row.name,
+            pages=row.pages,
+            size=row.size,
+            sha256=row.sha256,
+            uploaded_at=row.uploaded_at,
+            late_reason=row.late_reason,
+            last_pages=pages.get(row.id, {}),
         )
         for row in store.documents(conn, session_id)
     )

@@ -26,8 +26,9 @@ from server.session.law.refusal import Unlawful
 from server.session.log.stages import COUNTED, ENDED
 from server.session.log.state import State
 from server.session.view import models as m
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.meeting import sessions as store
+from server.store.meeting.rows import RoomDeviceRow
 
 PAIRING_CODE_TTL = timedelta(minutes=10)
 
@@ -80,9 +81,9 @@ async def list_hall_devices(call: Call) -> m.PairedRooms:
     rows = await call.services.database.read(store.paired_rooms, call.path["session_id"])
     return m.PairedRooms(
         devices=[
-            m.PairedRoom(id=row["id"], at=row["paired_at"], by=state.name(row["person"] or ""))
+            m.PairedRoom(id=row.id, at=row.paired_at, by=state.name(row.person or ""))
             for row in rows
-            if is_pairing_valid(state, row["person"])
+            if row.paired_at and is_pairing_valid(state, row.person)
         ]
     )
 
@@ -121,13 +122,13 @@ async def hall_device_view(call: Call[m.RoomKeyBody]) -> m.RoomDevice:
     return await _screen(call, row)
 
 
-async def _screen(call: Call, row: RowMapping) -> m.RoomDevice:
+async def _screen(call: Call, row: RoomDeviceRow) -> m.RoomDevice:
     services, config = call.services, call.services.config
-    device, session_id = row["id"], row["session_id"]
+    device, session_id = row.id, row.session_id
     state = await services.session.state(session_id)
     if state.stage in ENDED:
         raise Unlawful("media_not_open")
-    if not is_pairing_valid(state, row["person"]):
+    if not is_pairing_valid(state, row.person):
         raise Unlawful("pairing_code_wrong")
     code, picture = None, ""
     if state.stage in COUNTED:

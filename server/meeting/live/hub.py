@@ -356,7 +356,7 @@ def _signs(conn: Connection, session_id: str) -> Callable[[State, datetime], lis
     """A function that derives log events from the current leases and the last checkpoint."""
     alive = frozenset(device.person for device in presence.devices(conn, [session_id]))
     last = store.last_checkpoint(conn, session_id)
-    heard = last["received_at"] if last else None
+    heard = last.received_at if last else None
 
     def decide(state: State, now: datetime) -> list[system.Event]:
         return [*system.presence_events(state, alive, now), *system.silence(state, heard, now)]

@@ -108,7 +108,7 @@ def load_authorised_devices(conn: Connection, session_id: str, now: datetime) ->
     living = sessions.active_sign_ins(conn, session_id, now)
     return AuthorisedDevices(
         frozenset(f"{person}.{device_id_of(sign_in_id)}" for person, sign_in_id in living),
-        {row["id"]: row["person"] for row in sessions.paired_rooms(conn, session_id)},
+        {row.id: row.person for row in sessions.paired_rooms(conn, session_id)},
     )
 
 

@@ -18,6 +18,7 @@ from server.http.services import Services
 from server.meeting.convening.notifications import notify_session_ending
 from server.meeting.live.context import (
     is_room_code_valid,
+    last_recorder_facts,
     recorder_facts,
     roster_changes_since_convening,
 )
@@ -364,8 +365,7 @@ class SessionService:
             "key_id": key_id,
             "signature": signature,
         }
-        facts = recorder_facts({"body": kept["body"], "received_at": now})
-        assert facts is not None
+        facts = recorder_facts(posted.decode(), now)
         self._said[session_id] = facts
         await self._database.write(store.add_checkpoint, kept)
         point, gaps = checkpoint_events(checkpoint, hashlib.sha256(posted).hexdigest(), key_id)
@@ -406,7 +406,7 @@ def _asked(conn: Connection, asks: frozenset[Lookup], state: State) -> ExternalF
     """What a law asks beside the log."""
     facts = ExternalFacts()
     if Lookup.RECORDING in asks:
-        said = recorder_facts(store.last_checkpoint(conn, state.session))
+        said = last_recorder_facts(conn, state.session)
         facts = replace(facts, recorder=said)
     if Lookup.ROSTER in asks:
         facts = replace(facts, changed=roster_changes_since_convening(conn, state))

@@ -36,7 +36,7 @@ def back_up(config: Config, now: datetime) -> str:
         if row is None:
             raise BackupFailed(say("backup.empty"))
         try:
-            said = _Series(config, database, config.upkeep.backup_dir, str(row["id"])).add(now)
+            said = _Series(config, database, config.upkeep.backup_dir, str(row.id)).add(now)
         except (BackupFailed, OSError, tarfile.TarError) as error:
             why = explain_error(error) or str(error)
             database.write_blocking(record_outcome, why, now)

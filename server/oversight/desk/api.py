@@ -24,8 +24,9 @@ from server.oversight.desk.figures import Kept
 from server.oversight.desk.models import Anomaly, History, SessionSummary
 from server.store.accounts import assignments
 from server.store.accounts.rulings import rules_on
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.oversight import summaries
+from server.store.oversight.rows import SummaryRow
 
 MAX_SESSIONS = 50_000  # sessions read for one answer, with those that they are compared with
 _PERIOD = re.compile(r"(2[0-9]{3})(?:-(0[1-9]|1[0-2]))?")
@@ -103,17 +104,16 @@ def _of_period(conn: Connection, call: Call) -> History:
     )
 
 
-def _summarise(conn: Connection, call: Call, rows: Sequence[RowMapping]) -> list[SessionSummary]:
+def _summarise(conn: Connection, call: Call, rows: Sequence[SummaryRow]) -> list[SessionSummary]:
     limits = AnomalyThresholds.from_rules(rules_on(conn, call.actor.today))
     earlier, shown = defaultdict[Cell, list[Kept]](list), []
     unreadable = [Anomaly(kind="unreadable", sentence=say("desk.anomaly.unreadable"), at=None)]
     for row in rows:
         figures, found = None, unreadable
-        if row["figures"] is not None:
-            kept = Kept.model_validate(row["figures"])
-            before = earlier[row["peer_id"], row["cell_id"]]
+        if row.figures is not None:
+            kept = Kept.model_validate(row.figures)
+            before = earlier[row.peer_id, row.cell_id]
             figures, found = kept.figures, find_anomalies(kept, before, limits)
             before.append(kept)
-        named = {name: row[name] for name in summaries.NAMED}
-        shown.append(SessionSummary(**named, figures=figures, anomalies=found))
+        shown.append(SessionSummary.from_row(row, figures=figures, anomalies=found))
     return shown

@@ -29,12 +29,13 @@ from server.session.log.chain import Entry
 from server.session.minutes.facts import fold_ended_log
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.documents import issuing, search_index
 from server.store.documents import reports as report_store
 from server.store.federation import peers
 from server.store.meeting import events
 from server.store.oversight import summaries
+from server.store.oversight.rows import UnsummarisedSession
 
 INDEX_VERSION = 3  # raised when figures or passages are made otherwise: all are then made again
 BATCH_SIZE = 20  # sessions, before the worker's other jobs have it to themselves again
@@ -78,13 +79,13 @@ class Indexer:
             summaries.reports_without_summary, INDEX_VERSION, self._after, BATCH_SIZE
         )
         for row in rows:
-            self._after = row["version"]
+            self._after = row.version
             try:
                 package = await in_thread_pool(
-                    unpack_report, await self.services.blobs.get(row["blob"])
+                    unpack_report, await self.services.blobs.get(row.blob)
                 )
             except (BlobMissing, PackageUnusable, Unavailable):
-                log.warning("report_not_indexed", session=row["session_id"])
+                log.warning("report_not_indexed", session=row.session_id)
                 continue
             lines = package.files.get(LOG, b"").splitlines()
             await self._keep(row, (Entry(**json.loads(line)) for line in lines))
@@ -92,18 +93,18 @@ class Indexer:
             self._after = last
         return bool(own or rows)
 
-    async def _keep(self, row: RowMapping, entries: Iterable[Entry]) -> None:
-        session_id = row["session_id"]
+    async def _keep(self, row: UnsummarisedSession, entries: Iterable[Entry]) -> None:
+        session_id = row.session_id
         found = await in_thread_pool(_derived, session_id, entries)
 
         def write(conn: Connection) -> None:
             summaries.put(conn, row, INDEX_VERSION, found.figures)
-            summaries.put_petitions(conn, session_id, found.petitions if row["peer_id"] else {})
+            summaries.put_petitions(conn, session_id, found.petitions if row.peer_id else {})
             search_index.put(conn, session_id, found.passages)
-            index_issued(conn, row["peer_id"], session_id)
-            if row["peer_id"] and found.owed:
+            index_issued(conn, row.peer_id, session_id)
+            if row.peer_id and found.owed:
                 issuing.put_owed(conn, session_id, found.owed.versions, found.owed.due)
-                update_signature_summary(conn, row["peer_id"], session_id)
+                update_signature_summary(conn, row.peer_id, session_id)
 
         await self.services.database.write(write)
 

@@ -3,12 +3,13 @@
 import asyncio
 import tempfile
 import zipfile
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+from server.base.json_lines import json_lines
 from server.base.threads import in_long_task_pool
 from server.base.times import to_text
 from server.federation.cell.reports import package_blob
@@ -18,10 +19,11 @@ from server.recordings.statements import enrolled_key
 from server.session.log.chain import Entry
 from server.session.view.signed import sign_head
 from server.store.blobs import BlobMissing
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.federation import peer_keys
 from server.store.meeting import events as event_store
 from server.store.meeting import sessions as store
+from server.store.meeting.rows import CheckpointRow
 from voting.signing import canonical_bytes, to_base64url
 
 FORMAT = "chibo-export/1"
@@ -60,8 +62,8 @@ async def write_export(
         files = {
             "export.json": canonical_bytes(about),
             "keys.json": canonical_bytes(keys),
-            "log.jsonl": _lines(_log_line(entry) for entry in entries),
-            "statements.jsonl": _lines(_statement(row) for row in statements),
+            "log.jsonl": json_lines(_log_line(entry) for entry in entries),
+            "statements.jsonl": json_lines(_statement(row) for row in statements),
             **({"report.zip": report} if report else {}),
         }
         return _write(files)
@@ -117,17 +119,13 @@ def _log_line(entry: Entry) -> dict[str, Any]:
     return {**entry.header(), "hash": entry.hash, "salt": entry.salt, "body": entry.body}
 
 
-def _statement(row: RowMapping) -> dict[str, Any]:
+def _statement(row: CheckpointRow) -> dict[str, Any]:
     return {
-        "received_at": to_text(row["received_at"]),
-        "key_id": row["key_id"],
-        "signature": row["signature"],
-        "body": row["body"],
+        "received_at": to_text(row.received_at),
+        "key_id": row.key_id,
+        "signature": row.signature,
+        "body": row.body,
     }
-
-
-def _lines(rows: Iterable[Mapping[str, Any]]) -> bytes:
-    return b"".join(canonical_bytes(dict(row)) + b"\n" for row in rows)
 
 
 def _write(files: Mapping[str, bytes]) -> Path:

@@ -50,14 +50,16 @@ async def take_issued(call: Call) -> Done:
         _opened, sealed, pdf, await read(peer_keys.keys_of, peer_id), call.now
     )
     await _require_report(call, record)
-    if record.name in DISPOSABLE_DOCUMENTS and await read(
-        disposals.destroyed, record.session, "documents"
-    ):
-        return Done()  # its term is over here
+    if record.name in DISPOSABLE_DOCUMENTS:
+        disposal = await read(disposals.get_disposal, record.session, "documents")
+        if disposal.destroyed:
+            return Done()  # its term is over here
     rows = await read(store.versions, peer_id, record.session)
     old = _among(rows, record.name, str(record.version))
     if old is not None:
-        had = await files.read_issued_blob(services, Record.from_row(old).blob_name())
+        had = await files.read_issued_blob(
+            services, Record.from_signed_json(old["sealed"]).blob_name()
+        )
         if had.startswith(pdf):
             return Done()
         if not pdf.startswith(had):
@@ -81,7 +83,7 @@ def _opened(sealed: bytes, pdf: bytes, keys: Sequence[str], now: datetime) -> Re
     try:
         told, record = (
             Sealed.model_validate_json(sealed[:MOST_RECORD]),
-            Record.from_row({"sealed": sealed}),
+            Record.from_signed_json(sealed),
         )
         theirs = any(PublicKey.from_text(key).verify(told.record, told.signature) for key in keys)
         record.signature_expectations(now, None)
@@ -150,7 +152,7 @@ async def check_again(call: Call) -> IssuedDocuments:
 
 
 async def read_received(call: Call) -> Response:
-    record = Record.from_row(await _named(call))
+    record = Record.from_signed_json((await _named(call))["sealed"])
     data = await files.read_issued_blob(call.services, record.blob_name())
     if not record.matches_pdf(data):
         raise Unavailable("issued_missing")

@@ -5,11 +5,11 @@ import hashlib
 from collections.abc import Iterable, Mapping
 from datetime import datetime
 from pathlib import Path
-from typing import Any
 
 from recording import playback
 from recording.errors import RecordingError
 from server.base.errors import NotFound, Unavailable
+from server.base.json_lines import json_lines
 from server.base.texts import say
 from server.base.threads import in_long_task_pool
 from server.http.services import Services
@@ -18,9 +18,9 @@ from server.recordings.statements import enrolled_key
 from server.recordings.storage import segments
 from server.recordings.storage.disk import load_manifest_index, recording_directory
 from server.session.log.chain import Entry
-from server.store.accounts.people import Line as Row
 from server.store.federation import peer_keys
 from server.store.meeting import events, sessions
+from server.store.meeting.rows import CheckpointRow
 from server.store.recordings import retention
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings
@@ -88,16 +88,19 @@ async def _hash_stored_files(services: Services, session_id: str, kept: "StoredE
 class StoredEvidence:
     """The evidence in database and recording folder, under the names of an export."""
 
-    def __init__(self, entries: Iterable[Entry], statements: Iterable[Row], folder: Path) -> None:
+    def __init__(
+        self, entries: Iterable[Entry], statements: Iterable[CheckpointRow], folder: Path
+    ) -> None:
         self._folder = FolderSource(folder)
         self.digests: Mapping[str, str] = {}  # of segments that were read already
         self.unasked: set[str] = set()
         self._lines = {
-            LOG: _lines(
+            LOG: json_lines(
                 {**e.header(), "hash": e.hash, "salt": e.salt, "body": e.body} for e in entries
             ),
-            STATEMENTS: _lines(
-                {name: row[name] for name in ("key_id", "signature", "body")} for row in statements
+            STATEMENTS: json_lines(
+                {"key_id": row.key_id, "signature": row.signature, "body": row.body}
+                for row in statements
             ),
         }
 
@@ -167,7 +170,3 @@ def _verify_recording(
         findings.note(say("verdict.gaps", count=len(gaps), seconds=seconds))
     else:
         findings.ok(say("verdict.no_gaps"))
-
-
-def _lines(rows: Iterable[Mapping[str, Any]]) -> bytes:
-    return b"".join(canonical_bytes(dict(row)) + b"\n" for row in rows)

@@ -124,9 +124,9 @@ def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
     named = {one["hash"] for one in retention.logged_payloads(conn, session_id, "checkpointed")}
     rows = sessions.checkpoints(conn, session_id)
     found = [
-        RecorderStatement(body=row["body"], key_id=row["key_id"], signature=row["signature"])
+        RecorderStatement(body=row.body, key_id=row.key_id, signature=row.signature)
         for row in rows
-        if row is rows[-1] or hashlib.sha256(row["body"].encode()).hexdigest() in named
+        if row is rows[-1] or hashlib.sha256(row.body.encode()).hexdigest() in named
     ]
     kept = retention.get_row(conn, session_id)
     if kept and kept["end_statement"]:

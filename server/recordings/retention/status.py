@@ -75,7 +75,7 @@ def audit_and_notify(
     """Write to the audit log, and notify the administrators and others who may decide."""
     reason = deed["reason"]
     actor.audit(conn, what, f"{subject}: {reason}" if reason else subject)
-    others = {*_keepers(conn, row), *(p["id"] for p in people.holders(conn, "administrator", None))}
+    others = {*_keepers(conn, row), *(p.id for p in people.holders(conn, "administrator", None))}
     words = {"name": deed["name"], "title": row["title"], "cell": row["cell_name"]}
     words |= {"subject": subject, "reason": reason}
     notice = {"code": what.replace(".", "_"), "params": words, "created_at": actor.now}
@@ -142,7 +142,7 @@ def retention_role(conn: Connection, row: RowMapping, account: str, admin: bool)
 def _keepers(conn: Connection, row: RowMapping) -> set[str]:
     if not row["peer_id"]:
         held = (people.holders(conn, role, row["cell_id"]) for role in permissions.LEADERS)
-        return {one["id"] for holders in held for one in holders}
+        return {one.id for holders in held for one in holders}
     assigned = assignments.assigned(conn).get((row["peer_id"], row["cell_id"]))
     return set(assigned or assignments.officers(conn))
 

@@ -41,7 +41,7 @@ from server.session.log.decided import voters_now
 from server.session.log.state import Motion, MotionStage, Place, State
 from voting.ballot import Accepted, Ballot, DeviceKey, SignedBallot, accept
 from voting.ballot import Motion as OpenedMotion
-from voting.decision import DecisionKind, decision_rule
+from voting.decision import DecisionKind
 from voting.electorate import Quorum, quorum
 from voting.errors import MalformedStatement
 from voting.hand import Hand, accept_hand
@@ -307,8 +307,3 @@ def void_vote(case: CommandContext) -> Events:
     if not body.reason.strip():
         raise Unlawful("reason_missing")
     return [e.VoteVoided(motion.id, body.reason.strip())]
-
-
-def threshold_of(state: State, decision: str) -> Threshold:
-    """The majority that a decision kind of the agenda asks for."""
-    return decision_rule(DecisionKind(decision), state.rules).threshold

@@ -4,8 +4,17 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, delete, func, insert, select, update
+from sqlalchemy import Connection, delete, func, insert, select, update
 
+from server.store.accounts.rows import (
+    AccountRow,
+    InstallationRow,
+    MemberAccount,
+    NamedReset,
+    NoticeRow,
+    OneTimeLinkRow,
+)
+from server.store.rows import fetch_all, fetch_first, fetch_one
 from server.store.tables.main import (
     account,
     factor,
@@ -20,8 +29,8 @@ from server.store.tables.main import (
 from server.store.tables.main import cell as cell_table
 
 
-def by_id(conn: Connection, account_id: str) -> RowMapping | None:
-    return conn.execute(select(account).where(account.c.id == account_id)).mappings().first()
+def by_id(conn: Connection, account_id: str) -> AccountRow | None:
+    return fetch_first(conn, AccountRow, select(account).where(account.c.id == account_id))
 
 
 def name_of(conn: Connection, account_id: str | None) -> str:
@@ -34,14 +43,14 @@ def set_password(conn: Connection, account_id: str, password_hash: str) -> None:
     )
 
 
-def account_of_member(conn: Connection, member_id: str) -> RowMapping | None:
+def account_of_member(conn: Connection, member_id: str) -> MemberAccount | None:
     """The account of a member, if the member has one."""
     query = (
         select(account, member.c.cell_id, member.c.name.label("member_name"))
         .join(member, member.c.account_id == account.c.id)
         .where(member.c.id == member_id)
     )
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, MemberAccount, query)
 
 
 def cell_name(conn: Connection, cell_id: str) -> str | None:
@@ -88,7 +97,7 @@ def end_links(conn: Connection, account_id: str | None, now: datetime) -> None:
     )
 
 
-def use_link(conn: Connection, token_hash: str, now: datetime) -> RowMapping | None:
+def use_link(conn: Connection, token_hash: str, now: datetime) -> OneTimeLinkRow | None:
     """The link, now used up; None when unknown, expired or used."""
     done = conn.execute(
         update(one_time_link)
@@ -102,7 +111,7 @@ def use_link(conn: Connection, token_hash: str, now: datetime) -> RowMapping | N
     if done.rowcount != 1:
         return None
     query = select(one_time_link).where(one_time_link.c.token_hash == token_hash)
-    return conn.execute(query).mappings().one()
+    return fetch_one(conn, OneTimeLinkRow, query)
 
 
 def request_reset(conn: Connection, values: Mapping[str, Any]) -> None:
@@ -117,7 +126,7 @@ def was_reset(conn: Connection, account_id: str) -> bool:
     return conn.execute(done.limit(1)).first() is not None
 
 
-def resets(conn: Connection, only: str | None = None) -> Sequence[RowMapping]:
+def resets(conn: Connection, only: str | None = None) -> Sequence[NamedReset]:
     """Open ones first, then the newest."""
     secretary, administrator = account.alias(), account.alias()
     query = (
@@ -137,7 +146,7 @@ def resets(conn: Connection, only: str | None = None) -> Sequence[RowMapping]:
     )
     if only:
         query = query.where(reset.c.id == only)
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, NamedReset, query)
 
 
 def approve_reset(conn: Connection, reset_id: str, administrator_id: str, now: datetime) -> bool:
@@ -167,13 +176,13 @@ def notify(conn: Connection, notices: list[dict[str, Any]]) -> None:
         conn.execute(insert(notice), notices)
 
 
-def unseen_notices(conn: Connection, account_id: str) -> Sequence[RowMapping]:
+def unseen_notices(conn: Connection, account_id: str) -> Sequence[NoticeRow]:
     query = (
         select(notice)
         .where(notice.c.account_id == account_id, notice.c.seen_at.is_(None))
         .order_by(notice.c.created_at)
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, NoticeRow, query)
 
 
 def mark_notices_seen(
@@ -206,8 +215,8 @@ def installation_id(conn: Connection) -> str | None:
     return conn.execute(select(installation.c.id)).scalar()
 
 
-def installation_row(conn: Connection) -> RowMapping | None:
-    return conn.execute(select(installation)).mappings().first()
+def installation_row(conn: Connection) -> InstallationRow | None:
+    return fetch_first(conn, InstallationRow, select(installation))
 
 
 def forget_secrets(conn: Connection, now: datetime) -> None:

@@ -6,7 +6,8 @@ from datetime import date, datetime
 from sqlalchemy import ColumnElement, Connection, Table, and_, delete, func, insert, select, update
 
 from server.base.access_scope import AccessScope, Cell
-from server.store.accounts.people import Line
+from server.store.accounts.rows import NamedGrant, ReadingGrantRow
+from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.assignments import cell_officer, reading_grant, stated_purpose
 from server.store.tables.federation import followed, inbox
 from server.store.tables.main import account, role
@@ -103,7 +104,7 @@ def may_see(conn: Connection, account_id: str, session_id: str, today: date) -> 
     )
 
 
-def grants(conn: Connection) -> Sequence[Line]:
+def grants(conn: Connection) -> Sequence[NamedGrant]:
     """All there were, the newest first, with the names of who asked and who decided."""
     by = account.alias()
     query = (
@@ -125,12 +126,12 @@ def grants(conn: Connection) -> Sequence[Line]:
         )
         .order_by(reading_grant.c.asked_at.desc(), reading_grant.c.id)
     )
-    return conn.execute(query.limit(500)).mappings().all()
+    return fetch_all(conn, NamedGrant, query.limit(500))
 
 
-def grant_row(conn: Connection, grant_id: str) -> Line | None:
+def grant_row(conn: Connection, grant_id: str) -> ReadingGrantRow | None:
     query = select(reading_grant).where(reading_grant.c.id == grant_id)
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, ReadingGrantRow, query)
 
 
 def grant_requester(conn: Connection, grant_id: str) -> tuple[str, Cell]:
@@ -142,7 +143,7 @@ def grant_requester(conn: Connection, grant_id: str) -> tuple[str, Cell]:
     return row.name, (row.peer_id, row.cell_id)
 
 
-def has_pending_request(conn: Connection, account_id: str, of: Line) -> bool:
+def has_pending_request(conn: Connection, account_id: str, of: Values) -> bool:
     """Whether this officer has asked for the same and nobody has decided."""
     query = select(reading_grant.c.id).where(
         reading_grant.c.account_id == account_id,
@@ -157,11 +158,11 @@ def may_grant(conn: Connection, by: str, grant_id: str, administrator: bool) -> 
     row = grant_row(conn, grant_id)
     if row is None:
         return None
-    follows = by in assigned(conn).get((row["peer_id"], row["cell_id"]), {})
-    return row["account_id"] != by and (administrator or follows)
+    follows = by in assigned(conn).get((row.peer_id, row.cell_id), {})
+    return row.account_id != by and (administrator or follows)
 
 
-def request_grant(conn: Connection, values: Line) -> None:
+def request_grant(conn: Connection, values: Values) -> None:
     conn.execute(insert(reading_grant).values(**values))
 
 
@@ -184,7 +185,7 @@ def end_grant(conn: Connection, grant_id: str, today: date, now: datetime) -> bo
     return conn.execute(change.values(ended_at=now)).rowcount == 1
 
 
-def state_purpose(conn: Connection, values: Line) -> None:
+def state_purpose(conn: Connection, values: Values) -> None:
     key = and_(
         stated_purpose.c.session_id == values["session_id"],
         stated_purpose.c.account_id == values["account_id"],

@@ -1,12 +1,14 @@
 """Queries for the access log, which is append-only."""
 
 from collections.abc import Sequence
+from dataclasses import asdict
 from datetime import datetime
 
 from sqlalchemy import Connection, insert, select
 from sqlalchemy.exc import IntegrityError
 
-from server.store.accounts.people import Line
+from server.store.accounts.rows import AccessLineRow
+from server.store.rows import fetch_all, fetch_first
 from server.store.tables.federation import access_line, inbox
 from server.store.tables.main import account
 
@@ -15,27 +17,27 @@ class AccessEntryConflict(Exception):
     """Another process wrote the same entry concurrently."""
 
 
-def last_entry(conn: Connection, session_id: str) -> Line | None:
+def last_entry(conn: Connection, session_id: str) -> AccessLineRow | None:
     query = select(access_line).where(access_line.c.session_id == session_id)
-    return conn.execute(query.order_by(access_line.c.seq.desc()).limit(1)).mappings().first()
+    return fetch_first(conn, AccessLineRow, query.order_by(access_line.c.seq.desc()).limit(1))
 
 
-def put(conn: Connection, line: Line) -> None:
+def put(conn: Connection, row: AccessLineRow) -> None:
     """Raises AccessEntryConflict."""
     try:
-        conn.execute(insert(access_line).values(**line))
+        conn.execute(insert(access_line).values(**asdict(row)))
     except IntegrityError:
         raise AccessEntryConflict from None
 
 
-def list_entries(conn: Connection, session_id: str) -> Sequence[Line]:
+def list_entries(conn: Connection, session_id: str) -> Sequence[AccessLineRow]:
     query = select(access_line).where(access_line.c.session_id == session_id)
-    return conn.execute(query.order_by(access_line.c.seq)).mappings().all()
+    return fetch_all(conn, AccessLineRow, query.order_by(access_line.c.seq))
 
 
-def entries_since(conn: Connection, when: datetime) -> Sequence[Line]:
+def entries_since(conn: Connection, when: datetime) -> Sequence[AccessLineRow]:
     """Of every session. Lines from before their hour had a column are not among them."""
-    return conn.execute(select(access_line).where(access_line.c.at >= when)).mappings().all()
+    return fetch_all(conn, AccessLineRow, select(access_line).where(access_line.c.at >= when))
 
 
 def reported_by(conn: Connection, peer_id: str) -> set[str]:

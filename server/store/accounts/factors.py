@@ -4,12 +4,14 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, func, insert, select, update
+from sqlalchemy import Connection, func, insert, select, update
 
+from server.store.accounts.rows import AccountPasskey, FactorRow
+from server.store.rows import fetch_all, fetch_first
 from server.store.tables.main import factor, passkey, recovery_code
 
 
-def confirmed(conn: Connection, account_id: str) -> Sequence[RowMapping]:
+def confirmed(conn: Connection, account_id: str) -> Sequence[FactorRow]:
     """The factors that can be used now, oldest first."""
     query = (
         select(factor)
@@ -20,10 +22,10 @@ def confirmed(conn: Connection, account_id: str) -> Sequence[RowMapping]:
         )
         .order_by(factor.c.created_at, factor.c.id)
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, FactorRow, query)
 
 
-def pending(conn: Connection, account_id: str, kind: str) -> RowMapping | None:
+def pending(conn: Connection, account_id: str, kind: str) -> FactorRow | None:
     """The newest one begun and not confirmed."""
     query = (
         select(factor)
@@ -36,7 +38,7 @@ def pending(conn: Connection, account_id: str, kind: str) -> RowMapping | None:
         .order_by(factor.c.created_at.desc())
         .limit(1)
     )
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, FactorRow, query)
 
 
 def create(conn: Connection, values: dict[str, Any]) -> None:
@@ -110,7 +112,7 @@ def recovery_codes_left(conn: Connection, factor_id: str) -> int:
     return conn.execute(query).scalar_one()
 
 
-def passkeys(conn: Connection, account_id: str) -> Sequence[RowMapping]:
+def passkeys(conn: Connection, account_id: str) -> Sequence[AccountPasskey]:
     """Those that can be used, with what their answers are checked with."""
     query = (
         select(passkey, factor.c.id, factor.c.account_id, factor.c.label)
@@ -118,7 +120,7 @@ def passkeys(conn: Connection, account_id: str) -> Sequence[RowMapping]:
         .where(factor.c.account_id == account_id, factor.c.revoked_at.is_(None))
         .order_by(factor.c.created_at, factor.c.id)
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, AccountPasskey, query)
 
 
 def passkey_known(conn: Connection, credential_id: str) -> bool:

@@ -7,7 +7,8 @@ from typing import Any
 from sqlalchemy import Connection, delete, func, insert, select, update
 
 from server.session.log.stages import GATHERING
-from server.store.accounts.people import Line
+from server.store.accounts.rows import AddressedMessage, MessageRow
+from server.store.rows import fetch_all, fetch_first
 from server.store.tables.main import agenda_item, member, message, session, summons
 
 AHEAD = tuple(map(str, GATHERING))  # stages in which somebody can still be called
@@ -67,8 +68,8 @@ def _due(way: str, now: datetime) -> tuple[Any, ...]:
     return (pending, message.c.way == way, message.c.next_try_at <= now)
 
 
-def get_message(conn: Connection, message_id: str) -> Line | None:
-    """With its person and their answer, and the session's stage and planned minutes."""
+def get_message(conn: Connection, message_id: str) -> AddressedMessage | None:
+    """Locks the message until the transaction ends."""
     minutes = select(func.sum(agenda_item.c.minutes)).where(
         agenda_item.c.session_id == session.c.id
     )
@@ -93,16 +94,19 @@ def get_message(conn: Connection, message_id: str) -> Line | None:
         .where(message.c.id == message_id)
         .with_for_update(of=message)
     )
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, AddressedMessage, query)
 
 
-def already_sent_to(conn: Connection, like: Line, email: str) -> bool:
+def already_sent_to(conn: Connection, like: MessageRow, email: str) -> bool:
     """Whether the same was sent to that address already, for somebody else who shares it."""
     query = (
         select(message.c.id)
         .join(member, member.c.id == message.c.member_id)
         .where(
-            *(message.c[name] == like[name] for name in ("session_id", "kind", "way", "due_at")),
+            message.c.session_id == like.session_id,
+            message.c.kind == like.kind,
+            message.c.way == like.way,
+            message.c.due_at == like.due_at,
             message.c.state == "sent",
             member.c.email == email,
         )
@@ -110,10 +114,12 @@ def already_sent_to(conn: Connection, like: Line, email: str) -> bool:
     return conn.execute(query.limit(1)).first() is not None
 
 
-def last_notified_start(conn: Connection, like: Line) -> datetime | None:
+def last_notified_start(conn: Connection, like: MessageRow) -> datetime | None:
     """The start time that this person was last sent on this channel."""
     query = select(message.c.starts_at).where(
-        *(message.c[name] == like[name] for name in ("session_id", "member_id", "way")),
+        message.c.session_id == like.session_id,
+        message.c.member_id == like.member_id,
+        message.c.way == like.way,
         message.c.state == "sent",
     )
     return conn.execute(query.order_by(message.c.due_at.desc()).limit(1)).scalar()
@@ -133,14 +139,14 @@ def requeue_failed(conn: Connection, member_id: str, now: datetime) -> None:
     )
 
 
-def latest_notifications(conn: Connection, session_id: str) -> Sequence[Line]:
+def latest_notifications(conn: Connection, session_id: str) -> Sequence[MessageRow]:
     """What everybody was told last about the session, by each way."""
     news = message.c.session_id == session_id, message.c.kind.in_(NEWS)
     newest = select(func.max(message.c.due_at)).where(*news).scalar_subquery()
-    return conn.execute(select(message).where(*news, message.c.due_at == newest)).mappings().all()
+    return fetch_all(conn, MessageRow, select(message).where(*news, message.c.due_at == newest))
 
 
-def sent_lately(conn: Connection, phone: str) -> Sequence[Line]:
+def sent_lately(conn: Connection, phone: str) -> Sequence[MessageRow]:
     """The newest e-mail and text message to whoever has that telephone."""
     query = (
         select(message)
@@ -148,5 +154,5 @@ def sent_lately(conn: Connection, phone: str) -> Sequence[Line]:
         .where(member.c.phone == phone, message.c.state == "sent")
         .order_by(message.c.sent_at.desc())
     )
-    newest = {row["way"]: row for row in reversed(conn.execute(query).mappings().all())}
+    newest = {row.way: row for row in reversed(fetch_all(conn, MessageRow, query))}
     return list(newest.values())

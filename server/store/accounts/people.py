@@ -1,11 +1,23 @@
 """Queries for cells, members, roles, authorisations and the audit log."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
 
 from sqlalchemy import Connection, case, exists, func, insert, select, update
 
+from server.store.accounts.rows import (
+    AccountRow,
+    AuthorisationRow,
+    CountedCell,
+    MemberRow,
+    MemberWithFactor,
+    NamedAuditEntry,
+    RoleHolder,
+    RoleRow,
+)
+from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.main import account, audit, authorisation, cell, factor, member, role
 
 Line = Mapping[Any, Any]  # a row by column name
@@ -14,7 +26,7 @@ CURRENT = member.c.left_at.is_(None)
 _OWN = CURRENT & (member.c.temporary != "here")
 
 
-def cells(conn: Connection, only: Iterable[str] | None = None) -> Sequence[Line]:
+def cells(conn: Connection, only: Iterable[str] | None = None) -> Sequence[CountedCell]:
     """Cells with `official` and `probationary` counts of their own current members."""
     query = (
         select(
@@ -31,10 +43,10 @@ def cells(conn: Connection, only: Iterable[str] | None = None) -> Sequence[Line]
     )
     if only is not None:
         query = query.where(cell.c.id.in_(list(only)))
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, CountedCell, query)
 
 
-def cell_by_id(conn: Connection, cell_id: str) -> Line | None:
+def cell_by_id(conn: Connection, cell_id: str) -> CountedCell | None:
     found = cells(conn, [cell_id])
     return found[0] if found else None
 
@@ -48,31 +60,31 @@ def cell_named(conn: Connection, name: str) -> str | None:
     return conn.execute(select(cell.c.id).where(cell.c.name == name)).scalar()
 
 
-def create_cell(conn: Connection, values: Line) -> None:
+def create_cell(conn: Connection, values: Values) -> None:
     conn.execute(insert(cell).values(**values))
 
 
-def change_cell(conn: Connection, cell_id: str, values: Line) -> bool:
+def change_cell(conn: Connection, cell_id: str, values: Values) -> bool:
     return conn.execute(update(cell).where(cell.c.id == cell_id).values(**values)).rowcount == 1
 
 
-def members(conn: Connection, cell_id: str) -> Sequence[Line]:
+def members(conn: Connection, cell_id: str) -> Sequence[MemberWithFactor]:
     """Every member the cell ever had, former ones too, with `has_factor`."""
-    return conn.execute(_members().where(member.c.cell_id == cell_id)).mappings().all()
+    return fetch_all(conn, MemberWithFactor, _members().where(member.c.cell_id == cell_id))
 
 
-def current_members(conn: Connection, cell_id: str) -> Sequence[Line]:
+def current_members(conn: Connection, cell_id: str) -> Sequence[MemberWithFactor]:
     query = _members().where(member.c.cell_id == cell_id, CURRENT)
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, MemberWithFactor, query)
 
 
-def member_by_id(conn: Connection, member_id: str) -> Line | None:
-    return conn.execute(_members().where(member.c.id == member_id)).mappings().first()
+def member_by_id(conn: Connection, member_id: str) -> MemberWithFactor | None:
+    return fetch_first(conn, MemberWithFactor, _members().where(member.c.id == member_id))
 
 
-def member_by_phone(conn: Connection, cell_id: str, phone: str) -> Line | None:
+def member_by_phone(conn: Connection, cell_id: str, phone: str) -> MemberWithFactor | None:
     query = _members().where(member.c.cell_id == cell_id, member.c.phone == phone)
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, MemberWithFactor, query)
 
 
 def _members() -> Any:
@@ -85,22 +97,22 @@ def _members() -> Any:
     return select(member, confirmed.label("has_factor")).order_by(member.c.created_at, member.c.id)
 
 
-def create_member(conn: Connection, values: Line) -> None:
+def create_member(conn: Connection, values: Values) -> None:
     conn.execute(insert(member).values(**values))
 
 
-def change_member(conn: Connection, member_id: str, values: Line) -> None:
+def change_member(conn: Connection, member_id: str, values: Values) -> None:
     conn.execute(update(member).where(member.c.id == member_id).values(**values))
 
 
-def members_of_account(conn: Connection, account_id: str) -> Sequence[Line]:
+def members_of_account(conn: Connection, account_id: str) -> Sequence[MemberRow]:
     """Current memberships of one account, in any cell."""
     query = select(member).where(member.c.account_id == account_id, CURRENT)
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, MemberRow, query)
 
 
-def account_by_phone(conn: Connection, phone: str) -> Line | None:
-    return conn.execute(select(account).where(account.c.phone == phone)).mappings().first()
+def account_by_phone(conn: Connection, phone: str) -> AccountRow | None:
+    return fetch_first(conn, AccountRow, select(account).where(account.c.phone == phone))
 
 
 def create_account(conn: Connection, account_id: str, phone: str, name: str, now: datetime) -> None:
@@ -113,13 +125,13 @@ def change_account(conn: Connection, account_id: str, phone: str, name: str) -> 
     conn.execute(update(account).where(account.c.id == account_id).values(phone=phone, name=name))
 
 
-def roles_of(conn: Connection, account_ids: Iterable[str]) -> Sequence[Line]:
+def roles_of(conn: Connection, account_ids: Iterable[str]) -> Sequence[RoleRow]:
     """Roles held now."""
     query = select(role).where(role.c.account_id.in_(list(account_ids)), role.c.ended_at.is_(None))
-    return conn.execute(query.order_by(role.c.granted_at)).mappings().all()
+    return fetch_all(conn, RoleRow, query.order_by(role.c.granted_at))
 
 
-def holders(conn: Connection, name: str, cell_id: str | None) -> Sequence[Line]:
+def holders(conn: Connection, name: str, cell_id: str | None) -> Sequence[RoleHolder]:
     """Who holds a role now, of that cell or of the installation: account id and name."""
     query = (
         select(account.c.id, account.c.name)
@@ -128,7 +140,7 @@ def holders(conn: Connection, name: str, cell_id: str | None) -> Sequence[Line]:
         .where(role.c.cell_id.is_(None) if cell_id is None else role.c.cell_id == cell_id)
         .order_by(role.c.granted_at)
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, RoleHolder, query)
 
 
 def leading_accounts(conn: Connection) -> Sequence[str]:
@@ -138,7 +150,7 @@ def leading_accounts(conn: Connection) -> Sequence[str]:
     return conn.execute(query.order_by(role.c.account_id)).scalars().all()
 
 
-def grant_role(conn: Connection, values: Line) -> None:
+def grant_role(conn: Connection, values: Values) -> None:
     conn.execute(insert(role).values(**values))
 
 
@@ -146,21 +158,21 @@ def end_role(conn: Connection, role_id: str, now: datetime) -> None:
     conn.execute(update(role).where(role.c.id == role_id).values(ended_at=now))
 
 
-def authorisations(conn: Connection, cell_id: str) -> Sequence[Line]:
+def authorisations(conn: Connection, cell_id: str) -> Sequence[AuthorisationRow]:
     """Newest first."""
     query = select(authorisation).where(authorisation.c.cell_id == cell_id)
     order = (authorisation.c.date.desc(), authorisation.c.created_at.desc())
-    return conn.execute(query.order_by(*order)).mappings().all()
+    return fetch_all(conn, AuthorisationRow, query.order_by(*order))
 
 
-def authorisation_on(conn: Connection, cell_id: str, day: date) -> Line | None:
+def authorisation_on(conn: Connection, cell_id: str, day: date) -> AuthorisationRow | None:
     """The one that permits a session on that day; the newest when several do."""
-    fits = (row for row in authorisations(conn, cell_id) if row["date"] <= day)
-    return next((row for row in fits if day <= row["valid_until"]), None)
+    fits = (row for row in authorisations(conn, cell_id) if row.date <= day)
+    return next((row for row in fits if day <= row.valid_until), None)
 
 
-def create_authorisation(conn: Connection, values: Line) -> None:
-    conn.execute(insert(authorisation).values(**values))
+def create_authorisation(conn: Connection, row: AuthorisationRow) -> None:
+    conn.execute(insert(authorisation).values(**asdict(row)))
 
 
 def write_audit(
@@ -171,7 +183,7 @@ def write_audit(
     )
 
 
-def audit_lines(conn: Connection, limit: int) -> Sequence[Line]:
+def audit_lines(conn: Connection, limit: int) -> Sequence[NamedAuditEntry]:
     """The newest first, with the name of who acted."""
     query = (
         select(audit, account.c.name)
@@ -179,4 +191,4 @@ def audit_lines(conn: Connection, limit: int) -> Sequence[Line]:
         .order_by(audit.c.n.desc())
         .limit(limit)
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, NamedAuditEntry, query)

@@ -5,9 +5,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, and_, bindparam, select
+from sqlalchemy import Connection, and_, bindparam, select
 
-from server.store.tables.federation import peer
+from server.store.accounts.rows import AccountSignIn
+from server.store.rows import fetch_first
 from server.store.tables.main import account, cell, event, event_payload, member, role, summons
 from server.store.tables.main import session as session_table
 from server.store.tables.main import sign_in as sign_in_table
@@ -68,9 +69,9 @@ class SessionRelation:
     shut_out: str  # the refusal's code; empty for who may come in
 
 
-def sign_in_by_token(conn: Connection, token_hash: str, now: datetime) -> RowMapping | None:
+def sign_in_by_token(conn: Connection, token_hash: str, now: datetime) -> AccountSignIn | None:
     """The living sign-in and its account, or None: unknown, expired, revoked or disabled."""
-    return conn.execute(_SIGN_IN, {"token": token_hash, "now": now}).mappings().first()
+    return fetch_first(conn, AccountSignIn, _SIGN_IN, {"token": token_hash, "now": now})
 
 
 def roles_held(conn: Connection, account_id: str) -> frozenset[tuple[str, str | None]]:
@@ -135,11 +136,6 @@ def may_manage_account(conn: Connection, giver: str, account_id: str) -> bool:
     )
 
 
-def cell_of_session(conn: Connection, session_id: str) -> str | None:
-    query = select(session_table.c.cell_id).where(session_table.c.id == session_id)
-    return conn.execute(query).scalar()
-
-
 def session_relation(conn: Connection, session_id: str, account_id: str) -> SessionRelation | None:
     """None when there is no such session."""
     found = conn.execute(_SESSION, {"session": session_id}).first()
@@ -168,10 +164,6 @@ def exclusion_reason(conn: Connection, session_id: str, person: str) -> str:
         return "removed_from_session"
     barred = STANDING in about and '"standing":"as_convened"' not in about[STANDING]
     return "barred_from_session" if barred else ""
-
-
-def peer_by_id(conn: Connection, peer_id: str) -> RowMapping | None:
-    return conn.execute(select(peer).where(peer.c.id == peer_id)).mappings().first()
 
 
 def _keeping(conn: Connection, account_id: str) -> Any:

@@ -1,12 +1,14 @@
 """Queries for rulings on rules. They are immutable: a withdrawal is another row."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import asdict
 from datetime import date
 from typing import Any
 
 from sqlalchemy import Connection, insert, select
 
-from server.store.accounts.people import Line
+from server.store.accounts.rows import RulingRow
+from server.store.rows import fetch_all
 from server.store.tables.main import ruling, ruling_withdrawal
 from voting.rules import RuleSet, RuleValue, Ruling, rules_for
 
@@ -16,36 +18,36 @@ def rules_on(conn: Connection, day: date) -> RuleSet:
     return rules_for(day, tuple(_ruling(row) for row in standing_rulings(conn)))
 
 
-def standing_rulings(conn: Connection) -> Sequence[Line]:
+def standing_rulings(conn: Connection) -> Sequence[RulingRow]:
     """All that were not withdrawn, in the order they were entered."""
     withdrawn = select(ruling_withdrawal.c.ruling_id)
     query = select(ruling).where(ruling.c.id.not_in(withdrawn))
-    return conn.execute(query.order_by(ruling.c.created_at, ruling.c.id)).mappings().all()
+    return fetch_all(conn, RulingRow, query.order_by(ruling.c.created_at, ruling.c.id))
 
 
-def lock_ruling(conn: Connection, ruling_id: str) -> Line | None:
+def lock_ruling(conn: Connection, ruling_id: str) -> RulingRow | None:
     """That one, unless it was withdrawn; who else would withdraw it waits (SQLite always does)."""
     conn.execute(select(ruling.c.id).where(ruling.c.id == ruling_id).with_for_update())
-    return next((row for row in standing_rulings(conn) if row["id"] == ruling_id), None)
+    return next((row for row in standing_rulings(conn) if row.id == ruling_id), None)
 
 
-def create_ruling(conn: Connection, values: Mapping[str, Any]) -> None:
-    conn.execute(insert(ruling).values(**values))
+def create_ruling(conn: Connection, row: RulingRow) -> None:
+    conn.execute(insert(ruling).values(**asdict(row)))
 
 
 def withdraw_ruling(conn: Connection, values: Mapping[str, Any]) -> None:
     conn.execute(insert(ruling_withdrawal).values(**values))
 
 
-def cited(row: Line) -> str:
+def cited(row: RulingRow) -> str:
     """The document as people cite it: 12-QĐ/ĐU ngày 05/01/2027, Đảng ủy xã Mường Tha."""
-    return f"{row['number']} ngày {row['date']:%d/%m/%Y}, {row['issuer']}"
+    return f"{row.number} ngày {row.date:%d/%m/%Y}, {row.issuer}"
 
 
-def value_of(row: Line) -> RuleValue:
-    value: RuleValue = tuple(row["value"]) if isinstance(row["value"], list) else row["value"]
+def value_of(row: RulingRow) -> RuleValue:
+    value: RuleValue = tuple(row.value) if isinstance(row.value, list) else row.value
     return value
 
 
-def _ruling(row: Line) -> Ruling:
-    return Ruling(row["key"], value_of(row), row["effective_from"], cited(row))
+def _ruling(row: RulingRow) -> Ruling:
+    return Ruling(row.key, value_of(row), row.effective_from, cited(row))

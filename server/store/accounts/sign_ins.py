@@ -4,8 +4,10 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, insert, select, update
+from sqlalchemy import Connection, insert, select, update
 
+from server.store.accounts.rows import SignInRow
+from server.store.rows import fetch_all
 from server.store.tables.main import sign_in
 
 IDLE = timedelta(hours=12)
@@ -74,7 +76,7 @@ def consume_challenge(conn: Connection, sign_in_id: str, now: datetime) -> str |
     return challenge if taken.rowcount == 1 else None
 
 
-def list_active(conn: Connection, account_id: str, now: datetime) -> Sequence[RowMapping]:
+def list_active(conn: Connection, account_id: str, now: datetime) -> Sequence[SignInRow]:
     query = (
         select(sign_in)
         .where(
@@ -85,7 +87,7 @@ def list_active(conn: Connection, account_id: str, now: datetime) -> Sequence[Ro
         )
         .order_by(sign_in.c.last_seen_at.desc())
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, SignInRow, query)
 
 
 def revoke(conn: Connection, account_id: str, sign_in_id: str, now: datetime) -> bool:

@@ -5,16 +5,18 @@ A key is the hash of a client address, or of an address and an account.
 
 from datetime import datetime
 
-from sqlalchemy import Connection, RowMapping, delete, insert, select, update
+from sqlalchemy import Connection, delete, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
+from server.store.accounts.rows import ThrottleRow
+from server.store.rows import fetch_first
 from server.store.tables.main import throttle
 
 
-def lock_row(conn: Connection, key: str, now: datetime) -> RowMapping:
+def lock_row(conn: Connection, key: str, now: datetime) -> ThrottleRow:
     """The key's row, made if there is none; parallel attempts wait for each other here."""
     query = select(throttle).where(throttle.c.key == key).with_for_update()
-    while (row := conn.execute(query).mappings().first()) is None:
+    while (row := fetch_first(conn, ThrottleRow, query)) is None:
         try:
             with conn.begin_nested():
                 conn.execute(insert(throttle).values(key=key, failures=0, last_at=now))

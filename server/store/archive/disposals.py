@@ -4,34 +4,39 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, insert, select, update
+from sqlalchemy import Connection, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
+from server.store.archive.rows import DisposalKind, DisposalRow
+from server.store.rows import fetch_all, fetch_first
 from server.store.tables.archive import disposal
 from server.store.tables.federation import inbox
 from server.store.tables.recordings import kept_recording
 
 
-def get_disposal(conn: Connection, session_id: str, kind: str) -> Mapping[Any, Any]:
-    """Empty while nothing was decided."""
+def get_disposal(conn: Connection, session_id: str, kind: DisposalKind) -> DisposalRow:
+    """A blank row while nothing was decided."""
     query = select(disposal).filter_by(session_id=session_id, kind=kind)
-    return conn.execute(query).mappings().first() or {}
+    blank = DisposalRow(session_id, kind, None, None, None, None, "", None)
+    return fetch_first(conn, DisposalRow, query) or blank
 
 
-def change(conn: Connection, session_id: str, kind: str, values: Mapping[str, Any]) -> None:
+def change(
+    conn: Connection, session_id: str, kind: DisposalKind, values: Mapping[str, Any]
+) -> None:
     of = {"session_id": session_id, "kind": kind}
     with suppress(IntegrityError), conn.begin_nested():
         conn.execute(insert(disposal).values(**of))
     conn.execute(update(disposal).filter_by(**of).values(**values))
 
 
-def destroyed(conn: Connection, session_id: str, kind: str) -> Any:
-    return get_disposal(conn, session_id, kind).get("destroyed")
+def destroyed(conn: Connection, session_id: str, kind: DisposalKind) -> dict[str, Any] | None:
+    return get_disposal(conn, session_id, kind).destroyed
 
 
-def pending(conn: Connection) -> Sequence[RowMapping]:
+def pending(conn: Connection) -> Sequence[DisposalRow]:
     query = select(disposal).where(disposal.c.asked.is_not(None), disposal.c.wiped_at.is_(None))
-    return conn.execute(query.order_by(*disposal.primary_key)).mappings().all()
+    return fetch_all(conn, DisposalRow, query.order_by(*disposal.primary_key))
 
 
 def on_hold(conn: Connection, peer_id: str) -> list[str]:

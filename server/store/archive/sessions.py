@@ -3,11 +3,18 @@
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
-from typing import Any
 
-from sqlalchemy import Connection, RowMapping, delete, func, insert, literal, select, true
+from sqlalchemy import Connection, delete, func, insert, literal, select, true
 from sqlalchemy.exc import IntegrityError
 
+from server.store.archive.rows import (
+    ArchiveCheckRow,
+    ArchivedSession,
+    ArchiveTotals,
+    FilingRow,
+    FollowedHeaderRow,
+)
+from server.store.rows import fetch_all, fetch_first, fetch_one
 from server.store.tables.archive import archive_check, filing
 from server.store.tables.federation import followed, followed_header, inbox
 from server.store.tables.main import cell, report, session
@@ -28,16 +35,16 @@ _with_checks = _kept.outerjoin(archive_check, _c.session_id == _kept.c.session_i
 _ALL = select(_kept, _c.checked_at, _c.faults).select_from(_with_checks)
 
 
-def sessions(conn: Connection, cell_id: str | None) -> Sequence[RowMapping]:
+def sessions(conn: Connection, cell_id: str | None) -> Sequence[ArchivedSession]:
     query = (
         _ALL if cell_id is None else _ALL.where(_kept.c.cell_id == cell_id, _kept.c.peer_id == "")
     )
-    return conn.execute(query.order_by(_kept.c.cell_name, _kept.c.starts_at)).mappings().all()
+    return fetch_all(conn, ArchivedSession, query.order_by(_kept.c.cell_name, _kept.c.starts_at))
 
 
-def get_session(conn: Connection, session_id: str) -> RowMapping | None:
+def get_session(conn: Connection, session_id: str) -> ArchivedSession | None:
     """None until it has ended."""
-    return conn.execute(_ALL.where(_kept.c.session_id == session_id)).mappings().first()
+    return fetch_first(conn, ArchivedSession, _ALL.where(_kept.c.session_id == session_id))
 
 
 def due_for_fixity_check(
@@ -58,24 +65,26 @@ def record_fixity_check(
     conn.execute(insert(archive_check).values(session_id=session_id, checked_at=at, **found))
 
 
-def last_full_fixity_check(conn: Connection) -> RowMapping | None:
-    return conn.execute(select(archive_check).filter_by(session_id=WHOLE)).mappings().first()
+def last_full_fixity_check(conn: Connection) -> ArchiveCheckRow | None:
+    return fetch_first(conn, ArchiveCheckRow, select(archive_check).filter_by(session_id=WHOLE))
 
 
-def witnessed(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
+def witnessed(conn: Connection, peer_id: str, session_id: str) -> Sequence[FollowedHeaderRow]:
     query = select(followed_header).filter_by(peer_id=peer_id, session_id=session_id)
-    return conn.execute(query.order_by(followed_header.c.seq)).mappings().all()
+    return fetch_all(conn, FollowedHeaderRow, query.order_by(followed_header.c.seq))
 
 
-def damaged(conn: Connection) -> Sequence[RowMapping]:
-    return conn.execute(_ALL.where(_c.damaged).order_by(_kept.c.since).limit(100)).mappings().all()
+def damaged(conn: Connection) -> Sequence[ArchivedSession]:
+    return fetch_all(
+        conn, ArchivedSession, _ALL.where(_c.damaged).order_by(_kept.c.since).limit(100)
+    )
 
 
 def count_damaged(conn: Connection) -> int:
     return conn.execute(select(func.count(_c.session_id)).where(_c.damaged)).scalar_one()
 
 
-def archive_totals(conn: Connection, asked: datetime | None) -> dict[str, Any]:
+def archive_totals(conn: Connection, asked: datetime | None) -> ArchiveTotals:
     fresh = func.count(_c.checked_at).filter(_c.checked_at >= asked if asked else true())
     query = select(
         func.count().label("sessions"),
@@ -83,7 +92,7 @@ def archive_totals(conn: Connection, asked: datetime | None) -> dict[str, Any]:
         func.coalesce(func.sum(_c.files), 0).label("files"),
         func.max(_c.checked_at).label("last_at"),
     )
-    return dict(conn.execute(query.select_from(_with_checks)).mappings().one())
+    return fetch_one(conn, ArchiveTotals, query.select_from(_with_checks))
 
 
 def report_files(conn: Connection, session_id: str) -> dict[str, str]:
@@ -97,12 +106,12 @@ def add_filing(conn: Connection, session_id: str, told: Mapping[str, object]) ->
         conn.execute(insert(filing).values(session_id=session_id, **told))
 
 
-def filings(conn: Connection, session_id: str) -> Sequence[RowMapping]:
+def filings(conn: Connection, session_id: str) -> Sequence[FilingRow]:
     query = select(filing).where(filing.c.session_id == session_id).order_by(filing.c.at)
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, FilingRow, query)
 
 
-def transferred(conn: Connection) -> dict[str, RowMapping]:
+def transferred(conn: Connection) -> dict[str, FilingRow]:
     """The last entry of each session that went to the historical archive."""
     query = select(filing).where(filing.c.place == "archive").order_by(filing.c.at)
-    return {row["session_id"]: row for row in conn.execute(query).mappings()}
+    return {row.session_id: row for row in fetch_all(conn, FilingRow, query)}

@@ -4,9 +4,11 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 from datetime import datetime
 
-from sqlalchemy import Connection, RowMapping, delete, func, insert, select, update
+from sqlalchemy import Connection, delete, func, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
+from server.store.archive.rows import StoredFileRow
+from server.store.rows import fetch_all
 from server.store.tables.archive import stored_file
 
 _f = stored_file.c
@@ -44,19 +46,19 @@ def forget_folder(conn: Connection, folder: str) -> None:
 
 def due_for_fixity_check(
     conn: Connection, before: datetime, after: str, most: int
-) -> Sequence[RowMapping]:
+) -> Sequence[StoredFileRow]:
     """The next by name that have not been found sound since `before`."""
     unread = _f.checked_at.is_(None) | (_f.checked_at < before) | (_f.fault != "")
     query = select(stored_file).where(_f.name > after, unread).order_by(_f.name).limit(most)
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, StoredFileRow, query)
 
 
 def record_fixity_checks(
-    conn: Connection, found: Sequence[tuple[RowMapping, str]], at: datetime
+    conn: Connection, found: Sequence[tuple[StoredFileRow, str]], at: datetime
 ) -> None:
     """Each with its fault. One that was replaced or deleted while it was read has none."""
     for row, fault in found:
-        same = update(stored_file).filter_by(name=row["name"], sha256=row["sha256"])
+        same = update(stored_file).filter_by(name=row.name, sha256=row.sha256)
         conn.execute(same.values(checked_at=at, fault=fault))
 
 

@@ -6,7 +6,14 @@ from typing import Any
 
 from sqlalchemy import Connection, and_, delete, func, insert, or_, select, update
 
-from server.store.accounts.people import Line
+from server.store.meeting.rows import (
+    AgendaItemRow,
+    CellSession,
+    DocumentRow,
+    ListedSession,
+    NamedSummons,
+    ReadDocument,
+)
 from server.store.meeting.sessions import NOT_ENDED
 from server.store.tables.federation import outbox
 from server.store.tables.main import (
@@ -21,13 +28,13 @@ from server.store.tables.main import (
 from voting.kinds import ONE_ROOM
 
 
-def create_session(conn: Connection, values: Line) -> None:
+def create_session(conn: Connection, values: Values) -> None:
     conn.execute(insert(session).values(**values))
 
 
-def session_by_id(conn: Connection, session_id: str) -> Line | None:
+def session_by_id(conn: Connection, session_id: str) -> CellSession | None:
     """With `cell_name` and `committee`."""
-    return conn.execute(_sessions().where(session.c.id == session_id)).mappings().first()
+    return fetch_first(conn, CellSession, _sessions().where(session.c.id == session_id))
 
 
 def lock_schedule(conn: Connection) -> None:
@@ -65,14 +72,10 @@ def group_session_times(conn: Connection, cell_id: str, but: str) -> Sequence[da
     return conn.execute(query).scalars().all()
 
 
-def upcoming_sessions(conn: Connection, cell_id: str) -> Sequence[Line]:
+def upcoming_sessions(conn: Connection, cell_id: str) -> Sequence[CellSession]:
     """A cell's sessions that are summoned and not opened yet, the next one first."""
     ahead = (session.c.cell_id == cell_id, session.c.stage.in_(("convened", "waiting")))
-    return conn.execute(_sessions().where(*ahead).order_by(session.c.starts_at)).mappings().all()
-
-
-def stage_of(conn: Connection, session_id: str) -> str | None:
-    return conn.execute(select(session.c.stage).where(session.c.id == session_id)).scalar()
+    return fetch_all(conn, CellSession, _sessions().where(*ahead).order_by(session.c.starts_at))
 
 
 def lock_session(conn: Connection, session_id: str) -> str | None:
@@ -81,11 +84,13 @@ def lock_session(conn: Connection, session_id: str) -> str | None:
     return conn.execute(query).scalar()
 
 
-def change_session(conn: Connection, session_id: str, values: Line) -> None:
+def change_session(conn: Connection, session_id: str, values: Values) -> None:
     conn.execute(update(session).where(session.c.id == session_id).values(**values))
 
 
-def sessions_for(conn: Connection, account_id: str, led_cells: Iterable[str]) -> Sequence[Line]:
+def sessions_for(
+    conn: Connection, account_id: str, led_cells: Iterable[str]
+) -> Sequence[ListedSession]:
     """Those the account was summoned to as a member who has not left, and drafts of led cells.
 
     With `documents` and `documents_read` (to the last page, by this account), newest first.
@@ -130,7 +135,7 @@ def sessions_for(conn: Connection, account_id: str, led_cells: Iterable[str]) ->
         )
         .order_by(session.c.starts_at.desc(), session.c.id)
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, ListedSession, query)
 
 
 def _sessions() -> Any:
@@ -152,9 +157,9 @@ def receipts(conn: Connection, session_ids: Iterable[str]) -> dict[str, tuple[st
     return {session_id: (receipt or "", body) for session_id, receipt, body in rows}
 
 
-def agenda(conn: Connection, session_id: str) -> Sequence[Line]:
+def agenda(conn: Connection, session_id: str) -> Sequence[AgendaItemRow]:
     query = select(agenda_item).where(agenda_item.c.session_id == session_id)
-    return conn.execute(query.order_by(agenda_item.c.number)).mappings().all()
+    return fetch_all(conn, AgendaItemRow, query.order_by(agenda_item.c.number))
 
 
 def put_agenda(conn: Connection, session_id: str, items: Sequence[Mapping[str, Any]]) -> None:
@@ -170,7 +175,7 @@ def put_agenda(conn: Connection, session_id: str, items: Sequence[Mapping[str, A
     )
 
 
-def documents(conn: Connection, session_id: str, member_id: str | None) -> Sequence[Line]:
+def documents(conn: Connection, session_id: str, member_id: str | None) -> Sequence[ReadDocument]:
     """With `my_last_page` of that member (0: not opened) and how many members opened each."""
     readers = (
         select(read_mark.c.document_id, func.count().label("readers"))
@@ -189,18 +194,18 @@ def documents(conn: Connection, session_id: str, member_id: str | None) -> Seque
         .where(document.c.session_id == session_id)
         .order_by(document.c.uploaded_at, document.c.id)
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, ReadDocument, query)
 
 
-def document_by_id(conn: Connection, session_id: str, document_id: str) -> Line | None:
+def document_by_id(conn: Connection, session_id: str, document_id: str) -> DocumentRow | None:
     query = select(document).where(
         document.c.session_id == session_id, document.c.id == document_id
     )
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, DocumentRow, query)
 
 
-def create_document(conn: Connection, values: Line) -> None:
-    conn.execute(insert(document).values(**values))
+def create_document(conn: Connection, row: DocumentRow) -> None:
+    conn.execute(insert(document).values({c.name: getattr(row, c.name) for c in document.c}))
 
 
 def delete_document(conn: Connection, document_id: str) -> None:
@@ -219,7 +224,7 @@ def mark_read(conn: Connection, document_id: str, member_id: str, page: int, now
         conn.execute(update(read_mark).where(mine).values(last_page=page, at=now))
 
 
-def summonses(conn: Connection, session_id: str) -> Sequence[Line]:
+def summonses(conn: Connection, session_id: str) -> Sequence[NamedSummons]:
     """With the members' names and telephones, in roster order."""
     query = (
         select(summons, member.c.name, member.c.phone)
@@ -227,7 +232,7 @@ def summonses(conn: Connection, session_id: str) -> Sequence[Line]:
         .where(summons.c.session_id == session_id)
         .order_by(summons.c.person)
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, NamedSummons, query)
 
 
 def put_summonses(conn: Connection, session_id: str, rows: Sequence[Mapping[str, Any]]) -> None:

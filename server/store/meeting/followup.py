@@ -6,17 +6,20 @@ It is read from their logs and summaries and has no table of its own.
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 
-from sqlalchemy import Connection, and_, exists, select
+from sqlalchemy import Connection, and_, exists, literal, select
 
 from server.base.access_scope import AccessScope
 from server.store.accounts.assignments import scope_filter
-from server.store.accounts.people import Line
+from server.store.meeting.rows import CalendarEntry, EndedSessionEntry
+from server.store.rows import fetch_all
 from server.store.tables.federation import followed, inbox
 from server.store.tables.main import event, event_payload, member, session, summons
 from server.store.tables.oversight import summary
 
 
-def log_entries(conn: Connection, cell_id: str, types: Iterable[str]) -> Sequence[Line]:
+def log_entries(
+    conn: Connection, cell_id: str, types: Iterable[str]
+) -> Sequence[EndedSessionEntry]:
     """Of sessions that were opened and have ended, in order; none whose content was destroyed."""
     beside = and_(
         event_payload.c.session_id == event.c.session_id, event_payload.c.seq == event.c.seq
@@ -35,7 +38,7 @@ def log_entries(conn: Connection, cell_id: str, types: Iterable[str]) -> Sequenc
             event_payload.c.body != "",
         )
     )
-    return conn.execute(query.order_by(session.c.closed_at, event.c.seq)).mappings().all()
+    return fetch_all(conn, EndedSessionEntry, query.order_by(session.c.closed_at, event.c.seq))
 
 
 def summoned_members(conn: Connection, cell_id: str) -> dict[tuple[str, str], tuple[str, str]]:
@@ -54,10 +57,11 @@ def memberships(conn: Connection, account_id: str) -> dict[str, str]:
     return {row.id: row.cell_id for row in conn.execute(query)}
 
 
-def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Line]:
+def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[CalendarEntry]:
     received = exists().where(event.c.session_id == session.c.id, event.c.type == "report-received")
     query = (
-        select(session, summary.c.figures, received.label("received"))
+        select(*session.c["cell_id", "title", "kind", "starts_at", "stage"], summary.c.figures)
+        .add_columns(literal("").label("peer_id"), received.label("received"))
         .outerjoin(summary, summary.c.session_id == session.c.id)
         .where(
             session.c.cell_id == cell_id,
@@ -65,17 +69,20 @@ def own_sessions(conn: Connection, cell_id: str, since: datetime) -> Sequence[Li
             (session.c.starts_at >= since) | (session.c.kind == "congress"),
         )
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, CalendarEntry, query)
 
 
-def followed_sessions(conn: Connection, sight: AccessScope, since: datetime) -> Sequence[Line]:
+def followed_sessions(
+    conn: Connection, sight: AccessScope, since: datetime
+) -> Sequence[CalendarEntry]:
     reported, summed = (
         and_(table.c.peer_id == followed.c.peer_id, table.c.session_id == followed.c.session_id)
         for table in (inbox, summary)
     )
     query = (
-        select(followed, summary.c.figures, exists().where(reported).label("received"))
+        select(*followed.c["peer_id", "cell_id", "title", "starts_at", "stage"], summary.c.figures)
+        .add_columns(literal("").label("kind"), exists().where(reported).label("received"))
         .outerjoin(summary, summed)
         .where(followed.c.starts_at >= since, scope_filter(sight, followed))
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, CalendarEntry, query)

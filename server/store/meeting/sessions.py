@@ -7,6 +7,14 @@ from typing import Any
 from sqlalchemy import Connection, RowMapping, and_, bindparam, insert, select, update
 
 from server.session.log.stages import ENDED, RUNNING, Stage
+from server.store.meeting.rows import (
+    CertifiedKey,
+    CheckpointRow,
+    DocumentRow,
+    ReadMark,
+    RoomDeviceRow,
+)
+from server.store.rows import fetch_all, fetch_first
 from server.store.tables.federation import outbox
 from server.store.tables.main import (
     account,
@@ -86,13 +94,13 @@ def held_since(conn: Connection, when: datetime) -> list[str]:
     return list(conn.execute(query.order_by(session.c.opened_at)).scalars())
 
 
-def documents(conn: Connection, session_id: str) -> list[RowMapping]:
-    return list(conn.execute(_DOCUMENTS, {"session": session_id}).mappings())
+def documents(conn: Connection, session_id: str) -> list[DocumentRow]:
+    return fetch_all(conn, DocumentRow, _DOCUMENTS, {"session": session_id})
 
 
-def read_marks(conn: Connection, session_id: str) -> list[RowMapping]:
+def read_marks(conn: Connection, session_id: str) -> list[ReadMark]:
     """document_id, member_id, last_page of every member who opened a document."""
-    return list(conn.execute(_READ_MARKS, {"session": session_id}).mappings())
+    return fetch_all(conn, ReadMark, _READ_MARKS, {"session": session_id})
 
 
 def report_delivery(conn: Connection, session_id: str) -> RowMapping | None:
@@ -132,7 +140,7 @@ def certified_sign_ins(conn: Connection, session_id: str) -> frozenset[tuple[str
 
 def device_keys_of(
     conn: Connection, account_id: str, sign_in_id: str | None
-) -> Sequence[RowMapping]:
+) -> Sequence[CertifiedKey]:
     """Keys of an account, or of one sign-in of it, in sessions not ended: session_id,
     sign_in_id, person, key_id."""
     query = (
@@ -158,20 +166,20 @@ def device_keys_of(
     )
     if sign_in_id is not None:
         query = query.where(device_key.c.sign_in_id == sign_in_id)
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, CertifiedKey, query)
 
 
 def add_checkpoint(conn: Connection, values: dict[str, Any]) -> None:
     conn.execute(insert(checkpoint).values(**values))
 
 
-def last_checkpoint(conn: Connection, session_id: str) -> RowMapping | None:
-    return conn.execute(_LAST_CHECKPOINT, {"session": session_id}).mappings().first()
+def last_checkpoint(conn: Connection, session_id: str) -> CheckpointRow | None:
+    return fetch_first(conn, CheckpointRow, _LAST_CHECKPOINT, {"session": session_id})
 
 
-def checkpoints(conn: Connection, session_id: str) -> list[RowMapping]:
+def checkpoints(conn: Connection, session_id: str) -> list[CheckpointRow]:
     query = select(checkpoint).where(checkpoint.c.session_id == session_id)
-    return list(conn.execute(query.order_by(checkpoint.c.n)).mappings())
+    return fetch_all(conn, CheckpointRow, query.order_by(checkpoint.c.n))
 
 
 def add_pairing(conn: Connection, values: dict[str, Any], now: datetime) -> None:
@@ -182,25 +190,23 @@ def add_pairing(conn: Connection, values: dict[str, Any], now: datetime) -> None
     conn.execute(insert(room_device).values(**values))
 
 
-def use_pairing(conn: Connection, code_hash: str, now: datetime) -> RowMapping | None:
+def use_pairing(conn: Connection, code_hash: str, now: datetime) -> RoomDeviceRow | None:
     """The pairing of an unused code that still holds, which this uses up; else None."""
-    row = (
-        conn.execute(
-            select(room_device).where(
-                room_device.c.code_hash == code_hash,
-                room_device.c.expires_at > now,
-                room_device.c.paired_at.is_(None),
-                _holds(),
-            )
-        )
-        .mappings()
-        .first()
+    row = fetch_first(
+        conn,
+        RoomDeviceRow,
+        select(room_device).where(
+            room_device.c.code_hash == code_hash,
+            room_device.c.expires_at > now,
+            room_device.c.paired_at.is_(None),
+            _holds(),
+        ),
     )
     if row is None:
         return None
     used = conn.execute(
         update(room_device)
-        .where(room_device.c.id == row["id"], room_device.c.paired_at.is_(None))
+        .where(room_device.c.id == row.id, room_device.c.paired_at.is_(None))
         .values(paired_at=now)
     )
     return row if used.rowcount == 1 else None
@@ -225,20 +231,20 @@ def active_sign_ins(conn: Connection, session_id: str, now: datetime) -> list[tu
     return [(person, sign_in_id) for person, sign_in_id in conn.execute(query)]
 
 
-def paired_rooms(conn: Connection, session_id: str) -> Sequence[RowMapping]:
+def paired_rooms(conn: Connection, session_id: str) -> Sequence[RoomDeviceRow]:
     """The meeting room's devices that are paired to this session, the oldest first."""
     query = select(room_device).where(
         room_device.c.session_id == session_id, room_device.c.paired_at.is_not(None), _holds()
     )
-    return conn.execute(query.order_by(room_device.c.paired_at)).mappings().all()
+    return fetch_all(conn, RoomDeviceRow, query.order_by(room_device.c.paired_at))
 
 
-def paired_room(conn: Connection, device: str) -> RowMapping | None:
+def paired_room(conn: Connection, device: str) -> RoomDeviceRow | None:
     """A meeting room's device; None if it is not paired."""
     query = select(room_device).where(
         room_device.c.id == device, room_device.c.paired_at.is_not(None), _holds()
     )
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, RoomDeviceRow, query)
 
 
 def end_pairing(conn: Connection, session_id: str, device: str, now: datetime) -> bool:

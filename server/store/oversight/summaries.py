@@ -4,11 +4,13 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, delete, exists, insert, literal, select
+from sqlalchemy import Connection, delete, exists, insert, literal, select
 
 from server.base.access_scope import AccessScope, Cell
 from server.session.log.stages import ENDED
 from server.store.accounts.assignments import scope_filter
+from server.store.oversight.rows import SummaryRow, UnsummarisedReport, UnsummarisedSession
+from server.store.rows import fetch_all
 from server.store.tables.federation import followed, inbox
 from server.store.tables.main import cell, session
 from server.store.tables.oversight import petition, summary
@@ -26,7 +28,7 @@ def _lacking(session_id: Any, version: Any, reckoning: int) -> Any:
 
 def reports_without_summary(
     conn: Connection, reckoning: int, after: int, most: int
-) -> Sequence[RowMapping]:
+) -> Sequence[UnsummarisedReport]:
     """Received reports by the number of their receipt, which a corrected one gets anew."""
     same = (followed.c.peer_id == inbox.c.peer_id) & (followed.c.session_id == inbox.c.session_id)
     query = (
@@ -34,12 +36,12 @@ def reports_without_summary(
         .join_from(inbox, followed, same)
         .where(inbox.c.number > after, _lacking(inbox.c.session_id, inbox.c.number, reckoning))
     )
-    return conn.execute(query.order_by(inbox.c.number).limit(most)).mappings().all()
+    return fetch_all(conn, UnsummarisedReport, query.order_by(inbox.c.number).limit(most))
 
 
 def own_sessions_without_summary(
     conn: Connection, reckoning: int, most: int
-) -> Sequence[RowMapping]:
+) -> Sequence[UnsummarisedSession]:
     query = (
         select(
             session.c.id.label("session_id"),
@@ -55,12 +57,14 @@ def own_sessions_without_summary(
             _lacking(session.c.id, session.c.corrections, reckoning),
         )
     )
-    return conn.execute(query.order_by(session.c.starts_at.desc()).limit(most)).mappings().all()
+    return fetch_all(
+        conn, UnsummarisedSession, query.order_by(session.c.starts_at.desc()).limit(most)
+    )
 
 
-def put(conn: Connection, of: RowMapping, reckoning: int, figures: Any) -> None:
-    conn.execute(delete(summary).where(summary.c.session_id == of["session_id"]))
-    named = {name: of[name] for name in (*NAMED, "version")}
+def put(conn: Connection, of: UnsummarisedSession, reckoning: int, figures: Any) -> None:
+    conn.execute(delete(summary).where(summary.c.session_id == of.session_id))
+    named = {name: getattr(of, name) for name in (*NAMED, "version")}
     conn.execute(insert(summary).values(**named, reckoning=reckoning, figures=figures))
 
 
@@ -70,16 +74,16 @@ def put_petitions(conn: Connection, session_id: str, texts: Mapping[str, str]) -
         conn.execute(insert(petition).values(session_id=session_id, id=one, text=text))
 
 
-def cell_summaries(conn: Connection, sight: AccessScope, which: Cell) -> Sequence[RowMapping]:
+def cell_summaries(conn: Connection, sight: AccessScope, which: Cell) -> Sequence[SummaryRow]:
     query = _seen(sight).filter_by(peer_id=which[0], cell_id=which[1])
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, SummaryRow, query)
 
 
 def summaries_between(
     conn: Connection, sight: AccessScope, begin: datetime, end: datetime, most: int
-) -> Sequence[RowMapping]:
+) -> Sequence[SummaryRow]:
     query = _seen(sight).where(summary.c.starts_at >= begin, summary.c.starts_at < end)
-    return conn.execute(query.limit(most)).mappings().all()
+    return fetch_all(conn, SummaryRow, query.limit(most))
 
 
 def _seen(sight: AccessScope) -> Any:

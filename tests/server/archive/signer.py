@@ -24,7 +24,7 @@ PDF = f"{RESOLUTION}.pdf"
 
 
 def record_of(f: Forger, stem: str = RESOLUTION) -> Record:
-    return Record.from_row({"sealed": f.data[f"{stem}.json"]})
+    return Record.from_signed_json(f.data[f"{stem}.json"])
 
 
 def unsigned(f: Forger) -> bytes:

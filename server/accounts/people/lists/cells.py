@@ -4,8 +4,9 @@ import re
 from collections.abc import Mapping
 from datetime import date
 
-from server.accounts.people.models import MemberKind, Temporary
+from server.accounts.people.models import MemberKind
 from server.base.names import fold_for_matching, normalise_phone, same_name
+from server.store.accounts.rows import Temporary
 from voting.eligibility import Circumstance
 
 KINDS: Mapping[str, MemberKind] = {

@@ -240,7 +240,7 @@ async def test_the_committee_believes_no_record_and_reminders_go_to_whose_turn_i
     ok(await scribe.issue("resolution"))
     files = await issued_files(cell.services, SESSION)
     record, pdf = (
-        Record.from_row({"sealed": files["resolution-v1.json"]}),
+        Record.from_signed_json(files["resolution-v1.json"]),
         files["resolution-v1.pdf"],
     )
     report = unpack_report(await cell.services.blobs.get(package_blob(SESSION)))

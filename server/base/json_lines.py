@@ -1,0 +1,10 @@
+"""JSON Lines in canonical form, as exports hold a log and the recorder's statements."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from voting.signing import canonical_bytes
+
+
+def json_lines(records: Iterable[Mapping[str, Any]]) -> bytes:
+    return b"".join(canonical_bytes(dict(record)) + b"\n" for record in records)

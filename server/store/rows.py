@@ -1,0 +1,48 @@
+"""Turns query results into the typed rows that the store returns.
+
+Each area defines its rows in a `rows` module, as frozen dataclasses. A class named `<Table>Row`
+has exactly the columns of that table; every other class is the shape of one query.
+"""
+
+from collections.abc import Callable, Mapping
+from dataclasses import fields
+from functools import cache
+from operator import itemgetter
+from typing import Any, TypeVar
+
+from sqlalchemy import Connection, Executable
+
+R = TypeVar("R")
+Values = Mapping[str, object]  # by name: the columns to write, or the parameters of a query
+
+
+def fetch_all(
+    conn: Connection, row_type: type[R], query: Executable, parameters: Values | None = None
+) -> list[R]:
+    """Raises TypeError unless the query's columns are the fields of `row_type`, in any order."""
+    with conn.execute(query, parameters) as result:
+        in_field_order = _field_order(row_type, tuple(result.keys()))  # type: ignore[arg-type]
+        return [row_type(*in_field_order(row)) for row in result.all()]
+
+
+def fetch_first(
+    conn: Connection, row_type: type[R], query: Executable, parameters: Values | None = None
+) -> R | None:
+    with conn.execute(query, parameters) as result:
+        in_field_order = _field_order(row_type, tuple(result.keys()))  # type: ignore[arg-type]
+        row = result.first()
+    return None if row is None else row_type(*in_field_order(row))
+
+
+def fetch_one(conn: Connection, row_type: type[R], query: Executable) -> R:
+    """Raises ValueError unless there is exactly one row."""
+    (row,) = fetch_all(conn, row_type, query)
+    return row
+
+
+@cache
+def _field_order(row_type: Any, columns: tuple[str, ...]) -> Callable[[Any], Any]:
+    names = [field.name for field in fields(row_type)]
+    if sorted(names) != sorted(columns):
+        raise TypeError(f"{row_type.__name__} has the fields {names}, the query {columns}")
+    return itemgetter(*map(columns.index, names))
