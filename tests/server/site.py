@@ -108,7 +108,7 @@ class Site:
     ) -> str:
         now = self.clock() - dt.timedelta(days=1)
         known = people.account_by_phone(conn, phone)
-        account_id = str(known["id"]) if known else new_id()
+        account_id = str(known.id) if known else new_id()
         if known is None:
             people.create_account(conn, account_id, phone, name, now)
         for role in roles:

@@ -64,6 +64,8 @@ def validate_items(
         if body.id is not None and body.id not in left:
             raise BadInput("item_unknown", number=number)
         left.discard(body.id or "")
+        decision = body.decision if body.kind == "vote" else "ordinary"
+        contents = sorted(set(body.contents))
         item = {
             "id": body.id or new_id(),
             "number": number,
@@ -71,10 +73,10 @@ def validate_items(
             "title": title,
             "minutes": body.minutes,
             "motion": motion if body.kind == "vote" else None,
-            "decision": body.decision if body.kind == "vote" else "ordinary",
-            "contents": sorted(set(body.contents)),
+            "decision": decision,
+            "contents": contents,
         }
-        if bars := item_bars(item["decision"], item["contents"], draft.mode, rules):
+        if bars := item_bars(decision, contents, draft.mode, rules):
             raise Conflict("item_barred", number=number, why=bars[0])
         if body.kind == "vote" and not may_decide(draft.kind, body.decision, rules):
             raise Conflict("item_for_the_cell", number=number)

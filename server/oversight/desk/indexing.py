@@ -71,7 +71,7 @@ class Indexer:
         database = self.services.database
         own = await database.read(summaries.own_sessions_without_summary, INDEX_VERSION, BATCH_SIZE)
         for row in own:
-            await self._keep(row, await database.read(events.entries_after, row["session_id"], 0))
+            await self._keep(row, await database.read(events.entries_after, row.session_id, 0))
         if self.services.clock() - self._since > RETRY_DELAY:
             self._after, self._since = 0, self.services.clock()
         last = await database.read(peers.next_number) - 1

@@ -12,6 +12,7 @@ from server.session.log import events as e
 from server.store.attachment_blobs import file_blob
 from server.store.federation import peers
 from server.store.meeting import convening, sessions
+from server.store.meeting.rows import DocumentRow
 from server.store.recordings import handovers
 from server.store.recordings import status as status_store
 from tests.server.documents.issuing.office import Person, people_of
@@ -75,7 +76,7 @@ async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
     m.append([e.RecordingFinished(**end)], e.RECORDER)
     people = await people_of(cell, m)
     listed = asdict(paper) | {"session_id": SESSION, "uploaded_at": m.now, "uploaded_by": "p01"}
-    await services.database.write(convening.create_document, listed)
+    await services.database.write(convening.create_document, DocumentRow(**listed, stays=False))
     posted = {"received_at": m.now, "body": body, "signature": signed["X-Signature"]}
     await services.database.write(sessions.add_checkpoint, said | by | posted)
     await services.database.write(status_store.finish, SESSION, end, m.now)

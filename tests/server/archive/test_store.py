@@ -11,6 +11,7 @@ from server.base.texts import say
 from server.documents.issuing.signature_status import update_signature_summary
 from server.store.archive import disposals
 from server.store.archive import sessions as sessions_store
+from server.store.archive.rows import ArchiveTotals
 from server.store.blob_inventory import InventoriedBlobs
 from server.store.blobs import LocalBlobs
 from server.store.database import Connection, Database
@@ -34,29 +35,24 @@ async def test_what_is_damaged_is_due_sooner_and_twice_is_once(database: Databas
         assert sessions_store.due_for_fixity_check(conn, LATER, NOW, LATER) == []
         sessions_store.record_fixity_check(conn, "s", 3, ["Mất."], NOW)
         assert sessions_store.due_for_fixity_check(conn, LATER, NOW, LATER) == ["s"]
-        assert (sessions_store.count_damaged(conn), sessions_store.damaged(conn)[0]["faults"]) == (
+        assert (sessions_store.count_damaged(conn), sessions_store.damaged(conn)[0].faults) == (
             1,
             ["Mất."],
         )
-        assert sessions_store.archive_totals(conn, None) == {
-            "sessions": 1,
-            "waiting": 0,
-            "files": 3,
-            "last_at": NOW,
-        }
+        assert sessions_store.archive_totals(conn, None) == ArchiveTotals(
+            sessions=1, waiting=0, files=3, last_at=NOW
+        )
         assert [len(sessions_store.sessions(conn, cell)) for cell in ("c", "other")] == [1, 0]
         for at in (NOW, LATER):
             sessions_store.add_filing(conn, "s", {"place": "archive", "reference": "3", "at": at})
             films.request_film(conn, "s", "video", "Chung", at)
         assert (
-            sessions_store.transferred(conn)["s"]["at"]
-            == films.next_queued(conn)["asked_at"]
-            == NOW
+            sessions_store.transferred(conn)["s"].at == films.next_queued(conn)["asked_at"] == NOW
         )
 
         for values in ({"asked": {"name": "Chung"}}, {"hold": None}):
             disposals.change(conn, "s", "papers", values)
-        assert [row["asked"] for row in disposals.pending(conn)] == [{"name": "Chung"}]
+        assert [row.asked for row in disposals.pending(conn)] == [{"name": "Chung"}]
         assert disposals.on_hold(conn, "peer") == disposals.without_documents(conn, "peer") == []
         issuing.put_owed(conn, "s", {"minutes": 1}, NOW)
         update_signature_summary(conn, "peer", "s")
@@ -87,7 +83,7 @@ async def test_a_file_of_any_kind_is_read_again_until_it_is_deleted(database: Da
         await run_due_fixity_checks(
             SimpleNamespace(database=database, blobs=blobs, clock=lambda: now)
         )
-        return (await database.read(sessions_store.last_full_fixity_check))["faults"]
+        return (await database.read(sessions_store.last_full_fixity_check)).faults
 
     await disk.put("document/d1/1.webp", b"of an earlier version")
     await disk.put("others/file", b"not ours")

@@ -109,7 +109,7 @@ async def test_a_report_reaches_a_committee_that_moved_once_its_address_is_chang
         assert (moved["url"], moved["key_id"]) == (committee.url, upper.seal.key_id)
         await until(lambda: cell_side.events("report-received"))
     (line, *_) = await database.read(people.audit_lines, 1)
-    assert (line["action"], line["subject"]) == (
+    assert (line.action, line.subject) == (
         "peer.move",
         f"Đảng ủy xã Thử: http://127.0.0.1:9 → {committee.url}",
     )

@@ -80,7 +80,7 @@ async def tell(to: Installation, installation: str, *changes: Rotation) -> httpx
 
 async def actions(side: Installation) -> list[str]:
     assert side.services
-    return [line["action"] for line in await side.services.database.read(people.audit_lines, 50)]
+    return [line.action for line in await side.services.database.read(people.audit_lines, 50)]
 
 
 async def test_a_change_that_the_old_key_signed_is_taken_by_itself_and_told(

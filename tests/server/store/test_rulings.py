@@ -5,6 +5,7 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 
 from server.store.accounts import people, rulings
+from server.store.accounts.rows import RulingRow
 from server.store.database import Connection, Database
 from voting.rules import RuleValue
 
@@ -22,7 +23,7 @@ def enter(conn: Connection, n: int, key: str, value: RuleValue, since: date = DA
     document = {"issuer": "Đảng ủy xã Mường Tha", "number": f"{n}-QĐ/ĐU", "date": DAY}
     values = {"id": str(n), "key": key, "value": value, "effective_from": since, **document}
     made = {"account_id": "quyet", "created_at": NOW + timedelta(seconds=n)}
-    rulings.create_ruling(conn, {**values, **made})
+    rulings.create_ruling(conn, RulingRow(**values, **made))
 
 
 @pytest.mark.parametrize(

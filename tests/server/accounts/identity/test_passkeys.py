@@ -188,7 +188,7 @@ async def test_a_reset_by_two_people_ends_passkeys_too(village: Village) -> None
         accounts.account_of_member, village.members[MEMBER]
     )
     assert account is not None
-    assert await village.services.database.read(factors.passkeys, account["id"]) == []
+    assert await village.services.database.read(factors.passkeys, account.id) == []
 
 
 async def test_a_passkey_belongs_to_one_address(village: Village) -> None:

@@ -234,4 +234,4 @@ async def test_weak_passwords_are_refused_and_the_link_stays_good(village: Villa
 async def test_secrets_do_not_open_under_other_keys(village: Village) -> None:
     account_id = await village.person(MEMBER, "Quàng Văn Thịnh")
     rows = await village.services.database.read(factors.confirmed, account_id)
-    assert village.secrets[MEMBER].encode() not in rows[0]["secret"]
+    assert village.secrets[MEMBER].encode() not in rows[0].secret

@@ -53,7 +53,7 @@ async def test_a_password_is_one_whatever_keyboard_typed_it(village: Village, se
 def set_hash(conn: Connection, phone: str, hashed: str) -> None:
     account = people.account_by_phone(conn, phone)
     assert account is not None
-    accounts.set_password(conn, account["id"], hashed)
+    accounts.set_password(conn, account.id, hashed)
 
 
 async def test_the_password_alone_opens_nothing(village: Village) -> None:

@@ -73,7 +73,7 @@ async def test_codes_guessed_elsewhere_are_not_called_the_persons_own(village: V
     await browser.ok("POST", "/api/sign-in/password", right)
     account = await village.services.database.read(account_by_phone, SECRETARY)
     assert account is not None
-    await mistype(village, slow.FACTOR, account["id"])
+    await mistype(village, slow.FACTOR, account.id)
     code = {"kind": "totp", "code": village.code(SECRETARY)}
     answer = await browser("POST", "/api/sign-in/factor", code)
     assert answer.status_code == 429

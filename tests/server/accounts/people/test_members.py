@@ -38,7 +38,7 @@ async def test_a_new_member_has_an_account_that_no_password_opens(
     assert made.phone == "0912000001"
     assert not made.has_factor
     account = await desk.services.database.read(accounts.by_id, made.account_id)
-    assert account["password_hash"] is None
+    assert account.password_hash is None
     assert (await audit(desk))[0] == ("member.create", "Lò Văn B (Chi bộ bản Phiêng Lót)")
 
 
@@ -96,7 +96,7 @@ async def test_a_new_phone_moves_the_account_and_a_taken_one_is_refused(
         await change(desk, first.id, member(1, phone="0912000002"))
     await change(desk, first.id, member(1, phone="0912999999"))
     account = await desk.services.database.read(accounts.by_id, first.account_id)
-    assert account["phone"] == "0912999999"
+    assert account.phone == "0912999999"
     action, subject = (await audit(desk))[0]
     assert action == "member.change"
     assert "số điện thoại" in subject

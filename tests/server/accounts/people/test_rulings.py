@@ -42,7 +42,7 @@ async def listed(desk: Desk, key: str) -> Any:
 
 async def told(desk: Desk, person: Any) -> list[str]:
     rows = await desk.services.database.read(accounts.unseen_notices, person.account_id)
-    return [row["code"] for row in rows if row["code"].startswith("rule_")]
+    return [row.code for row in rows if row.code.startswith("rule_")]
 
 
 async def test_an_unsure_rule_is_confirmed_by_a_document(desk: Desk, people: list[Any]) -> None:

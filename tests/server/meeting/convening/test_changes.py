@@ -407,4 +407,4 @@ async def test_if_the_notices_cannot_be_written_nothing_is_moved(
     monkeypatch.undo()
     assert await log_of(cell, held) == ["convened"]
     rows = await cell.desk.services.database.read(store.summonses, held)
-    assert {row["reply"] for row in rows} == {"none", "coming"}
+    assert {row.reply for row in rows} == {"none", "coming"}

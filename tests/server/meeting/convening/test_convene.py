@@ -217,7 +217,7 @@ async def test_suspended_and_detained_members_stand_on_the_roster_but_are_not_su
     assert lines[cell.members[2].id].suspended
     assert lines[cell.members[3].id].prosecuted
     rows = await cell.desk.services.database.read(store.summonses, draft.id)
-    assert all(lines[row["member_id"]].id == row["person"] for row in rows)
+    assert all(lines[row.member_id].id == row.person for row in rows)
 
 
 async def test_each_confirmed_upper_committee_is_sent_the_schedule(cell: Cell, log: Log) -> None:

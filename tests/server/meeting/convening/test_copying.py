@@ -64,9 +64,9 @@ async def test_agenda_and_papers_come_along_and_the_copy_can_be_convened(
     [line] = [
         one
         for one in await cell.desk.services.database.read(people.audit_lines, 20)
-        if one["action"] == "session.copy"
+        if one.action == "session.copy"
     ]
-    assert line["subject"] == old.title
+    assert line.subject == old.title
 
 
 async def test_the_copy_stands_on_its_own(cell: Cell, pdf: Make) -> None:

@@ -1,5 +1,7 @@
 """A session in one room at the upper committee: its calendar, and the answer to its petition."""
 
+from types import SimpleNamespace
+
 from server.meeting.followup.open_tasks import answers_for
 from server.oversight.desk.indexing import Indexer
 from tests.server.federation.installations import meeting_of, ok
@@ -20,7 +22,7 @@ async def test_a_petition_comes_back_answered_and_the_calendar_is_for_who_follow
         ok(await officer.post(f"{DOSSIER}/dispatches", json=answer))
         await exchange(pair[0])
         (petition,) = ok(await leader.get("/api/cells/cell1/calendar"))["petitions"]
-        following = {"kind": "monthly", "cell_id": "cell1"}
+        following = SimpleNamespace(kind="monthly", cell_id="cell1")
         (brought,) = await pair[0].services.database.read(answers_for, following)
         assert petition["answer"] == brought.answer == answer["text"]
 

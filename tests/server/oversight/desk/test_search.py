@@ -13,6 +13,7 @@ from server.documents.search.log_passages import passages_of
 from server.store.database import Database
 from server.store.documents import search_index
 from server.store.oversight import summaries
+from server.store.oversight.rows import UnsummarisedSession
 from server.store.tables.main import member
 from tests.server.federation.installations import ok
 from tests.server.oversight.desk.conftest import DOSSIER, OPINION, Pair, of_cell
@@ -42,7 +43,7 @@ async def test_both_databases_find_the_same_with_and_without_marks(database: Dat
         search_index.SearchScope(AccessScope("me", {}), set(), set(), set()),
     )
     of = dict.fromkeys(summaries.NAMED, "a") | {"starts_at": now, "version": 1}
-    await database.write(summaries.put, of, 1, None)
+    await database.write(summaries.put, UnsummarisedSession(**of), 1, None)
     await database.write(search_index.put, "a", [Passage("task", "đảng 中文, replaced", now)])
     await database.write(search_index.put, "a", [Passage("task", text, now) for text in TEXTS])
     for typed, expected in FINDS.items():

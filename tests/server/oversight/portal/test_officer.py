@@ -189,10 +189,10 @@ async def test_a_returned_dossier_is_told_to_the_cells_leaders(pair: Pair):
         from server.store.accounts import accounts
 
         told_to = await services.database.read(accounts.unseen_notices, secretary)
-        assert [(row["code"], row["params"]["note"]) for row in told_to] == [
+        assert [(row.code, row.params["note"]) for row in told_to] == [
             ("report_returned", "Thiếu chữ ký")
         ]
-        assert told_to[0]["params"]["link"] == f"/phien/{SESSION}/sau-hop"
+        assert told_to[0].params["link"] == f"/phien/{SESSION}/sau-hop"
         known = (await services.database.read(convening.receipts, [SESSION]))[SESSION]
         [row] = await services.database.read(convening.sessions_for, secretary, ["cell1"])
         leader = Principal(

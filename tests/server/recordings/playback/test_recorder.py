@@ -143,8 +143,8 @@ async def test_a_signed_statement_is_kept_as_posted_and_enters_the_log(
     news = (await kinds(desk))[len(before) :]
     assert (news[0], news[-1]) == ("recording-gap", "checkpointed")
     [kept] = await desk.services.database.read(sessions.checkpoints, SESSION)
-    assert json.loads(kept["body"])["gaps"][0] == asdict(status(desk).gaps[0])
-    assert kept["key_id"] == recorder.signer.key_id
+    assert json.loads(kept.body)["gaps"][0] == asdict(status(desk).gaps[0])
+    assert kept.key_id == recorder.signer.key_id
     begun = await desk.services.database.read(status_store.by_session, SESSION)
     assert begun is not None
     assert (begun["started_at"], begun["finished_at"]) == (desk.now, None)

@@ -112,7 +112,7 @@ async def test_the_secretary_reads_hears_and_corrects_while_the_session_sits(
     await sitting.close()
     assert (await sitting.ask("p03", "heard")).json()["code"] == "draft_of_others"
     looks = await sitting.site.services.database.read(audit_log.list_entries, SESSION)
-    assert {"read", "played"} <= {json.loads(one["body"])["act"] for one in looks}
+    assert {"read", "played"} <= {json.loads(one.body)["act"] for one in looks}
 
 
 async def test_it_is_logged_after_the_report_goes_up_and_lies_nowhere_in_the_clear(
