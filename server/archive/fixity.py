@@ -122,9 +122,8 @@ class SessionFixityCheck:
             wanted |= {
                 file_blob(one["id"]): one["sha256"] for one in attachments_of(self._log).values()
             }
-        for record in map(
-            Record.from_row, await self.read(issuing.versions, self._sender, self.session)
-        ):
+        for version in await self.read(issuing.versions, self._sender, self.session):
+            record = Record.from_signed_json(version["sealed"])
             wanted[record.blob_name()] = record.sha256
         for blob, sha256 in wanted.items():
             await self._hashed(self.services.blobs.read(blob), sha256, blob)

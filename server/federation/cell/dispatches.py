@@ -49,7 +49,7 @@ class DispatchSync:
     async def _compare(self, to: Peer) -> None:
         read = self.services.database.read
         digest = dispatch_envelopes.digest(await read(store.kinds, to["id"]))
-        cells = {row["id"]: row["name"] for row in await read(people.cells)}
+        cells = {row.id: row.name for row in await read(people.cells)}
         here = DispatchesHere(cells=cells, digest=digest)
         there = await self.client.post_model(address(to), PATH, here, DispatchesThere)
         self._sent, self._replies = list(there.sent), None if there.same else set(there.replies)

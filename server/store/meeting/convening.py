@@ -15,6 +15,7 @@ from server.store.meeting.rows import (
     ReadDocument,
 )
 from server.store.meeting.sessions import NOT_ENDED
+from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.federation import outbox
 from server.store.tables.main import (
     agenda_item,
