@@ -131,6 +131,11 @@ class _Entry:
         return self.row is None or self.row.attempts == 0
 
 
+def _is_in_force(backoff: Backoff, now: datetime) -> bool:
+    """Not if it ends later than any backoff can: the clock was set back."""
+    return 0 < (backoff.retry_at - now).total_seconds() <= 2 * LONGEST_DELAY
+
+
 class Outbox:
     """Sends the due messages of some kinds, one after another and in the order of the kinds.
 
@@ -145,12 +150,16 @@ class Outbox:
         kinds: Sequence[Kind[Any]],
     ) -> None:
         self.services, self.client, self.random, self.kinds = services, client, random, kinds
-        self._next_polls: dict[str, datetime] = {}  # a new worker polls at once
+        # When each poll last succeeded and is next due. A new worker polls at once.
+        self._polled: dict[str, tuple[datetime, datetime]] = {}
 
     async def send_due(self) -> datetime | None:
         """Try each due message once. Returns when to call again, if anything is pending."""
         now = self.services.clock()
-        self._next_polls = {name: at for name, at in self._next_polls.items() if at > now}
+        # A poll that seems to have run in the future is due too: the clock was set back.
+        self._polled = {
+            name: span for name, span in self._polled.items() if span[0] <= now < span[1]
+        }
         times = [at for kind in self.kinds for at in await self._send_kind(kind)]
         return min(times, default=None)
 
@@ -160,7 +169,8 @@ class Outbox:
         if obsolete:
             await database.write(store.forget_failures, obsolete)
         for entry in entries:
-            at = self._next_polls.get(entry.id) or (entry.row and entry.row.next_try_at)
+            polled = self._polled.get(entry.id)
+            at = polled[1] if polled else entry.row and entry.row.next_try_at
             if at and at > self.services.clock():
                 times.append(at)
             elif kind.bulk and len(await database.read(sessions.running)) > 0:
@@ -198,8 +208,8 @@ class Outbox:
             await write(store.forget_failures, [entry.id])
         if kind.every is None:
             return clock()  # a transfer in batches may have more
-        self._next_polls[entry.id] = clock() + kind.every
-        return self._next_polls[entry.id]
+        self._polled[entry.id] = clock(), clock() + kind.every
+        return self._polled[entry.id][1]
 
     async def _down_until(self, peer: Peer, restart: bool) -> datetime | None:
         """When the peer is tried next, if it is in backoff. Probes it once that time has come."""
@@ -207,7 +217,7 @@ class Outbox:
         backoff = await database.read(store.backoff, peer["id"])
         if backoff is None:
             return None
-        if backoff.retry_at > now and not restart:
+        if _is_in_force(backoff, now) and not restart:
             return backoff.retry_at
         if not await self.client.is_reachable(address(peer)):
             return await database.write(self._extend_backoff, peer["id"], restart)
@@ -239,7 +249,7 @@ class Outbox:
 
     def _extend_backoff(self, conn: Connection, peer_id: str, restart: bool) -> datetime:
         now, before = self.services.clock(), store.backoff(conn, peer_id)
-        if before and before.retry_at > now and not restart:
+        if before and _is_in_force(before, now) and not restart:
             return before.retry_at  # another outbox of this worker has just found the same
         failures = before.failures if before and not restart else 0
         retry_at = now + timedelta(seconds=backoff_delay(failures, self.random()))

@@ -20,7 +20,7 @@ _KEPT = (  # what only the database can tell
     *_BACKUPS,
     *("worker_away", "scribe_away", "scribe_fails", "upload_waits", "disk_short", "alarm_unsent"),
     *("report_waiting", "committee_away", "history_differs", "archive_damaged", "overloaded"),
-    *("committee_older", "cell_newer"),
+    *("committee_older", "cell_newer", "outbox_fault"),
 )
 # While the first stands the others are not raised, and are not over for that.
 HIDES = {

@@ -189,6 +189,25 @@ async def test_a_poll_repeats_at_its_interval_and_a_failing_one_no_later(rig: Ri
     assert asked == [0, 3, 6, 7, 9, 12, 15]
 
 
+async def test_a_clock_that_is_set_back_stalls_neither_polls_nor_a_peer(rig: Rig, pair: Pair):
+    asked: list[datetime] = []
+
+    async def ask(to: Peer) -> None:
+        await rig.client.get(address(to), "/api/peer/holdings", Holdings)
+        asked.append(rig.now)
+
+    outbox = rig.outbox(poll("holdings", ask, timedelta(seconds=10)))
+    await outbox.send_due()
+    await pair[1].stop()
+    rig.pending = ["a"]
+    await rig.run()
+    await pair[1].start()
+    rig.now -= timedelta(hours=7)
+    await outbox.send_due()
+    await rig.run()
+    assert (len(asked), rig.pending) == (2, [])
+
+
 async def test_bulk_messages_wait_while_a_session_runs(rig: Rig):
     meeting = meeting_of(rig.cell).gather().open()
     await rig.cell.hold(meeting)
