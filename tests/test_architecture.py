@@ -1,6 +1,7 @@
 """Rules of the layout that the import-linter contracts in pyproject.toml do not cover."""
 
 import ast
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -82,6 +83,27 @@ def test_third_parties_stay_where_they_are_confined(library: str) -> None:
         for name, path in modules()
         for imported in imports(path)
         if inside(imported, library) and not inside(name, *CONFINED[library])
+    ]
+    assert not wrong, "\n".join(wrong)
+
+
+def test_untyped_rows_do_not_leave_the_store() -> None:
+    """Queries return the dataclasses of a `rows` module; SQLAlchemy's rows hold only `Any`."""
+    untyped = re.compile(r"\b(RowMapping|Row)\b")
+    wrong = [
+        name
+        for name, path in modules()
+        if not inside(name, "server.store") and "RowMapping" in path.read_text()
+    ]
+    wrong += [
+        f"{name}.{node.name}"
+        for name, path in modules()
+        if inside(name, "server.store")
+        for node in nodes(path)
+        if isinstance(node, ast.FunctionDef)
+        and not node.name.startswith("_")
+        and node.returns
+        and untyped.search(ast.unparse(node.returns))
     ]
     assert not wrong, "\n".join(wrong)
 

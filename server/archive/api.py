@@ -32,7 +32,8 @@ from server.store.accounts.audit_log import name_of
 from server.store.accounts.rulings import rules_on
 from server.store.archive import sessions as store
 from server.store.archive.rows import ArchivedSession, FilingRow
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
+from server.store.federation.rows import ReceivedReport
 from voting.ruleset import RuleSet
 
 MAX_FILINGS = 50  # of one session
@@ -211,7 +212,7 @@ def _rules(conn: Connection, now: datetime) -> RuleSet:
     return rules_on(conn, now.astimezone(VIETNAM).date())
 
 
-async def _received(call: Call) -> RowMapping | None:
+async def _received(call: Call) -> ReceivedReport | None:
     return None if is_cell(call.services) else await access_dossier(call)
 
 

@@ -20,8 +20,9 @@ from server.store.archive import disposals as store
 from server.store.archive import sessions as sessions_store
 from server.store.archive.rows import DisposalKind, DisposalRow
 from server.store.caller import Actor
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.recordings import retention
+from server.store.recordings.rows import RetainedSession
 
 
 class DisposalBody(KeepingBody):
@@ -57,7 +58,7 @@ class DisposalState(RetentionState):
 
 def load_disposal_state(
     conn: Connection, session_id: str, kind: DisposalKind, today: date
-) -> tuple[DisposalState, RowMapping]:
+) -> tuple[DisposalState, RetainedSession]:
     """With the session's row of `vault.subject`. Raises Conflict."""
     ended = sessions_store.get_session(conn, session_id)
     if ended is None:
@@ -101,10 +102,8 @@ def apply_disposal_action(
     return describe_disposal(conn, session_id, body.kind, actor, admin)
 
 
-def subject_of(now: DisposalState, row: RowMapping) -> str:
-    return say(
-        "archive.disposal.subject", what=now.kept.label, title=row["title"], cell=row["cell_name"]
-    )
+def subject_of(now: DisposalState, row: RetainedSession) -> str:
+    return say("archive.disposal.subject", what=now.kept.label, title=row.title, cell=row.cell_name)
 
 
 def describe_disposal(

@@ -63,7 +63,7 @@ async def _require_no_hold_above(
         return
     try:
         held = await client.get(
-            PeerAddress(committee["id"], committee["url"]), "/api/peer/holdings", Holdings
+            PeerAddress(committee.id, committee.url), "/api/peer/holdings", Holdings
         )
     except PeerRefused as refusal:
         if refusal.status == 404:
@@ -87,7 +87,7 @@ def _mark_destroyed(
     who = {"asked": now.asked["name"], "approved": now.approved["name"]}
     rule = say("archive.disposal.rule", source=now.kept.source, words=now.kept.words, **who)
     struck = (_drop_attachments if kind == "papers" else _drop_documents)(
-        conn, row["peer_id"], session_id
+        conn, row.peer_id, session_id
     )
     done = {"time": to_text(at), "rule": rule, "until": str(now.kept.until), **struck}
     store.change(conn, session_id, kind, {"destroyed": done, "waits": ""})
@@ -106,9 +106,7 @@ def _drop_attachments(conn: Connection, peer_id: str, session_id: str) -> dict[s
 def _drop_documents(conn: Connection, peer_id: str, session_id: str) -> dict[str, Any]:
     rows = issuing.versions(conn, peer_id, session_id)
     records = [
-        Record.from_signed_json(row["sealed"])
-        for row in rows
-        if row["name"] in DISPOSABLE_DOCUMENTS
+        Record.from_signed_json(row.sealed) for row in rows if row.name in DISPOSABLE_DOCUMENTS
     ]
     issuing.drop(conn, peer_id, session_id, DISPOSABLE_DOCUMENTS)
     index_issued(conn, peer_id, session_id)
@@ -135,5 +133,5 @@ async def _wipe(services: CoreServices, session_id: str, done: dict[str, Any]) -
                     doomed.add(name)
     rows = await services.database.read(issuing.session_versions, session_id)
     # What a sender said of one document's bytes must not take another document along.
-    for name in doomed - {Record.from_signed_json(row["sealed"]).blob_name() for row in rows}:
+    for name in doomed - {Record.from_signed_json(row.sealed).blob_name() for row in rows}:
         await blobs.delete(name)

@@ -27,8 +27,9 @@ from server.store.accounts.rulings import rules_on
 from server.store.archive import disposals
 from server.store.attachment_blobs import file_blob
 from server.store.blobs import BlobMissing, translate_os_errors
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.federation import attachments, peer_keys, peers
+from server.store.federation.rows import ReceivedReport
 from server.verify import enclosed as parts
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.dossier import FORMAT
@@ -48,7 +49,11 @@ class DossierSource:
     """Reads a session's dossier parts. `row` is the received report, or None at the cell."""
 
     def __init__(
-        self, services: Services, row: RowMapping | None, export: dict[str, bytes], now: datetime
+        self,
+        services: Services,
+        row: ReceivedReport | None,
+        export: dict[str, bytes],
+        now: datetime,
     ) -> None:
         self.services, self.row, self.export, self.now = services, row, export, now
         self.log: Sequence[VerifiedEntry] = read_log(export[LOG].split(b"\n")[:-1], Findings())
@@ -90,10 +95,10 @@ class DossierSource:
         keys = json.loads(self.export[KEYS])
         if self.row:
             had = keys["installation"]["rotations"]
-            heard = map(json.loads, peer_keys.rotations(conn, self.row["peer_id"]))
+            heard = map(json.loads, peer_keys.rotations(conn, self.row.peer_id))
             had += [one for one in heard if one not in had]
         elif upper := peers.committee(conn):
-            keys["committee_rotations"] = [*map(json.loads, peer_keys.rotations(conn, upper["id"]))]
+            keys["committee_rotations"] = [*map(json.loads, peer_keys.rotations(conn, upper.id))]
         return canonical_bytes(keys)
 
     async def _reports(self) -> list[Part]:
@@ -105,9 +110,9 @@ class DossierSource:
             return []
         received = {}
         if self.row:
-            of = self.row["peer_id"], self.session
+            of = self.row.peer_id, self.session
             rows = await self.services.database.read(peers.returned_reports, *of)
-            received = {one["sha256"]: one["blob"] for one in rows}
+            received = {one.sha256: one.blob for one in rows}
         for correction in parts.payloads_of(self.log, "report-corrected"):
             version = correction["version"] - 1
             blob = received.get(correction["corrects"], package_blob(self.session, version))
@@ -118,7 +123,7 @@ class DossierSource:
         blob = file_blob(paper["id"])
         if self.row:
             here = await self.services.database.read(
-                attachments.received, self.row["peer_id"], self.session
+                attachments.received, self.row.peer_id, self.session
             )
             if paper["sha256"] not in here:
                 return {"reason": "at-the-cell"}
@@ -133,12 +138,12 @@ class DossierSource:
         except BlobMissing:
             return LOST
 
-    async def _receipts(self, row: RowMapping) -> list[dict[str, Any]]:
-        given, of = ReportReceipt.model_validate_json(row["receipt"]), (self.session, row["sha256"])
+    async def _receipts(self, row: ReceivedReport) -> list[dict[str, Any]]:
+        given, of = ReportReceipt.model_validate_json(row.receipt), (self.session, row.sha256)
         receipt = statements.receipt(*of, given.number, given.committee, given.received_at)
         signed: list[dict[str, Any]] = [{"record": receipt, "signature": given.signature}]
-        status = await report_status(self.services, row["peer_id"], self.session)
-        if status.signature and status.reviewed_at and status.sha256 == row["sha256"]:
+        status = await report_status(self.services, row.peer_id, self.session)
+        if status.signature and status.reviewed_at and status.sha256 == row.sha256:
             review = statements.review(*of, status.state, status.note, status.reviewed_at)
             signed.append({"record": review, "signature": status.signature})
         return signed
@@ -149,7 +154,7 @@ def _destroyed(done: dict[str, Any]) -> dict[str, str]:
 
 
 async def load_dossier_source(
-    services: Services, session_id: str, row: RowMapping | None, now: datetime
+    services: Services, session_id: str, row: ReceivedReport | None, now: datetime
 ) -> DossierSource:
     """Raises NotFound or Unavailable."""
     if row is None:

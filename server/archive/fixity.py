@@ -28,9 +28,9 @@ from server.store.attachment_blobs import file_blob
 from server.store.blob_inventory import stream_sha256
 from server.store.blobs import BlobMissing
 from server.store.core import BlobStream, CoreServices
-from server.store.database import RowMapping
 from server.store.documents import issuing
 from server.store.federation import attachments, peer_keys, peers
+from server.store.federation.rows import ReceivedReport
 from server.store.meeting import events, sessions
 from server.store.recordings import films, received_files, retention, transcripts
 from server.verify.chain import VerifiedEntry, read_log
@@ -46,7 +46,7 @@ class SessionFixityCheck:
     def __init__(self, services: CoreServices, session_id: str) -> None:
         self.services, self.session, self.read = services, session_id, services.database.read
         self.files, self.faults = 0, list[str]()
-        self._received: RowMapping | None = None  # at a committee
+        self._received: ReceivedReport | None = None  # at a committee
         self._log: list[VerifiedEntry] = []  # at a cell
 
     async def run(self) -> None:
@@ -63,7 +63,7 @@ class SessionFixityCheck:
 
     @property
     def _sender(self) -> str:
-        return self._received["peer_id"] if self._received else issuing.OURS
+        return self._received.peer_id if self._received else issuing.OURS
 
     async def _step(self, what: str, step: Callable[[], Awaitable[None]]) -> None:
         """Run one part of the check. An error counts as damage and does not stop the rest."""
@@ -103,8 +103,8 @@ class SessionFixityCheck:
         sealed = sealed_reports(self._log).items()
         wanted = {package_blob(self.session, version): sha256 for version, sha256 in sealed}
         if row := self._received:
-            former = await self.read(peers.returned_reports, row["peer_id"], self.session)
-            wanted = {one["blob"]: one["sha256"] for one in (row, *former)}
+            former = await self.read(peers.returned_reports, row.peer_id, self.session)
+            wanted = {row.blob: row.sha256} | {one.blob: one.sha256 for one in former}
         for blob, sha256 in wanted.items():
             try:
                 package = await in_long_task_pool(
@@ -123,7 +123,7 @@ class SessionFixityCheck:
                 file_blob(one["id"]): one["sha256"] for one in attachments_of(self._log).values()
             }
         for version in await self.read(issuing.versions, self._sender, self.session):
-            record = Record.from_signed_json(version["sealed"])
+            record = Record.from_signed_json(version.sealed)
             wanted[record.blob_name()] = record.sha256
         for blob, sha256 in wanted.items():
             await self._hashed(self.services.blobs.read(blob), sha256, blob)
@@ -151,7 +151,7 @@ class SessionFixityCheck:
         theirs = map(PublicKey.from_text, await self.read(peer_keys.keys_of, self._sender))
         keys = {key.key_id: key for key in (*theirs, *self.services.keys.public_keys)}
         for row in await self.read(issuing.versions, self._sender, self.session):
-            told = Sealed.model_validate_json(row["sealed"])
+            told = Sealed.model_validate_json(row.sealed)
             if key := keys.get(told.key_id):
                 self._found(
                     key.verify(told.record, told.signature), say("archive.part.issued_document")
@@ -185,10 +185,10 @@ class SessionFixityCheck:
             self._found(sound, f"{self.session}/{record['file']}")
         return None
 
-    async def _copies(self, row: RowMapping) -> None:
+    async def _copies(self, row: ReceivedReport) -> None:
         """One that is damaged is forgotten, and so asked of the cell again."""
-        handed = await self.read(received_files.list_files, row["peer_id"], self.session)
-        if not (kept := {one["name"] for one in handed if one["kept_at"]} - {"manifest.jsonl"}):
+        handed = await self.read(received_files.list_files, row.peer_id, self.session)
+        if not (kept := {one.name for one in handed if one.kept_at} - {"manifest.jsonl"}):
             return
         reader = await open_recording(self.services, self.session)
         for record in reader.records.values():
@@ -201,10 +201,10 @@ class SessionFixityCheck:
 
     async def _films(self) -> None:
         for kind, row in (await self.read(films.films_by_kind, self.session)).items():
-            if row["state"] == "done":
+            if row.state == "done":
                 reading = derived.read(self.services, self.session, film_file_name(kind))
                 name = f"{derived.folder(self.session)}/{film_file_name(kind)}"
-                await self._hashed(reading, json.loads(row["parentage"])["record"]["sha256"], name)
+                await self._hashed(reading, json.loads(row.parentage)["record"]["sha256"], name)
 
 
 # Tables beside the log whose rows are sealed, signed or chained, each with its check. A test holds

@@ -38,8 +38,8 @@ async def check_store_fixity(
         after = rows[-1].name
     faults = await database.read(store.faults)
     for peer in await database.read(peers.peers):
-        if not await _dispatches_hold(services, peer["id"]):
-            faults[say("archive.part.dispatches", name=peer["name"])] = "damaged"
+        if not await _dispatches_hold(services, peer.id):
+            faults[say("archive.part.dispatches", name=peer.name)] = "damaged"
     return [say(f"archive.fault.{fault}", name=name) for name, fault in faults.items()]
 
 

@@ -21,17 +21,17 @@ from server.base.texts import say
 from server.federation.protocol.client import PeerAddress, PeerClient, PeerRefused, PeerUnavailable
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.federation import outbox as store
 from server.store.federation import peers
-from server.store.federation.outbox import Backoff, OutboxRow
+from server.store.federation.rows import OutboxRow, PeerBackoffRow, PeerRow
 from server.store.meeting import sessions
 
 FIRST_DELAY, LONGEST_DELAY = 1.0, 300.0  # seconds
 log = structlog.get_logger()
 
 T = TypeVar("T")
-Peer = RowMapping
+Peer = PeerRow
 PeerError = PeerUnavailable | PeerRefused
 
 
@@ -91,7 +91,7 @@ def poll(
 
 
 def address(peer: Peer) -> PeerAddress:
-    return PeerAddress(peer["id"], peer["url"])
+    return PeerAddress(peer.id, peer.url)
 
 
 def backoff_delay(attempts: int, random: float) -> float:
@@ -108,7 +108,7 @@ def row_id(peer: Peer, kind: str, key: str) -> str:
     """The id of a message's row. The key of a queued message is its row's id already."""
     if kind in store.QUEUED_KINDS:
         return key
-    return hashlib.sha256(f"{peer['id']}/{kind}/{key}".encode()).hexdigest()[:40]
+    return hashlib.sha256(f"{peer.id}/{kind}/{key}".encode()).hexdigest()[:40]
 
 
 def has_failed(conn: Connection, peer: Peer, kind: str, key: str) -> bool:
@@ -131,7 +131,7 @@ class _Entry:
         return self.row is None or self.row.attempts == 0
 
 
-def _is_in_force(backoff: Backoff, now: datetime) -> bool:
+def _is_in_force(backoff: PeerBackoffRow, now: datetime) -> bool:
     """Not if it ends later than any backoff can: the clock was set back."""
     return 0 < (backoff.retry_at - now).total_seconds() <= 2 * LONGEST_DELAY
 
@@ -183,7 +183,7 @@ class Outbox:
         """The pending messages, and the rows of failed ones that are no longer pending."""
         entries, obsolete = [], list[str]()
         for peer in kind.receivers(conn):
-            rows = {row.id: row for row in store.waiting(conn, peer["id"], kind.name)}
+            rows = {row.id: row for row in store.waiting(conn, peer.id, kind.name)}
             for message in kind.pending(conn, peer):
                 name = row_id(peer, kind.name, message.key)
                 entries.append(_Entry(name, peer, message, rows.pop(name, None)))
@@ -214,14 +214,14 @@ class Outbox:
     async def _down_until(self, peer: Peer, restart: bool) -> datetime | None:
         """When the peer is tried next, if it is in backoff. Probes it once that time has come."""
         database, now = self.services.database, self.services.clock()
-        backoff = await database.read(store.backoff, peer["id"])
+        backoff = await database.read(store.backoff, peer.id)
         if backoff is None:
             return None
         if _is_in_force(backoff, now) and not restart:
             return backoff.retry_at
         if not await self.client.is_reachable(address(peer)):
-            return await database.write(self._extend_backoff, peer["id"], restart)
-        await database.write(store.end_backoff, peer["id"], now)
+            return await database.write(self._extend_backoff, peer.id, restart)
+        await database.write(store.end_backoff, peer.id, now)
         return None
 
     async def _failed(self, kind: Kind[Any], entry: _Entry, error: Exception) -> datetime:
@@ -237,7 +237,7 @@ class Outbox:
                 # Without an answer, a probe tells a peer that is down from a message that is too
                 # large for the connection.
                 if not error.code and not await self.client.is_reachable(address(entry.peer)):
-                    again = await write(self._extend_backoff, entry.peer["id"], False)
+                    again = await write(self._extend_backoff, entry.peer.id, False)
             case BlobMissing():
                 reason, fault = say("outbox.error.file_missing"), True
             case _:
@@ -254,7 +254,7 @@ class Outbox:
         failures = before.failures if before and not restart else 0
         retry_at = now + timedelta(seconds=backoff_delay(failures, self.random()))
         since = before.since if before else now
-        store.set_backoff(conn, Backoff(peer_id, failures + 1, since, retry_at))
+        store.set_backoff(conn, PeerBackoffRow(peer_id, failures + 1, since, retry_at))
         return retry_at
 
     def _record_failure(
@@ -268,7 +268,7 @@ class Outbox:
     ) -> datetime:
         now, row = self.services.clock(), store.get(conn, entry.id)
         if row is None:
-            about = entry.id, entry.peer["id"], kind.name, entry.message.session_id
+            about = entry.id, entry.peer.id, kind.name, entry.message.session_id
             store.queue(conn, *about, now, sha256=entry.message.key)
         if again is None:
             delay = timedelta(seconds=backoff_delay(row.attempts if row else 0, self.random()))

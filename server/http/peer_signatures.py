@@ -49,17 +49,17 @@ async def authenticate_peer(
     """
     headers = request.headers
     row = await core.database.read(peers.peer_by_id, headers.get("x-peer", ""))
-    if row is None or row["key_id"] != headers.get("x-key-id"):
+    if row is None or row.key_id != headers.get("x-key-id"):
         raise NotSignedIn("peer_unknown")
-    if row["confirmed_at"] is None:
-        raise NotSignedIn("peer_removed" if row["removed_at"] else "peer_unknown")
+    if row.confirmed_at is None:
+        raise NotSignedIn("peer_removed" if row.removed_at else "peer_unknown")
     # One installation may hold keys of many; what was signed for another must not count here.
     receiver = core.keys.installation_id
     if headers.get("x-receiver") != receiver:
         raise NotSignedIn("peer_receiver")
     time, nonce = headers.get("x-time", ""), headers.get("x-nonce", "")
     try:
-        key = PublicKey.from_text(row["spki"])
+        key = PublicKey.from_text(row.spki)
         sent_at = datetime.fromisoformat(time)
     except (ValueError, VotingError):
         raise NotSignedIn("peer_signature") from None
@@ -72,11 +72,11 @@ async def authenticate_peer(
         raise NotSignedIn("peer_signature")
     if sent_at.tzinfo is None or abs(now - sent_at) > SKEW:
         raise NotSignedIn("peer_time")
-    rates.require(row["id"], rate)  # before anything is written
-    first = await core.database.write(nonces.remember_nonce, row["id"], nonce, now, now - 3 * SKEW)
+    rates.require(row.id, rate)  # before anything is written
+    first = await core.database.write(nonces.remember_nonce, row.id, nonce, now, now - 3 * SKEW)
     if not first:
         raise NotSignedIn("peer_replayed")
-    return Principal("peer", peer_id=row["id"])
+    return Principal("peer", peer_id=row.id)
 
 
 async def require_signed_body(request: Request) -> None:

@@ -31,7 +31,7 @@ async def list_unusual_access(call: Call) -> UnusualReadings:
     committee = await call.services.database.read(store.committee)
     theirs = None
     if committee is not None:
-        to = PeerAddress(committee["id"], committee["url"])
+        to = PeerAddress(committee.id, committee.url)
         async with PeerClient(call.services.keys, call.services.clock) as client:
             with suppress(PeerUnavailable, PeerRefused):  # the page says that it is not known
                 theirs = await client.get(to, "/api/peer/readings", UnusualReadings)

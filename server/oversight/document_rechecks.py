@@ -24,7 +24,7 @@ async def recheck_next_document(services: CoreServices) -> datetime | None:
         return None
     # Postponed first, so that one that fails holds up no others.
     await services.database.write(store.put, row, {"look_at": now + RETRY_DELAY})
-    if row["peer_id"] != store.OURS:
+    if row.peer_id != store.OURS:
         await verify_received_document(services, row)
     elif not await renew_timestamp(services, row):
         await services.database.write(_notify_administrators, services.clock())

@@ -50,10 +50,12 @@ from server.recordings.cell.handover import KIND as RECORDING
 from server.recordings.models import Handover, Recording, SessionAccess
 from server.recordings.playback.cell import build_recording, open_evidence, open_recording_file
 from server.store.accounts import audit_log
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.federation import outbox, peer_keys
 from server.store.federation import peers as store
+from server.store.federation.rows import PeerRow, ProposedKeyRow, TitledMessage
 from server.store.recordings import handovers
+from server.store.recordings.rows import HandoverRow
 from voting.signing import from_base64url
 
 
@@ -67,25 +69,25 @@ def _peers_with_outbox(conn: Connection) -> list[Peer]:
     proposed, committee = peer_keys.proposals(conn), store.committee(conn)
     failing, recordings, found = outbox.failing(conn), handovers.count_waiting(conn), []
     for row in store.peers(conn):
-        backoff = outbox.backoff(conn, row["id"])
-        waiting = tuple(_waiting(one, title) for one, title in failing if one.peer_id == row["id"])
+        backoff = outbox.backoff(conn, row.id)
+        waiting = tuple(_waiting(one) for one in failing if one.peer_id == row.id)
         more: dict[str, object] = {
             "unreachable_since": backoff and backoff.since,
             "outbox": waiting,
         }
-        if recordings and committee and committee["id"] == row["id"]:
+        if recordings and committee and committee.id == row.id:
             why = next(iter(outbox.errors(conn, RECORDING).values()), "")
             more["recordings"] = RecordingsWaiting(sessions=recordings, why=why)
         found.append(_shown(row, proposed).model_copy(update=more))
     return found
 
 
-def _waiting(row: outbox.OutboxRow, title: str | None) -> WaitingMessage:
+def _waiting(row: TitledMessage) -> WaitingMessage:
     return WaitingMessage(
         id=row.id,
         kind=row.kind,
         name=say(f"outbox.kind.{row.kind}"),
-        session=title or "",
+        session=row.title or "",
         why=row.error,
         fault=row.fault,
         attempts=row.attempts,
@@ -163,30 +165,30 @@ async def _peer(call: Call, peer_id: str) -> Peer:
     return _shown(row, await call.services.database.read(peer_keys.proposals))
 
 
-def _shown(row: RowMapping, proposed: Mapping[str, RowMapping]) -> Peer:
+def _shown(row: PeerRow, proposed: Mapping[str, ProposedKeyRow]) -> Peer:
     return Peer(
-        id=row["id"],
-        name=row["name"],
-        kind=row["kind"],
-        url=row["url"],
-        key_id=row["key_id"],
-        fingerprint=fingerprint(from_base64url(row["spki"])),
-        confirmed=row["confirmed_at"] is not None,
-        enrolled_at=row["enrolled_at"],
-        removed_at=row["removed_at"],
-        proposed=_proposed(proposed.get(row["id"])),
-        contact=row["contact"],
-        phone=row["phone"],
+        id=row.id,
+        name=row.name,
+        kind=row.kind,
+        url=row.url,
+        key_id=row.key_id,
+        fingerprint=fingerprint(from_base64url(row.spki)),
+        confirmed=row.confirmed_at is not None,
+        enrolled_at=row.enrolled_at,
+        removed_at=row.removed_at,
+        proposed=_proposed(proposed.get(row.id)),
+        contact=row.contact,
+        phone=row.phone,
     )
 
 
-def _proposed(row: RowMapping | None) -> ProposedKey | None:
+def _proposed(row: ProposedKeyRow | None) -> ProposedKey | None:
     if row is None:
         return None
     return ProposedKey(
-        key_id=row["key_id"],
-        fingerprint=fingerprint(from_base64url(row["spki"])),
-        proposed_at=row["proposed_at"],
+        key_id=row.key_id,
+        fingerprint=fingerprint(from_base64url(row.spki)),
+        proposed_at=row.proposed_at,
     )
 
 
@@ -309,12 +311,12 @@ async def show_access(call: Call) -> SessionAccess:
     return SessionAccess(cell=ours, committee=theirs, handover=handover)
 
 
-async def _committees_readings(call: Call, committee: RowMapping) -> ReadingRecord | None:
+async def _committees_readings(call: Call, committee: PeerRow) -> ReadingRecord | None:
     """Fetch the committee's access log; None if it does not answer.
 
     The released version serves a shorter log under another path, which is tried second.
     """
-    to = PeerAddress(committee["id"], committee["url"])
+    to = PeerAddress(committee.id, committee.url)
     async with PeerClient(call.services.keys, call.services.clock) as client:
         for name in ("readings", "access"):
             with contextlib.suppress(PeerUnavailable, PeerRefused):
@@ -323,12 +325,12 @@ async def _committees_readings(call: Call, committee: RowMapping) -> ReadingReco
     return None
 
 
-def _handover(row: RowMapping, why: str) -> Handover:
+def _handover(row: HandoverRow, why: str) -> Handover:
     return Handover(
-        done=row["state"] == "done",
-        files_left=row["files_left"],
-        bytes_left=row["bytes_left"],
-        at=row["changed_at"],
+        done=row.state == "done",
+        files_left=row.files_left,
+        bytes_left=row.bytes_left,
+        at=row.changed_at,
         why=why,
     )
 
@@ -336,5 +338,5 @@ def _handover(row: RowMapping, why: str) -> Handover:
 async def _require_committee(call: Call) -> None:
     """Refuse any peer but an upper committee: cells may send to us, but not read."""
     row = await call.services.database.read(store.peer_by_id, _sender(call))
-    if row is None or row["kind"] != "committee":
+    if row is None or row.kind != "committee":
         raise NotFound

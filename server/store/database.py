@@ -15,7 +15,6 @@ from typing import Any, Concatenate, ParamSpec, TypeVar
 import structlog
 from sqlalchemy import Connection as Connection  # for the signatures of transactions
 from sqlalchemy import Engine, create_engine, event
-from sqlalchemy import RowMapping as RowMapping
 from sqlalchemy.engine import ExceptionContext, make_url
 from sqlalchemy.exc import DataError, InterfaceError, InternalError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout

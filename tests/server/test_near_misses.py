@@ -195,7 +195,7 @@ def test_a_change_of_key_told_nearly_right(target: Near, tmp_path: Any) -> None:
         read = target.village.services.database.read
         row = target.runner.run(read(store.peer_by_id, other.installation_id))
         assert row is not None
-        return str(row["key_id"])
+        return str(row.key_id)
 
     @given(body=near(right))
     @TRIES

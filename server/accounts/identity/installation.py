@@ -62,11 +62,11 @@ def witness_key(conn: Connection) -> models.SigningKey | None:
     committee = peers.committee(conn)
     if committee is None:
         return None
-    changes = peer_keys.rotations(conn, committee["id"])
-    accepted = peer_keys.acceptances(conn, committee["id"])
+    changes = peer_keys.rotations(conn, committee.id)
+    accepted = peer_keys.acceptances(conn, committee.id)
     return models.SigningKey(
-        key_id=committee["key_id"],
-        spki=committee["spki"],
+        key_id=committee.key_id,
+        spki=committee.spki,
         rotations=[models.KeyRotation.model_validate_json(one) for one in changes],
         acceptances=[models.KeyAcceptance.model_validate_json(one) for one in accepted],
     )

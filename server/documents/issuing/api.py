@@ -166,7 +166,7 @@ async def _listed(call: Call, folder: SessionDocuments) -> IssuedDocuments:
         seen = [one for one in versions if writes or _for_members(one)]
         one = listing.document_listing(folder.course, name, seen, base, reader)
         if writes and folder.may_be_written(name):
-            revision = folder.drafts[name]["revision"] if name in folder.drafts else 0
+            revision = folder.drafts[name].revision if name in folder.drafts else 0
             draft = {"places": writing.writing_places(folder, name), "revision": revision}
             documents.append(one.model_copy(update=draft))
         elif seen:

@@ -85,10 +85,10 @@ async def issued_files(services: CoreServices, session_id: str) -> dict[str, byt
     A file that is lost is left out; its record still names it.
     """
     sent = await services.database.read(peers.received, session_id)
-    sender, files = sent["peer_id"] if sent else store.OURS, {}
+    sender, files = sent.peer_id if sent else store.OURS, {}
     for row in await services.database.read(store.versions, sender, session_id):
-        record = Record.from_signed_json(row["sealed"])
-        files[record.file_name("json")] = row["sealed"].encode()
+        record = Record.from_signed_json(row.sealed)
+        files[record.file_name("json")] = row.sealed.encode()
         for form in ("pdf",) if sent else ("pdf", "docx"):
             with suppress(BlobMissing):
                 files[record.file_name(form)] = await services.blobs.get(record.blob_name(form))

@@ -10,7 +10,12 @@ from server.documents.issuing.kinds import (
     kind_of,
     title_of,
 )
-from server.documents.issuing.models import IssuedDocument, IssuedDocuments, IssuedVersion
+from server.documents.issuing.models import (
+    IssuedDocument,
+    IssuedDocuments,
+    IssuedFinding,
+    IssuedVersion,
+)
 from server.documents.issuing.session_documents import DocumentVersion, due_at
 from server.session.minutes.numbers import SYMBOLS, format_document_number
 
@@ -48,8 +53,8 @@ def _version(version: DocumentVersion, base: str, reader: str) -> IssuedVersion:
         url=f"{base}/issued/{record.name}/{record.version}",
         waits_for=signer.name if signer else "",
         mine=signer is not None and signer.person == reader,
-        findings=row["findings"] if row else [],
-        received_at=row["received_at"] if row else None,
+        findings=[IssuedFinding(**one) for one in row.findings] if row else [],
+        received_at=row.received_at if row else None,
         error=version.error,
     )
 

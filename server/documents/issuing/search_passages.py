@@ -10,8 +10,7 @@ from server.store.documents import issuing, search_index
 def index_issued(conn: Connection, peer_id: str, session_id: str) -> None:
     """The newest version of each, and the newest signed one: members find what they may read."""
     records = [
-        Record.from_signed_json(row["sealed"])
-        for row in issuing.versions(conn, peer_id, session_id)
+        Record.from_signed_json(row.sealed) for row in issuing.versions(conn, peer_id, session_id)
     ]
     newest = {one.name: one for one in records}
     signed = {one.name: one for one in records if one.next_signer is None}

@@ -20,9 +20,10 @@ from server.documents.issuing.record import Record
 from server.store.accounts import accounts
 from server.store.archive import disposals
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.documents import issuing as store
 from server.store.documents import reports
+from server.store.documents.rows import IssuedDocumentRow, IssuedDraftRow
 from server.store.federation import outbox
 from server.store.meeting import events
 
@@ -35,13 +36,13 @@ _courses: dict[
 @dataclass(frozen=True, slots=True)
 class DocumentVersion:
     record: Record
-    row: RowMapping | None  # None: it lies in the sealed report, and nobody has signed it
+    row: IssuedDocumentRow | None  # None: it lies in the sealed report, and nobody has signed it
     blobs: Mapping[str, str]  # by form
     error: str = ""  # why the outbox has not sent it
 
     @classmethod
-    def from_row(cls, row: RowMapping, error: str = "") -> "DocumentVersion":
-        record = Record.from_signed_json(row["sealed"])
+    def from_row(cls, row: IssuedDocumentRow, error: str = "") -> "DocumentVersion":
+        record = Record.from_signed_json(row.sealed)
         blobs = {form: record.blob_name(form) for form in ("pdf", "html", "docx")}
         return cls(record, row, blobs, error)
 
@@ -49,7 +50,7 @@ class DocumentVersion:
 @dataclass(frozen=True, slots=True)
 class SessionDocuments:
     course: SessionHistory
-    drafts: Mapping[str, RowMapping]
+    drafts: Mapping[str, IssuedDraftRow]
     versions: Mapping[
         str, list[DocumentVersion]
     ]  # of all that is or can be issued, the oldest first
@@ -102,8 +103,8 @@ def _folder(conn: Connection, course: SessionHistory) -> SessionDocuments:
     }
     errors = outbox.errors(conn, store.OUTBOX_KIND, session_id)
     for row in store.versions(conn, store.OURS, session_id):
-        version = DocumentVersion.from_row(row, errors.get(row["sha256"], ""))
-        versions.setdefault(row["name"], []).append(version)
+        version = DocumentVersion.from_row(row, errors.get(row.sha256, ""))
+        versions.setdefault(row.name, []).append(version)
     for name in versions.keys() & IN_SEALED_REPORT:
         signed = {one.record.version for one in versions[name]}
         if (sealed := _sealed(conn, course, name)) and sealed.record.version not in signed:
@@ -138,8 +139,8 @@ def _sealed(conn: Connection, course: SessionHistory, name: str) -> DocumentVers
         texts={},
         reason="",
         signers=signers_of(course, name, ()),
-        unsigned_size=pdf["size"],
-        unsigned_sha256=pdf["sha256"],
-        sha256=pdf["sha256"],
+        unsigned_size=pdf.size,
+        unsigned_sha256=pdf.sha256,
+        sha256=pdf.sha256,
     )
-    return DocumentVersion(record, None, {"pdf": pdf["blob"], "html": page["blob"]})
+    return DocumentVersion(record, None, {"pdf": pdf.blob, "html": page.blob})

@@ -6,7 +6,6 @@ The officer's verdict and board show it.
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
 from server.base.texts import say
 from server.base.times import stamp_vi
@@ -19,10 +18,11 @@ from server.documents.issuing.kinds import (
 from server.documents.issuing.session_documents import due_at
 from server.store.database import Connection
 from server.store.documents import issuing as store
+from server.store.documents.rows import IssuedDocumentRow
 from server.verify.findings import Finding
 
 SERVER_KEY = "signature.server_key"
-Rows = Sequence[Mapping[Any, Any]]  # of issued documents, the oldest version first
+Rows = Sequence[IssuedDocumentRow]  # the oldest version first
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +44,7 @@ def required_documents(course: SessionHistory) -> RequiredDocuments | None:
 
 
 def missing_documents(owed: RequiredDocuments, rows: Rows) -> list[str]:
-    here = {row["name"]: row["version"] for row in rows}
+    here = {row.name: row.version for row in rows}
     return [name for name, version in owed.versions.items() if here.get(name, 0) < version]
 
 
@@ -58,10 +58,10 @@ def overdue_findings(owed: RequiredDocuments | None, rows: Rows, now: datetime) 
 
 def document_faults(rows: Rows) -> Iterator[Finding]:
     """The faults of each document's newest version, which supersedes the earlier ones."""
-    for name, row in {row["name"]: row for row in rows}.items():
-        for one in row["findings"]:
+    for name, row in {row.name: row for row in rows}.items():
+        for one in row.findings:
             if one["level"] in ("broken", "unchecked"):
-                of = {"title": title_of(name), "version": row["version"]}
+                of = {"title": title_of(name), "version": row.version}
                 yield Finding(one["level"], say("issuing.found.of", **of, sentence=one["sentence"]))
 
 
@@ -70,6 +70,6 @@ def update_signature_summary(conn: Connection, peer_id: str, session_id: str) ->
     if kept := store.owed(conn, session_id):
         rows = store.versions(conn, peer_id, session_id)
         levels = {one.level for one in document_faults(rows)}
-        lacking = missing_documents(RequiredDocuments(kept["owed"], kept["sign_by"]), rows)
+        lacking = missing_documents(RequiredDocuments(kept.owed, kept.sign_by), rows)
         worst = (level for level in ("broken", "unchecked") if level in levels)
         store.set_signature_status(conn, session_id, next(worst, "missing" if lacking else ""))

@@ -25,8 +25,9 @@ from server.documents.signatures.messages import (
 )
 from server.store.caller import Actor
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.documents import issuing as store
+from server.store.documents.rows import IssuedDocumentRow
 from voting.signing import to_base64url
 
 RENEW_BEFORE, A_WEEK = timedelta(days=180), timedelta(days=7)
@@ -100,13 +101,13 @@ async def sign_version(
     await services.database.write(keep)
 
 
-async def renew_timestamp(services: CoreServices, row: RowMapping) -> bool:
+async def renew_timestamp(services: CoreServices, row: IssuedDocumentRow) -> bool:
     """Adds a time stamp to a file whose last one is about to expire.
 
     Returns False if no longer-lived time stamp is available.
     """
     now = services.clock()
-    record, expected, stamping = _prepared(services, Record.from_signed_json(row["sealed"]), now)
+    record, expected, stamping = _prepared(services, Record.from_signed_json(row.sealed), now)
     if not stamping.url:
         return False  # our own stamp prolongs no independent one
     pdf = await read_issued_blob(services, record.blob_name())

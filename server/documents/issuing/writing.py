@@ -39,7 +39,7 @@ MOST, MOST_OF = (20_000, 400), {"subject": (400, 4), "recipients": (600, 12)}
 
 
 def writing_places(folder: SessionDocuments, name: str) -> list[WritingPlace]:
-    texts = folder.drafts[name]["texts"] if name in folder.drafts else {}
+    texts = folder.drafts[name].texts if name in folder.drafts else {}
     return [
         WritingPlace(
             key=one.key,
@@ -68,7 +68,7 @@ async def save_draft(
             most, lines = MOST_OF.get(key, MOST)
             raise BadInput("issue_long", place=say(f"issuing.place.{key}"), most=most, lines=lines)
         texts[key] = paragraphs(words)
-    if name in folder.drafts and folder.drafts[name]["texts"] == texts:
+    if name in folder.drafts and folder.drafts[name].texts == texts:
         return  # sent again, because the answer was lost
     session_id = folder.course.state.session
     if not await services.database.write(store.put_draft, session_id, name, body.revision, texts):
@@ -82,7 +82,7 @@ def next_version_input(
     signers = signers_of(folder.course, name, folder.leaders)
     if not signers:
         raise Conflict("issue_nobody")
-    taken = folder.drafts[name]["number"] if name in folder.drafts else None
+    taken = folder.drafts[name].number if name in folder.drafts else None
     number = dict(folder.course.state.numbers).get(name) or taken
     texts = {one.key: one.text for one in writing_places(folder, name)}
     version, at = len(folder.versions[name]) + 1, now.replace(microsecond=0)
@@ -138,7 +138,7 @@ def _numbered(
     """The number stays with the draft: a failure after this leaves no gap in the register."""
     session_id, cell_id = course.state.session, course.state.convened.cell_id
     draft = store.drafts(conn, session_id).get(issue.name)
-    if read != (draft["revision"] if draft else 0):
+    if read != (draft.revision if draft else 0):
         raise Conflict("issue_changed")
     if draft is None:
         store.put_draft(conn, session_id, issue.name, 0, issue.texts)

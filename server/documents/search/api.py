@@ -6,8 +6,9 @@ from server.base.search_terms import excerpt, parse_query
 from server.documents.search.models import SearchBody, SearchHit, SearchHits
 from server.http.call import Call
 from server.store.accounts import assignments, permissions
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.documents import search_index
+from server.store.documents.rows import FoundPassage
 
 PAGE = 20
 
@@ -22,11 +23,7 @@ async def search(call: Call[SearchBody]) -> SearchHits:
     def read(conn: Connection) -> list[SearchHit]:
         reach = search_scope(conn, call)
         return [
-            SearchHit(
-                **{key: row[key] for key in SearchHit.model_fields if key in row},
-                pieces=excerpt(row["text"], phrases),
-                link=_link(row, reach),
-            )
+            SearchHit.from_row(row, pieces=excerpt(row.text, phrases), link=_link(row, reach))
             for row in search_index.find(conn, phrases, reach, body.kind, body.skip, PAGE + 1)
         ]
 
@@ -52,12 +49,12 @@ def search_scope(conn: Connection, call: Call) -> search_index.SearchScope:
     )
 
 
-def _link(row: RowMapping, reach: search_index.SearchScope) -> str:
-    session_id, moment = row["session_id"], f"?luc={round(row['at'].timestamp() * 1000)}"
-    if row["kind"] == "document":
-        return f"/ho-so/{session_id}" if row["peer_id"] else f"/phien/{session_id}/van-ban"
-    if row["peer_id"]:
+def _link(row: FoundPassage, reach: search_index.SearchScope) -> str:
+    session_id, moment = row.session_id, f"?luc={round(row.at.timestamp() * 1000)}"
+    if row.kind == "document":
+        return f"/ho-so/{session_id}" if row.peer_id else f"/phien/{session_id}/van-ban"
+    if row.peer_id:
         return f"/ho-so/{session_id}{moment}"
-    if row["cell_id"] in reach.leads and row["figures"]["recorded"]:
+    if row.cell_id in reach.leads and row.figures and row.figures["recorded"]:
         return f"/phien/{session_id}/ban-ghi{moment}"
     return f"/phien/{session_id}"

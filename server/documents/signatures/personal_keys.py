@@ -32,11 +32,11 @@ async def unlock_personal_key(
     """
     account_id, keys = actor.account_id or "", services.keys
     row, context = await services.database.read(store.key_of, account_id), f"signing/{account_id}"
-    if row is not None and _serves(row["certificate"], name, actor.now):
+    if row is not None and _serves(row.certificate, name, actor.now):
         with suppress(KeysUnusable, InvalidTag):
-            locked = keys.decrypt(row["locked"], context)
+            locked = keys.decrypt(row.locked, context)
             cipher = await signing_queue(_cipher, password, locked[:SALT])
-            return SoftwareKey(row["certificate"], cipher.decrypt(NONCE, locked[SALT:], None))
+            return SoftwareKey(row.certificate, cipher.decrypt(NONCE, locked[SALT:], None))
     key, salt = (
         CertificateAuthority(keys).issue_personal_key(name, actor.now),
         secrets.token_bytes(SALT),

@@ -6,7 +6,7 @@ Reports never wait for attachments.
 """
 
 import hashlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 import structlog
@@ -23,23 +23,24 @@ from server.store.accounts.rulings import rules_on
 from server.store.attachment_blobs import file_blob
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.federation import attachments as store
+from server.store.federation.rows import ReportedAttachment
 from voting.decision import DecisionKind
 
 KIND, PATH, RULE = "attachment", "/api/peer/papers", "archive.papers_handed_over"
 log = structlog.get_logger()
 
 
-def may_forward(paper: Mapping[Any, Any]) -> bool:
+def may_forward(paper: ReportedAttachment) -> bool:
     """Return whether an attachment may be sent to the committee.
 
     It may not if it concerns individuals, as declared for it or its agenda item or as
     follows from the item's kind of decision. Nor may one that was attached while
     attachments were not being forwarded.
     """
-    general = paper["decision"] in (None, DecisionKind.ORDINARY, DecisionKind.RESOLUTION)
-    return general and not (paper["contents"] or paper["item_contents"] or paper["stays"])
+    general = paper.decision in (None, DecisionKind.ORDINARY, DecisionKind.RESOLUTION)
+    return general and not (paper.contents or paper.item_contents or paper.stays)
 
 
 class AttachmentSender:
@@ -61,36 +62,36 @@ class AttachmentSender:
         self._missing = set()
         if not (await read(rules_on, today)).flag(RULE):
             return
-        if not (ours := list(filter(may_forward, await read(store.reported, to["id"])))):
+        if not (ours := list(filter(may_forward, await read(store.reported, to.id)))):
             return
         there = set((await self.client.get(address(to), PATH, PapersHeld)).papers)
         self._missing = {
-            row["id"]
+            row.id
             for row in ours
-            if (row["session_id"], row["sha256"]) not in there and row["id"] not in self._rejected
+            if (row.session_id, row.sha256) not in there and row.id not in self._rejected
         }
 
-    def _pending(self, conn: Connection, to: Peer) -> Sequence[Message[RowMapping]]:
+    def _pending(self, conn: Connection, to: Peer) -> Sequence[Message[ReportedAttachment]]:
         if not self._missing:
             return []
         # Read again, because an attachment may have been destroyed since the comparison.
-        rows = [row for row in store.reported(conn, to["id"]) if row["id"] in self._missing]
-        return [Message(row["id"], row, row["session_id"]) for row in rows]
+        rows = [row for row in store.reported(conn, to.id) if row.id in self._missing]
+        return [Message(row.id, row, row.session_id) for row in rows]
 
-    async def _send(self, to: Peer, row: RowMapping) -> None:
-        data = await self.services.blobs.get(file_blob(row["id"]))
-        if (await in_thread_pool(hashlib.sha256, data)).hexdigest() != row["sha256"]:
-            raise BlobMissing(file_blob(row["id"]))
-        again = await self.services.database.read(has_failed, to, KIND, row["id"])
-        path = f"{PATH}/{row['session_id']}"
+    async def _send(self, to: Peer, row: ReportedAttachment) -> None:
+        data = await self.services.blobs.get(file_blob(row.id))
+        if (await in_thread_pool(hashlib.sha256, data)).hexdigest() != row.sha256:
+            raise BlobMissing(file_blob(row.id))
+        again = await self.services.database.read(has_failed, to, KIND, row.id)
+        path = f"{PATH}/{row.session_id}"
         try:
             await upload_resumable(self.client, address(to), path, data, Done, again)
         except PeerRefused as refusal:
             if refusal.code != "paper_unknown":
                 raise
-            log.warning("paper_refused", session=row["session_id"], reason=str(refusal))
-            self._rejected.add(row["id"])
-        self._missing.discard(row["id"])
+            log.warning("paper_refused", session=row.session_id, reason=str(refusal))
+            self._rejected.add(row.id)
+        self._missing.discard(row.id)
 
 
 def _lists(conn: Connection, _to: Peer) -> Sequence[Message[None]]:

@@ -48,20 +48,20 @@ class DispatchSync:
 
     async def _compare(self, to: Peer) -> None:
         read = self.services.database.read
-        digest = dispatch_envelopes.digest(await read(store.kinds, to["id"]))
+        digest = dispatch_envelopes.digest(await read(store.kinds, to.id))
         cells = {row.id: row.name for row in await read(people.cells)}
         here = DispatchesHere(cells=cells, digest=digest)
         there = await self.client.post_model(address(to), PATH, here, DispatchesThere)
         self._sent, self._replies = list(there.sent), None if there.same else set(there.replies)
 
     def _to_download(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
-        here = store.kinds(conn, to["id"]) if self._sent else {}
+        here = store.kinds(conn, to.id) if self._sent else {}
         return [Message(name, name) for name in self._sent if name not in here]
 
     def _to_upload(self, conn: Connection, to: Peer) -> Sequence[Message[str]]:
         if self._replies is None:
             return []
-        ours = [name for name, kind in store.kinds(conn, to["id"]).items() if kind in REPLIES]
+        ours = [name for name, kind in store.kinds(conn, to.id).items() if kind in REPLIES]
         return [Message(name, name) for name in ours if name not in self._replies]
 
     async def _upload_reply(self, to: Peer, name: str) -> None:

@@ -9,26 +9,27 @@ from server.federation.outbox import Kind, Message, Peer, PeerError, address, ha
 from server.federation.protocol.chunked_upload import upload_resumable
 from server.federation.protocol.client import PeerClient, PeerRefused, PeerUnavailable
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.documents import issuing as store
+from server.store.documents.rows import IssuedDocumentRow
 
 PATH = "/api/peer/issued"
 
 
-def document_kind(services: CoreServices, client: PeerClient) -> Kind[RowMapping]:
-    async def send(to: Peer, row: RowMapping) -> None:
-        pdf = await services.blobs.get(Record.from_signed_json(row["sealed"]).blob_name())
-        again = await services.database.read(has_failed, to, store.OUTBOX_KIND, row["sha256"])
-        data = row["sealed"].encode() + b"\n" + pdf
+def document_kind(services: CoreServices, client: PeerClient) -> Kind[IssuedDocumentRow]:
+    async def send(to: Peer, row: IssuedDocumentRow) -> None:
+        pdf = await services.blobs.get(Record.from_signed_json(row.sealed).blob_name())
+        again = await services.database.read(has_failed, to, store.OUTBOX_KIND, row.sha256)
+        data = row.sealed.encode() + b"\n" + pdf
         await upload_resumable(client, address(to), PATH, data, Done, again)
-        sent = {"send_at": None, "received_at": row["received_at"] or services.clock()}
+        sent = {"send_at": None, "received_at": row.received_at or services.clock()}
         await services.database.write(store.put, row, sent)
 
     return Kind(store.OUTBOX_KIND, _pending, send, _explain)
 
 
-def _pending(conn: Connection, to: Peer) -> Sequence[Message[RowMapping]]:
-    return [Message(row["sha256"], row, row["session_id"]) for row in store.to_send(conn, to["id"])]
+def _pending(conn: Connection, to: Peer) -> Sequence[Message[IssuedDocumentRow]]:
+    return [Message(row.sha256, row, row.session_id) for row in store.to_send(conn, to.id)]
 
 
 def _explain(error: PeerError) -> str:

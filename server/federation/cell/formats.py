@@ -54,5 +54,5 @@ async def _exchange(services: CoreServices, client: PeerClient, to: Peer) -> For
         if not refusal.is_unknown_route:
             raise
         theirs = RELEASE_0_2_0 if await has_chunked_upload(client, address(to)) else RELEASE_0_1_0
-    await services.database.write(remember_formats, to["id"], theirs, services.clock())
+    await services.database.write(remember_formats, to.id, theirs, services.clock())
     return theirs

@@ -22,7 +22,7 @@ from server.store.core import CoreServices
 from server.store.database import Connection
 from server.store.federation import outbox as store
 from server.store.federation import peers
-from server.store.federation.outbox import OutboxRow
+from server.store.federation.rows import OutboxRow
 from voting.signing import PublicKey
 
 PATH = "/api/peer/reports"
@@ -40,13 +40,13 @@ def report_kinds(services: CoreServices, client: PeerClient) -> list[Kind[Outbox
         data, again = await services.blobs.get(row.blob), row.attempts > 0
         await require_supported_formats(services, client, to, data)
         receipt = await upload_resumable(client, address(to), PATH, data, ReportReceipt, again)
-        if not is_receipt_for(receipt, row.session_id, row.sha256, to["spki"]):
+        if not is_receipt_for(receipt, row.session_id, row.sha256, to.spki):
             raise RetryLater(say("submission.error.receipt"))
         await services.database.write(store.acknowledge, row.id, receipt.model_dump_json())
 
     def queued(name: str, send: Callable[[Peer, OutboxRow], Awaitable[None]]) -> Kind[OutboxRow]:
         def pending(conn: Connection, to: Peer) -> Sequence[Message[OutboxRow]]:
-            rows = store.waiting(conn, to["id"], name)
+            rows = store.waiting(conn, to.id, name)
             return [Message(row.id, row, row.session_id) for row in rows]
 
         explain = explain_report_error if name == "report" else explain_error

@@ -30,11 +30,12 @@ from server.session.minutes.numbers import kinds_of, register_years
 from server.store.accounts.rulings import rules_on
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.documents import register
 from server.store.documents import reports as report_store
 from server.store.federation import outbox
 from server.store.federation import peers as store
+from server.store.federation.rows import SentReport
 from server.store.meeting import events as event_store
 from server.store.recordings import retention
 
@@ -84,15 +85,15 @@ class ReportPreparer:
         blob = package_blob(session_id, version)
         if (session_id, version) not in self._sealed:
             files = await database.read(report_store.file_row, session_id, "minutes", "json")
-            if files is None or files["blob"] != _file_blob(session_id, version, "minutes.json"):
+            if files is None or files.blob != _file_blob(session_id, version, "minutes.json"):
                 await self._render(session_id, version)
             await self._log_report_signed(session_id, blob)
             self._sealed.add((session_id, version))
         message = await database.read(store.report_message, session_id)
-        if message is None or message["blob"] != blob:
+        if message is None or message.blob != blob:
             if await database.read(store.committee) is not None:
                 await self._queue(session_id, blob)
-        elif message["state"] == "received":
+        elif message.state == "received":
             await self._log_receipt(message)
 
     async def _assign_numbers(self, session_id: str, state: State) -> None:
@@ -169,12 +170,12 @@ class ReportPreparer:
 
         def write(conn: Connection) -> None:
             to, last = store.committee(conn), store.report_message(conn, session_id)
-            if to is None or (last is not None and last["blob"] == blob):
+            if to is None or (last is not None and last.blob == blob):
                 return
             outbox.queue(
                 conn,
                 services.new_id(),
-                to["id"],
+                to.id,
                 "report",
                 session_id,
                 now,
@@ -184,9 +185,9 @@ class ReportPreparer:
 
         await services.database.write(write)
 
-    async def _log_receipt(self, message: RowMapping) -> None:
-        receipt = ReportReceipt.model_validate_json(message["receipt"])
-        session_id = message["session_id"]
+    async def _log_receipt(self, message: SentReport) -> None:
+        receipt = ReportReceipt.model_validate_json(message.receipt or "")
+        session_id = message.session_id
         if not await self._is_logged(session_id, ReportReceived, receipt.sha256):
             await self.app.append_event(
                 session_id,
@@ -199,7 +200,7 @@ class ReportPreparer:
                     receipt.signature,
                 ),
             )
-        await self.services.database.write(outbox.finish, message["id"])
+        await self.services.database.write(outbox.finish, message.id)
 
 
 def _replay_log(session_id: str, entries: Sequence[Entry]) -> FoldedLog:

@@ -22,9 +22,10 @@ from server.federation.protocol.chunked_upload import upload_resumable
 from server.federation.protocol.client import PeerClient
 from server.federation.protocol.models import Holdings, OwnWords, ReportReceipt, ReportStatus
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.documents import issuing
 from server.store.federation import holdings as store
+from server.store.federation.rows import SentReport
 
 RECONCILE_INTERVAL = timedelta(minutes=15)
 PATH = "/api/peer/holdings"
@@ -33,7 +34,7 @@ log = structlog.get_logger()
 
 @dataclass(frozen=True, slots=True)
 class _LostReport:
-    row: RowMapping
+    row: SentReport
     review: ReportStatus | None
     whole: bool  # False: the committee has the report, but has lost its review
 
@@ -54,40 +55,40 @@ class ReportReconciler:
     async def _compare(self, to: Peer) -> None:
         database = self.services.database
         # Ours first: what is acknowledged while we ask is not lost.
-        reports = await database.read(store.acknowledged, to["id"])
+        reports = await database.read(store.acknowledged, to.id)
         documents = await database.read(issuing.delivered, issuing.OURS)
         held = await self.client.get(address(to), PATH, Holdings)
-        found = {row["id"]: _loss(row, held.reports.get(row["sha256"])) for row in reports}
+        found = {row.id: _loss(row, held.reports.get(row.sha256)) for row in reports}
         self._lost = {name: lost for name, lost in found.items() if lost}
         there, again = set(held.documents), {"send_at": self.services.clock(), "received_at": None}
         for row in documents:
-            unwanted = row["name"] in DISPOSABLE_DOCUMENTS and row["session_id"] in held.disposed
-            if row["sha256"] not in there and not unwanted:
+            unwanted = row.name in DISPOSABLE_DOCUMENTS and row.session_id in held.disposed
+            if row.sha256 not in there and not unwanted:
                 await database.write(issuing.put, row, again)
 
     def _pending(self, _conn: Connection, _to: Peer) -> Sequence[Message[_LostReport]]:
-        return [Message(name, lost, lost.row["session_id"]) for name, lost in self._lost.items()]
+        return [Message(name, lost, lost.row.session_id) for name, lost in self._lost.items()]
 
     async def _restore(self, to: Peer, lost: _LostReport) -> None:
         row = lost.row
         # A correction is only taken after the report that it corrects.
-        first = next(o for o in self._lost.values() if o.row["session_id"] == row["session_id"])
+        first = next(o for o in self._lost.values() if o.row.session_id == row.session_id)
         if first is not lost:
             raise RetryLater(say("outbox.error.after_earlier"))
         if lost.whole:
-            log.warning("report_sent_again", session=row["session_id"])
-            data = await self.services.blobs.get(row["blob"])
+            log.warning("report_sent_again", session=row.session_id)
+            data = await self.services.blobs.get(row.blob)
             await require_supported_formats(self.services, self.client, to, data)
             await upload_resumable(self.client, address(to), REPORTS, data, ReportReceipt, True)
-        receipt = ReportReceipt.model_validate_json(row["receipt"])
+        receipt = ReportReceipt.model_validate_json(row.receipt or "")
         signed = OwnWords(receipt=receipt, review=lost.review)
         await self.client.post_model(address(to), PATH, signed, Done)
-        del self._lost[row["id"]]
+        del self._lost[row.id]
 
 
-def _loss(row: RowMapping, state: str | None) -> _LostReport | None:
+def _loss(row: SentReport, state: str | None) -> _LostReport | None:
     """What the committee has lost of a report, given the state in which it holds it."""
-    review = ReportStatus.model_validate_json(row["body"]) if row["body"] else None
+    review = ReportStatus.model_validate_json(row.body) if row.body else None
     if state and (review is None or review.state in ("received", state) or state == "accepted"):
         return None
     return _LostReport(row, review, whole=state is None)

@@ -18,8 +18,9 @@ from server.federation.protocol.models import ReportStatus
 from server.session.log.events import ReportReviewed
 from server.store.accounts import accounts
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.documents import reports as report_store
+from server.store.documents.rows import ReportUnderReview
 from server.store.federation import peers
 from voting.signing import PublicKey
 
@@ -28,25 +29,27 @@ POLL_PERIOD = timedelta(days=90)  # a report that nobody has reviewed by then is
 log = structlog.get_logger()
 
 
-def review_kind(services: CoreServices, client: PeerClient, app: AppClient) -> Kind[RowMapping]:
+def review_kind(
+    services: CoreServices, client: PeerClient, app: AppClient
+) -> Kind[ReportUnderReview]:
     """One poll for each session whose newest report is not accepted yet."""
 
-    def pending(conn: Connection, to: Peer) -> Sequence[Message[RowMapping]]:
+    def pending(conn: Connection, to: Peer) -> Sequence[Message[ReportUnderReview]]:
         rows = report_store.under_review(conn, services.clock() - POLL_PERIOD)
-        newest = {row["session_id"]: row for row in reversed(rows) if row["peer_id"] == to["id"]}
+        newest = {row.session_id: row for row in reversed(rows) if row.peer_id == to.id}
         return [
-            Message(row["id"], row, session_id)
+            Message(row.id, row, session_id)
             for session_id, row in newest.items()
             if (known := _known_review(row)) is None or known.state != "accepted"
         ]
 
-    async def send(to: Peer, row: RowMapping) -> None:
-        before, path = _known_review(row), f"/api/peer/reports/{row['session_id']}"
+    async def send(to: Peer, row: ReportUnderReview) -> None:
+        before, path = _known_review(row), f"/api/peer/reports/{row.session_id}"
         try:
             status = await client.get(address(to), path, ReportStatus)
         except PeerRefused:  # it has lost the report, which reconciliation sends again
             return
-        if status.sha256 != row["sha256"] or (before and _same(status, before)):
+        if status.sha256 != row.sha256 or (before and _same(status, before)):
             return
         try:
             if status.state != "received" and not await _log_review(app, row, status):
@@ -58,8 +61,8 @@ def review_kind(services: CoreServices, client: PeerClient, app: AppClient) -> K
     return Kind("review", pending, send, receivers=peers.committees, every=POLL_INTERVAL)
 
 
-def _known_review(row: RowMapping) -> ReportStatus | None:
-    return ReportStatus.model_validate_json(row["body"]) if row["body"] else None
+def _known_review(row: ReportUnderReview) -> ReportStatus | None:
+    return ReportStatus.model_validate_json(row.body) if row.body else None
 
 
 def _same(status: ReportStatus, before: ReportStatus) -> bool:
@@ -68,33 +71,33 @@ def _same(status: ReportStatus, before: ReportStatus) -> bool:
     return status.model_copy(update=unsigned) == before.model_copy(update=unsigned)
 
 
-async def _log_review(app: AppClient, row: RowMapping, status: ReportStatus) -> bool:
+async def _log_review(app: AppClient, row: ReportUnderReview, status: ReportStatus) -> bool:
     """Puts the review into the log; False when it is not the committee's. Raises AppUnavailable."""
     assert status.state != "received"
-    key = PublicKey.from_text(row["spki"])
+    key = PublicKey.from_text(row.spki)
     at = status.reviewed_at
     if at is None or status.key_id != key.key_id:
         return False
-    said = statements.review(row["session_id"], status.sha256, status.state, status.note, at)
+    said = statements.review(row.session_id, status.sha256, status.state, status.note, at)
     if not key.verify(said, status.signature):
-        log.error("review_not_signed", session=row["session_id"])
+        log.error("review_not_signed", session=row.session_id)
         return False
     event = ReportReviewed(
         status.sha256, status.state, status.note, to_text(at), key.key_id, status.signature
     )
-    await app.append_event(row["session_id"], event)
+    await app.append_event(row.session_id, event)
     return True
 
 
 def _store_and_notify(
     conn: Connection,
     services: CoreServices,
-    row: RowMapping,
+    row: ReportUnderReview,
     status: ReportStatus,
     before: ReportStatus | None,
 ) -> None:
     """Keeps the answer; a return is shown to secretary and deputy on their next screen."""
-    report_store.put_review(conn, row["id"], status.model_dump_json())
+    report_store.put_review(conn, row.id, status.model_dump_json())
     if status.state != "returned" or (before and before.reviewed_at == status.reviewed_at):
         return
     accounts.notify(
@@ -105,12 +108,12 @@ def _store_and_notify(
                 "account_id": account_id,
                 "code": "report_returned",
                 "params": {
-                    "session": row["title"],
+                    "session": row.title,
                     "note": status.note,
-                    "link": f"/phien/{row['session_id']}/sau-hop",
+                    "link": f"/phien/{row.session_id}/sau-hop",
                 },
                 "created_at": services.clock(),
             }
-            for account_id in accounts.leaders_of(conn, row["cell_id"])
+            for account_id in accounts.leaders_of(conn, row.cell_id)
         ],
     )

@@ -160,15 +160,13 @@ class LogHeadSender:
         if follower.state is None or follower.finished or follower.awaits_recording_end:
             return
         while True:
-            answer = await self._post_status(
-                follower, PeerAddress(committee["id"], committee["url"])
-            )
+            answer = await self._post_status(follower, PeerAddress(committee.id, committee.url))
             if answer is None:
                 continue  # it lacks earlier lines, and `told` has gone back to where it stands
             follower.told = answer.seq
             if answer.seq >= len(follower.headers):
                 break
-        await self._log_countersignature(follower, answer, from_base64url(committee["spki"]))
+        await self._log_countersignature(follower, answer, from_base64url(committee.spki))
 
     async def expedite_recording_end(self, session_id: str) -> None:
         """Make the end of an ended session's recording due at once, ahead of the interval.

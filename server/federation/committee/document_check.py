@@ -20,17 +20,17 @@ from server.session.log.chain import Entry
 from server.store.accounts.rulings import rules_on
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.database import RowMapping
 from server.store.documents import issuing as store
+from server.store.documents.rows import IssuedDocumentRow
 from server.store.federation import peers
 from server.verify.findings import Finding
 
 RECHECK_INTERVAL = timedelta(days=30)  # revocations become known, stamps end, disks rot
 
 
-async def verify_received_document(services: CoreServices, row: RowMapping) -> None:
+async def verify_received_document(services: CoreServices, row: IssuedDocumentRow) -> None:
     """Verifies a document and stores the findings. Raises Unavailable without its report."""
-    record, now = Record.from_signed_json(row["sealed"]), services.clock()
+    record, now = Record.from_signed_json(row.sealed), services.clock()
     try:
         data = await services.blobs.get(record.blob_name())
     except BlobMissing:
@@ -38,9 +38,8 @@ async def verify_received_document(services: CoreServices, row: RowMapping) -> N
     else:
         trust_dir = services.config.signing.trust_dir
         # By the day it came here: the hour of signing may be the word of the cell's own server.
-        rules = await services.database.read(
-            rules_on, row["received_at"].astimezone(VIETNAM).date()
-        )
+        day = (row.received_at or now).astimezone(VIETNAM).date()
+        rules = await services.database.read(rules_on, day)
         found = await signing_queue(
             offline_check.verify_signatures, record, data, now, trust_dir, rules.flag(SERVER_KEY)
         )
@@ -50,19 +49,19 @@ async def verify_received_document(services: CoreServices, row: RowMapping) -> N
             )
     values = {"findings": [asdict(one) for one in found], "look_at": now + RECHECK_INTERVAL}
     await services.database.write(store.put, row, values)
-    await services.database.write(update_signature_summary, row["peer_id"], row["session_id"])
+    await services.database.write(update_signature_summary, row.peer_id, row.session_id)
 
 
-async def _report(services: CoreServices, row: RowMapping) -> ReportPackage:
+async def _report(services: CoreServices, row: IssuedDocumentRow) -> ReportPackage:
     """The newest; of an addendum the version that it came with."""
-    read, of = services.database.read, (row["peer_id"], row["session_id"])
-    for one in await read(peers.returned_reports, *of) if row["name"] == "addendum" else ():
-        package = await load_received_package(services, one["blob"])
-        if version_of(package.manifest) == row["version"]:
+    read, of = services.database.read, (row.peer_id, row.session_id)
+    for one in await read(peers.returned_reports, *of) if row.name == "addendum" else ():
+        package = await load_received_package(services, one.blob)
+        if version_of(package.manifest) == row.version:
             return package
     newest = await read(peers.inbox_row, *of)
     assert newest is not None  # no document is taken before it
-    return await load_received_package(services, newest["blob"])
+    return await load_received_package(services, newest.blob)
 
 
 def entries_of(package: ReportPackage) -> list[Entry]:

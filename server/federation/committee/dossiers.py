@@ -16,11 +16,11 @@ from server.federation.protocol.models import Dossier, DossierDocument, FormerRe
 from server.http.call import Call
 from server.http.services import Services
 from server.store.accounts import audit_log
-from server.store.database import RowMapping
 from server.store.federation import peers as store
+from server.store.federation.rows import InboxFormerRow, ReceivedReport
 
 
-async def access_dossier(call: Call) -> RowMapping:
+async def access_dossier(call: Call) -> ReceivedReport:
     """Return the inbox row of the session in the path, and log the access.
 
     Raises NotFound.
@@ -32,34 +32,34 @@ async def access_dossier(call: Call) -> RowMapping:
     return row
 
 
-async def load_dossier(services: Services, row: RowMapping) -> Dossier:
+async def load_dossier(services: Services, row: ReceivedReport) -> Dossier:
     """The dossier with every version of its report. Raises Unavailable when a file is gone."""
-    new = await load_received_package(services, row["blob"])
+    new = await load_received_package(services, row.blob)
     whole, shown = await in_thread_pool(build_dossier, row, new), list[FormerReport]()
-    rows = await services.database.read(store.returned_reports, row["peer_id"], row["session_id"])
+    rows = await services.database.read(store.returned_reports, row.peer_id, row.session_id)
     for one in reversed(rows):  # from the newest on, so that two packages at most are in memory
-        old = await load_received_package(services, one["blob"])
+        old = await load_received_package(services, one.blob)
         shown.append(await in_thread_pool(_former, row, one, old, new))
         new = old
     read = services.database.read
-    by = await read(audit_log.name_of, row["reviewed_by"]) if row["reviewed_by"] else ""
-    record = access_record(await read(audit_log.list_entries, row["session_id"]))
-    more = {"former": shown[::-1], "reviewed_by": by, "reviewed_at": row["reviewed_at"]}
+    by = await read(audit_log.name_of, row.reviewed_by) if row.reviewed_by else ""
+    record = access_record(await read(audit_log.list_entries, row.session_id))
+    more = {"former": shown[::-1], "reviewed_by": by, "reviewed_at": row.reviewed_at}
     return whole.model_copy(update={**more, "access": record})
 
 
 def _former(
-    row: RowMapping, one: RowMapping, old: ReportPackage, new: ReportPackage
+    row: ReceivedReport, one: InboxFormerRow, old: ReportPackage, new: ReportPackage
 ) -> FormerReport:
     version = version_of(old.manifest)
-    base = f"/api/officer/sessions/{one['session_id']}/versions/{version}"
+    base = f"/api/officer/sessions/{one.session_id}/versions/{version}"
     return FormerReport(
         version=version,
-        sha256=one["sha256"],
-        receipt_number=ReportReceipt.model_validate_json(one["receipt"]).number,
-        received_at=one["received_at"],
-        returned_at=one["reviewed_at"],
-        review_note=one["review_note"],
+        sha256=one.sha256,
+        receipt_number=ReportReceipt.model_validate_json(one.receipt).number,
+        received_at=one.received_at,
+        returned_at=one.reviewed_at,
+        review_note=one.review_note,
         documents=[_document(row, old, file, base) for file in old.manifest["files"]],
         differences=describe_differences(old, new),
     )
@@ -68,33 +68,33 @@ def _former(
 async def load_report_version(call: Call) -> ReportPackage:
     """The package of the version in the path. Raises NotFound."""
     row, services = await access_dossier(call), call.services
-    rows = await services.database.read(store.returned_reports, row["peer_id"], row["session_id"])
-    for one in (row, *rows):
-        package = await load_received_package(services, one["blob"])
+    rows = await services.database.read(store.returned_reports, row.peer_id, row.session_id)
+    for blob in (row.blob, *(one.blob for one in rows)):
+        package = await load_received_package(services, blob)
         if str(version_of(package.manifest)) == call.path["version"]:
             return package
     raise NotFound
 
 
-def build_dossier(row: RowMapping, package: ReportPackage) -> Dossier:
+def build_dossier(row: ReceivedReport, package: ReportPackage) -> Dossier:
     manifest = package.manifest
-    receipt = ReportReceipt.model_validate_json(row["receipt"])
-    base = f"/api/officer/sessions/{row['session_id']}/documents"
+    receipt = ReportReceipt.model_validate_json(row.receipt)
+    base = f"/api/officer/sessions/{row.session_id}/documents"
     return Dossier(
-        session_id=row["session_id"],
-        peer_id=row["peer_id"],
+        session_id=row.session_id,
+        peer_id=row.peer_id,
         cell_name=manifest["cell_name"],
         title=manifest["title"],
         started_at=from_text(manifest["opened_at"]),
         closed_at=from_text(manifest["ended_at"]),
-        received_at=row["received_at"],
+        received_at=row.received_at,
         receipt_number=receipt.number,
-        sha256=row["sha256"],
+        sha256=row.sha256,
         documents=[_document(row, package, file, base) for file in manifest["files"]],
         report=json.loads(package.files["report.json"]) if "report.json" in package.files else {},
-        recording_url=f"/api/officer/sessions/{row['session_id']}/recording",
-        state=row["state"],
-        review_note=row["review_note"],
+        recording_url=f"/api/officer/sessions/{row.session_id}/recording",
+        state=row.state,
+        review_note=row.review_note,
         version=version_of(manifest),
         corrections=corrections_of(package),
         former=[],
@@ -102,7 +102,7 @@ def build_dossier(row: RowMapping, package: ReportPackage) -> Dossier:
 
 
 def _document(
-    row: RowMapping, package: ReportPackage, file: dict[str, Any], base: str
+    row: ReceivedReport, package: ReportPackage, file: dict[str, Any], base: str
 ) -> DossierDocument:
     kind = file["name"].partition(".")[0]
     return DossierDocument(
@@ -112,5 +112,5 @@ def _document(
         pages=int(file.get("pages", 0)),
         sha256=file["sha256"],
         number=package.number(kind),
-        signed_by=[say("portal.sealed_by", name=row["peer_name"], key=package.key_id)],
+        signed_by=[say("portal.sealed_by", name=row.peer_name, key=package.key_id)],
     )

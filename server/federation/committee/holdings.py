@@ -20,7 +20,7 @@ from server.store.federation import peers, receipts
 
 async def show_holdings(call: Call) -> Holdings:
     read, peer_id = call.services.database.read, call.principal.peer_id or ""
-    documents = [row["sha256"] for row in await read(issuing.delivered, peer_id)]
+    documents = [row.sha256 for row in await read(issuing.delivered, peer_id)]
     return Holdings(
         reports=await read(store.report_states, peer_id),
         documents=documents,
@@ -55,14 +55,14 @@ async def restore_signed_statements(call: Call[OwnWords]) -> Done:
 
     def write(conn: Connection) -> None:
         row = peers.inbox_row(conn, call.principal.peer_id or "", receipt.session_id, True)
-        if row is None or row["sha256"] != receipt.sha256:
+        if row is None or row.sha256 != receipt.sha256:
             raise NotFound
-        if receipt.received_at < row["received_at"]:
+        if receipt.received_at < row.received_at:
             first = {"received_at": receipt.received_at, "receipt": receipt.model_dump_json()}
             store.restore(conn, row, first)
             receipts.begin_series(conn, receipt.received_at, call.now)
-        known = row["reviewed_at"]
-        if review and at and row["state"] != "accepted" and (known is None or known < at):
+        known = row.reviewed_at
+        if review and at and row.state != "accepted" and (known is None or known < at):
             decided = {"state": review.state, "review_note": review.note, "reviewed_at": at}
             store.restore(conn, row, decided | {"reviewed_by": None})
 

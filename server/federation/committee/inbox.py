@@ -59,8 +59,8 @@ async def store_schedule(
         old = store.followed_row(conn, peer_id, body.session_id)
         if old is None:
             _require_own(conn, peer_id, body.session_id)
-        status = old["status"] if old else {}
-        known = max(old["seq"], status.get("scheduled_at_seq", 0)) if old else 0
+        status = old.status if old else {}
+        known = max(old.seq, status.get("scheduled_at_seq", 0)) if old else 0
         if not status.get("opened") and body.seq >= known:
             status = {**status, "scheduled_at_seq": body.seq}
             store.put_followed(conn, _followed(peer_id, body, status, now))
@@ -152,7 +152,7 @@ def _extend(
     old = store.followed_row(conn, peer_id, body.session_id)
     if old is None:
         _require_own(conn, peer_id, body.session_id)
-    seq = old["seq"] if old else 0
+    seq = old.seq if old else 0
     first = body.headers[0]["seq"] if body.headers else body.seq + 1
     if first > seq + 1:
         raise Conflict("headers_missing", seq=seq)
@@ -176,7 +176,7 @@ def _extend(
         return  # an old message, or one sent again: true, but it must not take the board back
     fields = ("item", "present", "base", "needed", "results", "recorder")
     status = {name: getattr(body, name) for name in fields}
-    before = old["status"] if old else {}
+    before = old.status if old else {}
     lines = {header["type"] for header in new}
     # Whatever is said later of a session that was opened, it stays one, of that hour.
     status["opened"] = "opened" in lines or bool(before.get("opened")) or body.opened_at is not None
@@ -187,7 +187,7 @@ def _extend(
     status |= {name: before[name] for name in kept if name in before}
     values = _followed(peer_id, body, status, now)
     if old and before.get("opened"):
-        values["starts_at"] = old["starts_at"]
+        values["starts_at"] = old.starts_at
     store.put_followed(conn, {**values, "seq": body.seq, "head": body.head})
 
 
@@ -218,13 +218,13 @@ async def store_report(
     session_id, digest = package.manifest["session"], package.sha256
     await services.database.read(_require_own, peer_id, session_id)
     old = await services.database.read(store.inbox_row, peer_id, session_id)
-    if old is not None and old["sha256"] == digest:
-        return _sign_with_current_key(services, ReportReceipt.model_validate_json(old["receipt"]))
+    if old is not None and old.sha256 == digest:
+        return _sign_with_current_key(services, ReportReceipt.model_validate_json(old.receipt))
     if old is not None:
-        if old["state"] != "returned":
+        if old.state != "returned":
             raise Conflict("report_differs")
         await in_thread_pool(
-            require_correction, await load_received_package(services, old["blob"]), package
+            require_correction, await load_received_package(services, old.blob), package
         )
     blob = f"inbox/{peer_id}-{digest}"
     await services.blobs.put(blob, data)
@@ -235,7 +235,7 @@ async def store_report(
             peer_id,
             package,
             blob,
-            None if old is None else str(old["sha256"]),
+            None if old is None else str(old.sha256),
             to_millisecond(now),
         )
     except store.WriteConflict:
@@ -307,11 +307,11 @@ def _receive(
     manifest, keys = package.manifest, services.keys
     _require_own(conn, peer_id, manifest["session"])
     old = store.inbox_row(conn, peer_id, manifest["session"], lock=True)
-    if old is not None and old["sha256"] == package.sha256:
-        return _sign_with_current_key(services, ReportReceipt.model_validate_json(old["receipt"]))
-    if old is not None and old["state"] != "returned":
+    if old is not None and old.sha256 == package.sha256:
+        return _sign_with_current_key(services, ReportReceipt.model_validate_json(old.receipt))
+    if old is not None and old.state != "returned":
         raise Conflict("report_differs")
-    if (None if old is None else old["sha256"]) != corrects:
+    if (None if old is None else old.sha256) != corrects:
         raise store.WriteConflict
     number = store.next_number(conn)
     named, committee = receipts.format_receipt_number(conn, number), services.config.name
@@ -351,7 +351,7 @@ def _end_following(conn: Connection, peer_id: str, package: ReportPackage, now: 
     """The report says how the session ended, even when its last running message was lost."""
     manifest = package.manifest
     old = store.followed_row(conn, peer_id, manifest["session"])
-    status = dict(old["status"]) if old else {}
+    status = dict(old.status) if old else {}
     live = [(str(one.get("title")), str(one["arithmetic"])) for one in status.get("results") or ()]
     results = [one for one in manifest["votes"] if one["sentence"]]
     # In any order: they are told as proposed, and reported by item and as held.
@@ -383,10 +383,10 @@ async def report_status(services: CoreServices, peer_id: str, session_id: str) -
         raise NotFound
     status = ReportStatus(
         session_id=session_id,
-        sha256=row["sha256"],
-        state=row["state"],
-        note=row["review_note"],
-        reviewed_at=row["reviewed_at"],
+        sha256=row.sha256,
+        state=row.state,
+        note=row.review_note,
+        reviewed_at=row.reviewed_at,
     )
     if status.state == "received" or status.reviewed_at is None:
         return status

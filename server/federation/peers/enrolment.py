@@ -163,7 +163,7 @@ def _store_peer(
     if store.put_peer(conn, values):
         return
     known = store.peer_by_id(conn, values["id"])
-    if known is None or (known["url"], known["kind"]) != (values["url"], values["kind"]):
+    if known is None or (known.url, known.kind) != (values["url"], values["kind"]):
         raise Conflict("peer_known_otherwise")
     key_rotation.propose_peer_key(conn, services, known, key, values["enrolled_at"])
 
@@ -177,15 +177,15 @@ def confirm(conn: Connection, actor: Actor, peer_id: str, seen: str) -> None:
     known = store.peer_by_id(conn, peer_id)
     if known is None:
         raise NotFound
-    key = fingerprint(from_base64url(known["spki"]))
+    key = fingerprint(from_base64url(known.spki))
     if normalise_typed_code(seen) != normalise_typed_code(key):
         raise Conflict("peer_changed")
-    if known["confirmed_at"] is None:
+    if known.confirmed_at is None:
         store.confirm_peer(conn, peer_id, actor.now)
         access_grants.notify_administrators(
-            conn, access_grants.PEER_KEY, actor, peer=known["name"], fingerprint=key
+            conn, access_grants.PEER_KEY, actor, peer=known.name, fingerprint=key
         )
-        actor.audit(conn, "peer.confirm", f"{known['name']}: {key}")
+        actor.audit(conn, "peer.confirm", f"{known.name}: {key}")
 
 
 def change_peer_url(conn: Connection, actor: Actor, peer_id: str, url: str) -> None:
@@ -194,13 +194,13 @@ def change_peer_url(conn: Connection, actor: Actor, peer_id: str, url: str) -> N
     known = store.peer_by_id(conn, peer_id)
     if known is None:
         raise NotFound
-    if known["confirmed_at"] is None:
+    if known.confirmed_at is None:
         raise Conflict("peer_not_confirmed")
     store.set_peer_url(conn, peer_id, url, actor.now)
     access_grants.notify_administrators(
-        conn, access_grants.PEER_ADDRESS, actor, peer=known["name"], url=url
+        conn, access_grants.PEER_ADDRESS, actor, peer=known.name, url=url
     )
-    actor.audit(conn, "peer.move", f"{known['name']}: {known['url']} → {url}")
+    actor.audit(conn, "peer.move", f"{known.name}: {known.url} → {url}")
 
 
 def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
@@ -209,20 +209,20 @@ def remove(conn: Connection, actor: Actor, peer_id: str, reason: str) -> None:
     known = store.peer_by_id(conn, peer_id)
     if known is None:
         raise NotFound
-    if known["kind"] != "cell":
+    if known.kind != "cell":
         raise Conflict("peer_not_removable")
     if not reason:
         raise BadInput("removal_reason")
-    if known["removed_at"] is None:
+    if known.removed_at is None:
         store.remove_peer(conn, peer_id, actor.now)
         said = {
             "by": accounts.name_of(conn, actor.account_id),
-            "peer": known["name"],
+            "peer": known.name,
             "reason": reason,
         }
         others = set(accounts.administrator_ids(conn)) - {actor.account_id or ""}
         access_grants.notify_accounts(conn, "others_peer_removed", others, said, actor.now)
-        actor.audit(conn, "peer.remove", f"{known['name']}: {reason}")
+        actor.audit(conn, "peer.remove", f"{known.name}: {reason}")
 
 
 async def answer_enrolment(services: Services, hello: PeerHello, now: datetime) -> PeerCard:

@@ -29,11 +29,11 @@ def format_mismatches(conn: Connection) -> FormatMismatches:
         theirs = Formats.model_construct(**value)
         behind, ahead = theirs.lacks(ours), ours.lacks(theirs)
         peer = peers.peer_by_id(conn, peer_id) if behind or ahead else None
-        if peer is None or peer["removed_at"]:
+        if peer is None or peer.removed_at:
             continue
-        named = f"{peer['name']} ({theirs.release})"
-        if peer["kind"] == "committee" and behind:
+        named = f"{peer.name} ({theirs.release})"
+        if peer.kind == "committee" and behind:
             older.append(named)
-        if peer["kind"] == "cell" and ahead:
+        if peer.kind == "cell" and ahead:
             newer.append(named)
     return FormatMismatches(tuple(sorted(older)), tuple(sorted(newer)))

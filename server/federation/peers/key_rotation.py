@@ -22,9 +22,10 @@ from server.federation.protocol.models import KeyRotations
 from server.store.accounts import accounts, people
 from server.store.caller import Actor
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.federation import peer_keys
 from server.store.federation import peers as store
+from server.store.federation.rows import PeerRow, ProposedKeyRow
 from voting.errors import BrokenSuccession
 from voting.signing import PublicKey, from_base64url, to_base64url
 from voting.succession import Rotation, successors
@@ -40,33 +41,33 @@ async def apply_rotations(services: CoreServices, body: KeyRotations, now: datet
     that key.
     """
     row = await services.database.read(store.peer_by_id, body.installation)
-    if row is None or row["confirmed_at"] is None:
+    if row is None or row.confirmed_at is None:
         raise NotSignedIn("peer_unknown")
     try:
         changes = [Rotation(**one.model_dump()) for one in body.rotations]
-        later = successors(PublicKey.from_text(row["spki"]), row["id"], changes)
+        later = successors(PublicKey.from_text(row.spki), row.id, changes)
     except BrokenSuccession as error:
-        log.warning("key_rotation_refused", peer=row["id"], reason=str(error))
+        log.warning("key_rotation_refused", peer=row.id, reason=str(error))
         raise BadInput("peer_rotation") from None
     if later:
         signed = {one.spki: one for one in body.rotations}
         await services.database.write(_follow, services, row, later, signed, now)
-    elif not changes or changes[-1].spki != row["spki"]:
-        log.warning("key_rotation_refused", peer=row["id"], reason="not from the key we know")
+    elif not changes or changes[-1].spki != row.spki:
+        log.warning("key_rotation_refused", peer=row.id, reason="not from the key we know")
         raise BadInput("peer_rotation")
 
 
 def _follow(
     conn: Connection,
     services: CoreServices,
-    row: RowMapping,
+    row: PeerRow,
     later: tuple[PublicKey, ...],
     signed: Mapping[str, KeyRotation],
     now: datetime,
 ) -> None:
     for order, key in enumerate(later):
         _require_unknown(conn, services.keys, key)
-        current = store.peer_by_id(conn, row["id"])
+        current = store.peer_by_id(conn, row.id)
         spki = to_base64url(key.spki)
         at = now + timedelta(microseconds=order)  # so that it can be told which came first
         if current is None or not peer_keys.replace_key(
@@ -78,11 +79,11 @@ def _follow(
 
 
 def propose_peer_key(
-    conn: Connection, services: CoreServices, row: RowMapping, key: PublicKey, now: datetime
+    conn: Connection, services: CoreServices, row: PeerRow, key: PublicKey, now: datetime
 ) -> None:
     """Store a peer's new, unsigned key for an administrator to accept or refuse."""
     _require_unknown(conn, services.keys, key)
-    peer_keys.propose(conn, row["id"], key.key_id, to_base64url(key.spki), now)
+    peer_keys.propose(conn, row.id, key.key_id, to_base64url(key.spki), now)
     _notify_administrators(conn, services, row, "peer_key_proposed", key, now)
     people.write_audit(conn, now, None, "peer.key.propose", _change(row, key))
 
@@ -101,14 +102,14 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
     """
     row, proposal = _proposed(conn, peer_id)
     if normalise_typed_code(typed) != normalise_typed_code(
-        fingerprint(from_base64url(proposal["spki"]))
+        fingerprint(from_base64url(proposal.spki))
     ):
-        actor.audit(conn, "peer.key.mistyped", str(row["name"]))
+        actor.audit(conn, "peer.key.mistyped", str(row.name))
         return False
-    key = PublicKey.from_text(proposal["spki"])
+    key = PublicKey.from_text(proposal.spki)
     account = accounts.by_id(conn, actor.account_id or "")
     said = statements.key_acceptance(
-        row["id"], row["spki"], proposal["spki"], actor.now, str(account.name) if account else ""
+        row.id, row.spki, proposal.spki, actor.now, str(account.name) if account else ""
     )
     told = {name: value for name, value in said.items() if name != "purpose"}
     word = KeyAcceptance(**told, key_id=keys.seal.key_id, signature=keys.seal.sign(said))
@@ -116,7 +117,7 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
         conn,
         row,
         key.key_id,
-        proposal["spki"],
+        proposal.spki,
         "administrator",
         actor.now,
         acceptance=word.model_dump_json(),
@@ -124,7 +125,7 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
         raise Conflict("peer_busy")
     taken = fingerprint(key.spki)
     access_grants.notify_administrators(
-        conn, access_grants.PEER_NEXT_KEY, actor, peer=row["name"], fingerprint=taken
+        conn, access_grants.PEER_NEXT_KEY, actor, peer=row.name, fingerprint=taken
     )
     actor.audit(conn, "peer.key.accept", _change(row, key))
     return True
@@ -133,30 +134,30 @@ def accept(conn: Connection, keys: Keyring, actor: Actor, peer_id: str, typed: s
 def refuse(conn: Connection, actor: Actor, peer_id: str) -> None:
     row, proposal = _proposed(conn, peer_id)
     peer_keys.drop_proposal(conn, peer_id)
-    actor.audit(conn, "peer.key.refuse", _change(row, PublicKey.from_text(proposal["spki"])))
+    actor.audit(conn, "peer.key.refuse", _change(row, PublicKey.from_text(proposal.spki)))
 
 
-def _proposed(conn: Connection, peer_id: str) -> tuple[RowMapping, RowMapping]:
+def _proposed(conn: Connection, peer_id: str) -> tuple[PeerRow, ProposedKeyRow]:
     row, proposal = store.peer_by_id(conn, peer_id), peer_keys.proposals(conn).get(peer_id)
     if row is None or proposal is None:
         raise NotFound
     return row, proposal
 
 
-def _change(row: RowMapping, key: PublicKey) -> str:
-    old = fingerprint(from_base64url(row["spki"]))
-    return f"{row['name']}: {old} → {fingerprint(key.spki)}"
+def _change(row: PeerRow, key: PublicKey) -> str:
+    old = fingerprint(from_base64url(row.spki))
+    return f"{row.name}: {old} → {fingerprint(key.spki)}"
 
 
 def _notify_administrators(
     conn: Connection,
     services: CoreServices,
-    row: RowMapping,
+    row: PeerRow,
     code: str,
     key: PublicKey,
     now: datetime,
 ) -> None:
-    params = {"name": row["name"], "fingerprint": fingerprint(key.spki)}
+    params = {"name": row.name, "fingerprint": fingerprint(key.spki)}
     accounts.notify(
         conn,
         [
@@ -183,6 +184,6 @@ def key_rotation_kind(services: CoreServices, client: PeerClient) -> Kind[None]:
         last = [KeyRotation.model_validate(asdict(one)) for one in keys.rotations[-MAX_ROTATIONS:]]
         body = KeyRotations(installation=keys.installation_id, rotations=last)
         await client.announce_key_rotation(address(to), body)
-        await services.database.write(peer_keys.mark_key_delivered, to["id"], keys.seal.key_id)
+        await services.database.write(peer_keys.mark_key_delivered, to.id, keys.seal.key_id)
 
     return Kind("key_rotation", lambda _conn, _to: [Message("", None)], send, receivers=receivers)

@@ -96,5 +96,5 @@ def queue_schedule(conn: Connection, actor: Actor, message: ScheduleBody) -> Non
     body = message.model_dump_json()
     digest = hashlib.sha256(body.encode()).hexdigest()
     for to in peers.committees(conn):
-        about = actor.new_id(), to["id"], "schedule", message.session_id
+        about = actor.new_id(), to.id, "schedule", message.session_id
         outbox.queue(conn, *about, actor.now, sha256=digest, body=body)

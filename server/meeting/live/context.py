@@ -110,7 +110,7 @@ def _delivery(conn: Connection, session_id: str) -> DeliveryFacts:
     row = store.report_delivery(conn, session_id)
     if row is None:
         return DeliveryFacts(documents=kinds)
-    return DeliveryFacts(row["attempts"], row["next_try_at"], row["error"], kinds)
+    return DeliveryFacts(row.attempts, row.next_try_at, row.error, kinds)
 
 
 def room_code(keys: Keyring, session_id: str, now: datetime, steps_ago: int = 0) -> str:

@@ -44,7 +44,7 @@ async def show_period(call: Call) -> History:
 async def show_session(call: Call) -> History:
     """That session alone; none in the seconds before the worker has read its log."""
     session_id, read = (
-        (await dossiers.access_dossier(call))["session_id"],
+        (await dossiers.access_dossier(call)).session_id,
         call.services.database.read,
     )
     cell = await read(assignments.cell_of, session_id)

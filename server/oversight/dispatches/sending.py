@@ -29,7 +29,9 @@ MOMENT_MARGIN = timedelta(days=1)  # a recording begins in the waiting room, and
 async def list_tasks(call: Call) -> m.DeskTasks:
     def read(conn: Connection) -> m.DeskTasks:
         sight = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
-        return m.DeskTasks(tasks=[m.DeskTask(**row) for row in store.awaiting_answer(conn, sight)])
+        return m.DeskTasks(
+            tasks=[m.DeskTask.from_row(row) for row in store.awaiting_answer(conn, sight)]
+        )
 
     return await call.services.database.read(read)
 
@@ -37,7 +39,7 @@ async def list_tasks(call: Call) -> m.DeskTasks:
 def followed_cells(conn: Connection, call: Call) -> dict[Cell, str]:
     """Return the cells the officer may send to. A grant allows reading, but not sending."""
     sight = assignments.access_scope(conn, call.principal.account_id or "", call.actor.today)
-    enrolled = {row["id"] for row in peers.peers(conn) if row["confirmed_at"]}
+    enrolled = {row.id for row in peers.peers(conn) if row.confirmed_at}
     cells = assignments.cells(conn)
     return {one: cells[one] for one in cells if one[0] in enrolled and sight.assigned_to(one)}
 
@@ -60,7 +62,7 @@ async def list_of_cell(call: Call) -> m.Threads:
 
 async def list_of_session(call: Call) -> m.Threads:
     row = await dossiers.access_dossier(call)
-    return await call.services.database.read(_of_session, row["session_id"])
+    return await call.services.database.read(_of_session, row.session_id)
 
 
 def _of_session(conn: Connection, session_id: str) -> m.Threads:
@@ -120,27 +122,27 @@ async def send_remark(call: Call[m.RemarkBody]) -> m.Threads:
     """A finding, the answer to a petition, or the conclusion; each names the report it is about."""
     body = call.body
     row = await dossiers.access_dossier(call)
-    session_id = row["session_id"]
+    session_id = row.session_id
     if not body.text:
         raise BadInput("dispatch_empty")
     if body.kind == "conclusion":
         await require_step_up(call.services, call.principal, call.now)
 
     def write(conn: Connection) -> m.Threads:
-        session = peers.followed_row(conn, row["peer_id"], session_id)
+        session = peers.followed_row(conn, row.peer_id, session_id)
         assert session is not None
-        first, last = session["starts_at"] - MOMENT_MARGIN, row["received_at"] + MOMENT_MARGIN
+        first, last = session.starts_at - MOMENT_MARGIN, row.received_at + MOMENT_MARGIN
         if body.moment and not first <= body.moment <= last:
             raise BadInput("dispatch_moment")
         said = body.model_dump(include={"kind", "text", "moment"})
-        said |= {"session_id": session_id, "title": session["title"], "report": row["sha256"]}
+        said |= {"session_id": session_id, "title": session.title, "report": row.sha256}
         if body.kind == "conclusion":
             said["rests_on"] = _grounds(conn, session_id, body.seen)
         if body.kind == "petition_answer":
             if (asked := store.petitions(conn, session_id).get(body.petition)) is None:
                 raise NotFound
             said |= {"about": body.petition, "title": asked}
-        queue_dispatch(conn, call, (row["peer_id"], session["cell_id"]), **said)
+        queue_dispatch(conn, call, (row.peer_id, session.cell_id), **said)
         return _of_session(conn, session_id)
 
     return await call.services.database.write(write)

@@ -72,13 +72,13 @@ async def announce_visit(call: Call[VisitBody]) -> VisitLink:
             raise Forbidden("dispatch_cell")
         session = peers.followed_row(conn, cell[0], session_id)
         peer = peers.peer_by_id(conn, cell[0])
-        if not session or not peer or session["stage"] not in RUNNING:
+        if not session or not peer or session.stage not in RUNNING:
             raise Conflict("visit_not_running")
         if not store.reported_cells(conn, cell[0]):
             raise Conflict("visit_older_version")
-        said = {"session_id": session_id, "title": session["title"], "about": _guest(key)}
+        said = {"session_id": session_id, "title": session.title, "about": _guest(key)}
         sending.queue_dispatch(conn, call, cell, kind="visit", **said)
-        return VisitLink(url=f"{peer['url']}/du-hop#{key}")
+        return VisitLink(url=f"{peer.url}/du-hop#{key}")
 
     return await call.services.database.write(write)
 

@@ -23,7 +23,7 @@ async def read_report(call: Call) -> Response:
     if row is None:
         raise NotFound("report_not_ready")
     try:
-        data = await services.blobs.get(row["blob"])
+        data = await services.blobs.get(row.blob)
     except BlobMissing:
         raise NotFound("report_not_ready") from None
     await audit_log.log_access_once(call, "read", about=f"{kind}.{form}")

@@ -99,7 +99,7 @@ def _keys(conn: Connection, services: Services) -> dict[str, Any]:
             "rotations": [asdict(one) for one in services.keys.rotations],
         },
         "recorder": recorder and {"key_id": recorder.key_id, "spki": to_base64url(recorder.spki)},
-        "committees": list(peer_keys.committees(conn)),
+        "committees": [asdict(key) for key in peer_keys.committees(conn)],
     }
 
 

@@ -19,20 +19,20 @@ from server.http.services import Services
 from server.oversight.exports.cell import EPOCH, add_recording
 from server.recordings.committee.key_escrow import load_recorder_statements
 from server.store.blobs import BlobMissing
-from server.store.database import RowMapping
+from server.store.federation.rows import ReceivedReport
 from server.verify.recordings import STATEMENTS
 from server.verify.reports import PACKAGE, SIGNATURE
 from voting.signing import canonical_bytes, to_base64url
 
 
-async def export(services: Services, row: RowMapping, with_recording: bool) -> Path:
+async def export(services: Services, row: ReceivedReport, with_recording: bool) -> Path:
     """Writes it to a temporary file, which the caller removes. Raises Unavailable."""
     try:
-        data = await services.blobs.get(row["blob"])
+        data = await services.blobs.get(row.blob)
     except BlobMissing:
         raise Unavailable("report_damaged") from None
     package = await in_thread_pool(unpack_report, data)
-    statements, recorder = await load_recorder_statements(services, row["session_id"])
+    statements, recorder = await load_recorder_statements(services, row.session_id)
     keys = _keys(services, data) | {"recorder": recorder}
     with tempfile.NamedTemporaryFile(suffix=".zip", delete=False) as target:
         try:
@@ -42,7 +42,7 @@ async def export(services: Services, row: RowMapping, with_recording: bool) -> P
                     await asyncio.to_thread(_write, archive, STATEMENTS, statements)
                 await asyncio.to_thread(_write, archive, LOG, package.files[LOG])
                 await asyncio.to_thread(_write, archive, PACKAGE, data)
-                await add_recording(archive, services, row["session_id"], with_recording)
+                await add_recording(archive, services, row.session_id, with_recording)
         except BaseException:
             await asyncio.to_thread(os.unlink, target.name)
             raise

@@ -49,7 +49,7 @@ async def show_dossier(call: Call) -> Dossier:
 async def read_document(call: Call) -> Response:
     """One file of the package, as it was received."""
     row = await dossiers.access_dossier(call)
-    package = await load_received_package(call.services, row["blob"])
+    package = await load_received_package(call.services, row.blob)
     data = package.files.get(call.path["name"])
     if data is None:
         raise NotFound
@@ -71,9 +71,9 @@ async def review(call: Call[ReviewBody]) -> Dossier:
     """Accepts the report that the officer has read, or returns it with a note that the cell's
     leaders will read. What is accepted stays so, whatever others press at the same time."""
     row, note = await dossiers.access_dossier(call), paragraphs(call.body.note)
-    if call.body.sha256 != row["sha256"]:
+    if call.body.sha256 != row.sha256:
         raise Conflict("dossier_changed")
-    if row["state"] == "accepted":
+    if row.state == "accepted":
         raise Conflict("already_accepted")
     if not call.body.accept and len(note) < NOTE_MIN:
         raise BadInput("return_without_note")
@@ -132,7 +132,7 @@ async def export_dossier(call: Call) -> Response:
     row = await dossiers.access_dossier(call)
     with_recording = await record_download(call)
     path = await export(call.services, row, with_recording)
-    return zip_response(path, row["session_id"])
+    return zip_response(path, row.session_id)
 
 
 async def list_requested_recordings(call: Call) -> RecordingsWanted:

@@ -20,9 +20,9 @@ from server.recordings.storage import committee_copies
 from server.store.archive import disposals
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.database import RowMapping
 from server.store.federation import attachments as store
 from server.store.federation import chunks, peers
+from server.store.federation.rows import InboxRow
 from server.verify.chain import read_log
 from server.verify.enclosed import attachments_of
 from server.verify.findings import Findings
@@ -58,18 +58,18 @@ async def receive_attachment(call: Call) -> Done:
     sha256 = await in_thread_pool(committee_copies.digest_of, data)
     if all(one.sha256 != sha256 for one in await _logged(services, report)):
         raise BadInput("paper_unknown")
-    blob = f"paper/{report['session_id']}/{sha256}.pdf"
+    blob = f"paper/{report.session_id}/{sha256}.pdf"
     if not await _destroyed(call):  # else it is only noted, so that it is not sent again
         await committee_copies.require_disk_space(services, data)
         await services.blobs.put(blob, data)
     await services.database.write(store.add, *of, sha256, blob)
-    await services.database.write(chunks.drop, report["peer_id"], sha256)
+    await services.database.write(chunks.drop, report.peer_id, sha256)
     return Done()
 
 
 async def list_reported_attachments(call: Call) -> ReportedPapers:
     report, read = await dossiers.access_dossier(call), call.services.database.read
-    here = await read(store.received, report["peer_id"], report["session_id"])
+    here = await read(store.received, report.peer_id, report.session_id)
     kept = {"state": "destroyed" if await _destroyed(call) else "here"}
     logged = await _logged(call.services, report)
     return ReportedPapers(
@@ -79,7 +79,7 @@ async def list_reported_attachments(call: Call) -> ReportedPapers:
 
 async def read_reported_attachment(call: Call) -> Response:
     report, services, sha256 = await dossiers.access_dossier(call), call.services, call.path["name"]
-    here = await services.database.read(store.received, report["peer_id"], report["session_id"])
+    here = await services.database.read(store.received, report.peer_id, report.session_id)
     paper = next((one for one in await _logged(services, report) if one.sha256 == sha256), None)
     if paper is None or sha256 not in here:
         raise NotFound
@@ -101,9 +101,9 @@ async def _destroyed(call: Call) -> bool:
     )
 
 
-async def _logged(services: CoreServices, report: RowMapping) -> list[ReportedPaper]:
+async def _logged(services: CoreServices, report: InboxRow) -> list[ReportedPaper]:
     """None of a log that cannot be read; the verdict says why."""
-    log = (await load_received_package(services, report["blob"])).files.get(LOG, b"")
+    log = (await load_received_package(services, report.blob)).files.get(LOG, b"")
     try:
         found = attachments_of(await in_thread_pool(read_log, lines_of(log), Findings())).values()
         return [

@@ -13,6 +13,7 @@ from typing import Any
 from server.base.times import VIETNAM
 from server.federation.protocol.models import CellBoard, CellTile, DossierListed
 from server.session.log.stages import ENDED, GATHERING, RUNNING, Stage
+from server.store.federation.rows import BoardSession
 
 ORDER = ("late", "returned", "in_session", "due", "reported", "idle")
 # A running session that has not been heard of for so long is shown as it was, without counts.
@@ -53,11 +54,10 @@ class CellInstallation:
 def build_board(
     committee: str,
     peers: Iterable[CellInstallation],
-    sessions: Iterable[Mapping[str, Any]],
+    sessions: Iterable[BoardSession],
     deadline_days: int,
     now: datetime,
 ) -> CellBoard:
-    """`sessions` are rows of `store.submission.all_followed`."""
     tiles: dict[tuple[str, str], CellTile] = {}
     waiting: list[CellTile] = []
     unsigned: list[CellTile] = []
@@ -66,18 +66,19 @@ def build_board(
     names: dict[tuple[str, str], str] = {}
     month = month_start(now)
     for row in sessions:
-        key = (row["peer_id"], row["cell_id"])
-        if row["review"] is not None:
+        key = (row.peer_id, row.cell_id)
+        if row.review is not None:
             dossiers[key].append(_dossier(row))
-        past = row["starts_at"] < month
-        names[key] = row["cell_name"]
+        past = row.starts_at < month
+        names[key] = row.cell_name
         if (
-            row["review"] == "accepted"
+            row.review == "accepted"
             and _signatures(row, now)
-            and now - row["received_at"] < UNSIGNED_LIST_PERIOD
+            and row.received_at
+            and now - row.received_at < UNSIGNED_LIST_PERIOD
         ):
             unsigned.append(_tile(row, deadline_days, now))
-        if row["review"] == "accepted" and past:
+        if row.review == "accepted" and past:
             continue  # done, and of a month that is over
         tile = _tile(row, deadline_days, now)
         if tile.to_review or tile.state in ("late", "returned"):
@@ -147,32 +148,25 @@ def _with_contact(tile: CellTile, known: Mapping[str, CellInstallation]) -> Cell
     return tile.model_copy(update={"contact": cell.contact, "phone": cell.phone})
 
 
-def _dossier(row: Mapping[str, Any]) -> DossierListed:
-    return DossierListed(
-        session_id=row["session_id"],
-        title=row["title"],
-        starts_at=row["starts_at"],
-        received_at=row["received_at"],
-        number=row["status"].get("number", ""),
-        state=row["review"],
-    )
+def _dossier(row: BoardSession) -> DossierListed:
+    return DossierListed.from_row(row, number=row.status.get("number", ""), state=row.review)
 
 
-def _tile(row: Mapping[str, Any], deadline_days: int, now: datetime) -> CellTile:
-    status, stage = row["status"], Stage(row["stage"])
-    deadline = row["starts_at"] + timedelta(days=deadline_days)
+def _tile(row: BoardSession, deadline_days: int, now: datetime) -> CellTile:
+    status, stage = row.status, Stage(row.stage)
+    deadline = row.starts_at + timedelta(days=deadline_days)
     late = max(0, int((now - deadline).total_seconds() // 3600)) if now > deadline else 0
     state = _state(row, stage, deadline, now)
     results = status.get("results") or []
-    live = state == "in_session" and now - row["heard_at"] < STALE_AFTER
+    live = state == "in_session" and now - row.heard_at < STALE_AFTER
     return CellTile(
-        cell_id=row["cell_id"],
-        peer_id=row["peer_id"],
-        name=row["cell_name"],
+        cell_id=row.cell_id,
+        peer_id=row.peer_id,
+        name=row.cell_name,
         state=state,
-        session_id=row["session_id"],
-        title=row["title"],
-        starts_at=row["starts_at"],
+        session_id=row.session_id,
+        title=row.title,
+        starts_at=row.starts_at,
         present=status.get("present") if live else None,
         base=status.get("base") if live else None,
         needed=status.get("needed") if live else None,
@@ -185,26 +179,26 @@ def _tile(row: Mapping[str, Any], deadline_days: int, now: datetime) -> CellTile
             for one in (results if state == "in_session" else ())
         ),
         hours_late=late if state == "late" else 0,
-        received_at=row["received_at"],
-        number=status.get("number", "") if row["review"] is not None else "",
-        to_review=row["review"] == "received",
+        received_at=row.received_at,
+        number=status.get("number", "") if row.review is not None else "",
+        to_review=row.review == "received",
         signatures=_signatures(row, now),
-        overdue=state == "due" and stage in GATHERING and now > row["starts_at"],
-        corrected=row["review"] == "received" and bool(row["corrected"]),
+        overdue=state == "due" and stage in GATHERING and now > row.starts_at,
+        corrected=row.review == "received" and bool(row.corrected),
         dossiers=[],
     )
 
 
-def _signatures(row: Mapping[str, Any], now: datetime) -> Any:
-    word = row.get("signatures") or ""
-    return "" if word == "missing" and now <= row["sign_by"] else word
+def _signatures(row: BoardSession, now: datetime) -> Any:
+    word = row.signatures or ""
+    return "" if word == "missing" and row.sign_by and now <= row.sign_by else word
 
 
-def _state(row: Mapping[str, Any], stage: Stage, deadline: datetime, now: datetime) -> Any:
-    status = row["status"]
-    if row["review"] == "returned":
+def _state(row: BoardSession, stage: Stage, deadline: datetime, now: datetime) -> Any:
+    status = row.status
+    if row.review == "returned":
         return "returned"
-    if row["review"] is not None:
+    if row.review is not None:
         return "reported"
     if stage in RUNNING:
         return "in_session" if now <= deadline else "late"

@@ -31,9 +31,11 @@ from server.federation.committee.inbox import load_received_package
 from server.http.call import Call
 from server.oversight.verdict.documents import MALFORMED_LOG_ERRORS
 from server.store.archive import disposals
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.documents import issuing as store
+from server.store.documents.rows import IssuedDocumentRow
 from server.store.federation import peer_keys, peers
+from server.store.federation.rows import ReceivedReport
 from voting.errors import VotingError
 from voting.signing import PublicKey
 
@@ -58,17 +60,17 @@ async def take_issued(call: Call) -> Done:
     old = _among(rows, record.name, str(record.version))
     if old is not None:
         had = await files.read_issued_blob(
-            services, Record.from_signed_json(old["sealed"]).blob_name()
+            services, Record.from_signed_json(old.sealed).blob_name()
         )
         if had.startswith(pdf):
             return Done()
         if not pdf.startswith(had):
             raise Conflict("issued_differs")
-    if sum(row["attempts"] for row in rows) >= MOST_FILES:
+    if sum(row.attempts for row in rows) >= MOST_FILES:
         raise Conflict("issued_too_many")
     await services.blobs.put(record.blob_name(), pdf)
     values = record.columns(peer_id, sealed.decode()) | {"findings": [], "look_at": call.now}
-    values |= {"attempts": old["attempts"] + 1} if old else {"attempts": 1, "received_at": call.now}
+    values |= {"attempts": old.attempts + 1} if old else {"attempts": 1, "received_at": call.now}
 
     def keep(conn: Connection) -> None:
         if not store.put(conn, old, values):
@@ -103,27 +105,25 @@ async def _require_report(call: Call, record: Record) -> None:
     if report is None:
         raise Conflict("issued_before_report")
     if record.name == "addendum":
-        package = await load_received_package(services, report["blob"])
+        package = await load_received_package(services, report.blob)
         if version_of(package.manifest) < record.version:
             raise Conflict("issued_before_report")
 
 
-def _among(rows: Sequence[RowMapping], name: str, version: str) -> RowMapping | None:
-    return next(
-        (row for row in rows if (row["name"], str(row["version"])) == (name, version)), None
-    )
+def _among(rows: Sequence[IssuedDocumentRow], name: str, version: str) -> IssuedDocumentRow | None:
+    return next((row for row in rows if (row.name, str(row.version)) == (name, version)), None)
 
 
-async def _received(call: Call) -> tuple[RowMapping, Sequence[RowMapping]]:
+async def _received(call: Call) -> tuple[ReceivedReport, Sequence[IssuedDocumentRow]]:
     report = await dossiers.access_dossier(call)
-    of = report["peer_id"], report["session_id"]
+    of = report.peer_id, report.session_id
     return report, await call.services.database.read(store.versions, *of)
 
 
 async def list_received(call: Call) -> IssuedDocuments:
     """What has come with its findings, and what is still owed."""
     report, rows = await _received(call)
-    package = await load_received_package(call.services, report["blob"])
+    package = await load_received_package(call.services, report.blob)
     try:
         course = await in_thread_pool(lambda: fold_history(entries_of(package)))
     except (*MALFORMED_LOG_ERRORS, IndexError, VotingError):
@@ -132,13 +132,13 @@ async def list_received(call: Call) -> IssuedDocuments:
         name: [] for name in issuable_names(course) if name in REQUIRED_DOCUMENTS
     }
     for row in rows:
-        found.setdefault(row["name"], []).append(DocumentVersion.from_row(row))
-    base = f"/api/officer/sessions/{report['session_id']}"
+        found.setdefault(row.name, []).append(DocumentVersion.from_row(row))
+    base = f"/api/officer/sessions/{report.session_id}"
     documents = [listing.document_listing(course, name, kept, base) for name, kept in found.items()]
     return listing.session_listing(course, documents, call.now)
 
 
-async def _named(call: Call) -> RowMapping:
+async def _named(call: Call) -> IssuedDocumentRow:
     row = _among((await _received(call))[1], call.path["name"], call.path["version"])
     if row is None:
         raise NotFound
@@ -152,7 +152,7 @@ async def check_again(call: Call) -> IssuedDocuments:
 
 
 async def read_received(call: Call) -> Response:
-    record = Record.from_signed_json((await _named(call))["sealed"])
+    record = Record.from_signed_json((await _named(call)).sealed)
     data = await files.read_issued_blob(call.services, record.blob_name())
     if not record.matches_pdf(data):
         raise Unavailable("issued_missing")

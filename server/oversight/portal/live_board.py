@@ -30,15 +30,15 @@ async def current_board(services: Services, account_id: str) -> CellBoard:
 
     def read(conn: Connection) -> CellBoard:
         cells = [
-            CellInstallation(row["id"], row["name"], row["contact"], row["phone"])
+            CellInstallation(row.id, row.name, row.contact, row.phone)
             for row in store.peers(conn)
-            if row["kind"] == "cell" and row["confirmed_at"] is not None
+            if row.kind == "cell" and row.confirmed_at is not None
         ]
         days = rules_on(conn, today).number("report.deadline_days")
         sight = assignments.access_scope(conn, account_id, today)
-        sessions = [dict(row) for row in store.all_followed(conn, month_start(now), sight)]
+        sessions = store.all_followed(conn, month_start(now), sight)
         whole = build_board(services.config.name, cells, sessions, days, now)
-        of = {row["session_id"]: (row["peer_id"], row["cell_id"]) for row in sessions}
+        of = {row.session_id: (row.peer_id, row.cell_id) for row in sessions}
         return filter_board(whole, sight, of)
 
     return await services.database.read(read)

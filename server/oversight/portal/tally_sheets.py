@@ -26,7 +26,7 @@ class TallySheets(Model):
 
 async def list_sheets(call: Call) -> TallySheets:
     row = await dossiers.access_dossier(call)
-    log = (await load_received_package(call.services, row["blob"])).files.get(LOG, b"")
+    log = (await load_received_package(call.services, row.blob)).files.get(LOG, b"")
     if b"sheet-photographed" not in log:
         return TallySheets(sheets=[])
     try:

@@ -51,12 +51,12 @@ from server.recordings.committee.evidence import (
 from server.recordings.models import Verdict
 from server.session.law.replay import replay_findings as findings_of_law
 from server.store.blobs import BlobMissing
-from server.store.database import RowMapping
 from server.store.documents import issuing
 from server.store.federation import dispatch_envelopes, dispatches, peer_keys
 from server.store.federation import key_directory as directory
 from server.store.federation import peers as store
 from server.store.federation.dispatch_models import Dispatch
+from server.store.federation.rows import KeyDirectoryRow, ReceivedReport
 from server.verify.chain import VerifiedEntry, read_log
 from server.verify.findings import Findings, Level
 from server.verify.reports import SIGNATURE, check_report
@@ -103,30 +103,31 @@ class CommitteeEvidence:
     permits: Sequence[Dispatch] = ()  # that we sent to its installation
 
 
-def _key_event(row: RowMapping) -> DeviceKeyEvent:
-    return DeviceKeyEvent(row["seq"], row["type"], row["person"], row["key_id"], row["spki"])
+def _key_event(row: KeyDirectoryRow) -> DeviceKeyEvent:
+    return DeviceKeyEvent(row.seq, row.type, row.person, row.key_id, row.spki)
 
 
 async def verify_received_report(
-    services: Services, row: RowMapping, now: datetime, budget: FetchBudget
+    services: Services, row: ReceivedReport, now: datetime, budget: FetchBudget
 ) -> Verdict:
     """Every check as one sentence; computed anew from the file as it lies in our store.
 
     `budget` is for files of the recording that have not come yet.
     """
     try:
-        data = await services.blobs.get(row["blob"])
+        data = await services.blobs.get(row.blob)
     except BlobMissing:
         return build_verdict([failed_check("package_missing")], now)
-    read, session = services.database.read, (row["peer_id"], row["session_id"])
+    read, session = services.database.read, (row.peer_id, row.session_id)
     keys = await read(directory.keys_of, *session)
     # A key was told in one message with its line.
-    times = {key["seq"]: key["told_at"] for key in keys}
+    times: dict[int, datetime | None] = {key.seq: key.told_at for key in keys}
     arrivals = await read(store.arrivals, *session)
     for seq, at in arrivals.items():
         times[seq] = at or times.get(seq)
-    senders = await read(peer_keys.keys_of, row["peer_id"])
-    sent = await read(lambda conn: dispatches.find(conn, peer_id=row["peer_id"], kind="permit"))
+    senders = await read(peer_keys.keys_of, row.peer_id)
+    sent = await read(lambda conn: dispatches.find(conn, peer_id=row.peer_id, kind="permit"))
+    notes = {one.sha256: one.review_note for one in await read(store.returned_reports, *session)}
     known = CommitteeEvidence(
         await read(store.hashes, *session, 1, 2**31 - 1),
         times,
@@ -134,13 +135,10 @@ async def verify_received_report(
         await read(directory.reused_key_ids, *session),
         [PublicKey.from_text(spki) for spki in senders],
         replace(await _recording(services, row, data, budget), earlier=None in arrivals.values()),
-        {
-            one["sha256"]: one["review_note"]
-            for one in (*await read(store.returned_reports, *session), row)
-        },
+        notes | {row.sha256: row.review_note},
         await read(store.reported_live_results, *session),
         [
-            SameDaySession(one["title"], one["starts_at"], one["stage"])
+            SameDaySession(one.title, one.starts_at, one.stage)
             for one in await read(store.opened_around, *session, SAME_DAY)
         ],
         await _earlier(services, *session),
@@ -148,7 +146,7 @@ async def verify_received_report(
         [dispatch_envelopes.parse_dispatch(one) for one in sent],
     )
     ours = services.keys.public_keys
-    checks = await in_long_task_pool(package_checks, data, dict(row), known, ours)
+    checks = await in_long_task_pool(package_checks, data, row, known, ours)
     issued = await read(issuing.versions, *session)
     late = overdue_findings(await in_long_task_pool(_owed, data), issued, now)
     checks += [CheckResult(one.level, one.sentence) for one in (*document_faults(issued), *late)]
@@ -177,7 +175,7 @@ async def _earlier(services: Services, peer_id: str, session_id: str) -> list[li
 
 
 async def _recording(
-    services: Services, row: RowMapping, data: bytes, budget: FetchBudget
+    services: Services, row: ReceivedReport, data: bytes, budget: FetchBudget
 ) -> RecordingEvidence:
     """What the cell gives of its recording now, and what it gave before."""
     async with PeerClient(services.keys, services.clock) as client:
@@ -225,9 +223,9 @@ def passed_check(key: str, /, **params: Any) -> CheckResult:
 
 
 def package_checks(
-    data: bytes, row: Mapping[str, Any], known: CommitteeEvidence, ours: Sequence[PublicKey]
+    data: bytes, row: ReceivedReport, known: CommitteeEvidence, ours: Sequence[PublicKey]
 ) -> list[CheckResult]:
-    """`row` is the inbox row.
+    """Checks the package of a received report.
 
     `ours` are the keys with which we may have countersigned the session while it ran.
     """
@@ -240,11 +238,11 @@ def package_checks(
         passed_check(
             "sealed",
             files=len(package.files),
-            name=row["peer_name"],
+            name=row.peer_name,
             key=fingerprint(key.spki)[:14],
         )
     ]
-    if package.sha256 != row["sha256"]:
+    if package.sha256 != row.sha256:
         found.append(failed_check("other_report"))
     findings = Findings()
     with zipfile.ZipFile(io.BytesIO(data)) as file:
@@ -256,7 +254,7 @@ def package_checks(
         more.found += findings_of_documents(package, log)
         more.found += findings_of_law(package.files[LOG])
         try:
-            _compare(log, known, ours, row["received_at"], more)
+            _compare(log, known, ours, row.received_at, more)
             more.found += findings_beside(log, RelatedSessions(known.others, known.earlier))
             more.found += carried_tasks.check_carried_tasks(log, known.earlier)
             more.found += permits.check_permit(log, known.permits)

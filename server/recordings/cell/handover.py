@@ -88,7 +88,7 @@ class RecordingSender:
 
 
 def _pending(conn: Connection, to: Peer) -> Sequence[Message[str]]:
-    return [Message(one, one, one) for one in store.to_send(conn, to["id"])]
+    return [Message(one, one, one) for one in store.to_send(conn, to.id)]
 
 
 @contextmanager

@@ -55,7 +55,7 @@ async def verify_stored_session(services: Services, session_id: str, now: dateti
         kept.add(DESTRUCTION, canonical_bytes(certificates))
     elif services.config.recording_url:
         await _hash_stored_files(services, session_id, kept)
-    witnesses = [PublicKey.from_text(row["spki"]) for row in committees]
+    witnesses = [PublicKey.from_text(row.spki) for row in committees]
     findings = await in_long_task_pool(verify_evidence, kept, head, key, witnesses)
     return Verdict(
         intact=findings.intact,

@@ -56,7 +56,7 @@ class KeyEscrowSender:
         if not self._audit:
             return []
         between = self._recipient_pair(self._audit)
-        found = retention.without_escrowed_key(conn, committee["id"], between)
+        found = retention.without_escrowed_key(conn, committee.id, between)
         return [Message(one, one, one) for one in found]
 
     async def _send(self, committee: Peer, session_id: str) -> None:
@@ -112,7 +112,7 @@ def _require_signed(committee: Peer, statement: Mapping[str, str], signature: st
 
     Responses are otherwise unsigned, so a man in the middle could substitute a key.
     """
-    if not PublicKey.from_text(committee["spki"]).verify(statement, signature):
+    if not PublicKey.from_text(committee.spki).verify(statement, signature):
         raise PeerUnavailable("not signed by the committee")
 
 
@@ -129,6 +129,6 @@ def _statements(conn: Connection, session_id: str) -> list[RecorderStatement]:
         if row is rows[-1] or hashlib.sha256(row.body.encode()).hexdigest() in named
     ]
     kept = retention.get_row(conn, session_id)
-    if kept and kept["end_statement"]:
-        found.append(RecorderStatement(**json.loads(kept["end_statement"])))
+    if kept and kept.end_statement:
+        found.append(RecorderStatement(**json.loads(kept.end_statement)))
     return found

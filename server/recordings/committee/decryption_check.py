@@ -20,7 +20,7 @@ from server.recordings.committee.evidence import RECORDING_FINISH_DELAY
 from server.recordings.keys import session_keys
 from server.recordings.storage import committee_copies
 from server.store.core import CoreServices
-from server.store.database import RowMapping
+from server.store.federation.rows import ReceivedReport
 from server.verify.chain import VerifiedEntry
 from server.verify.findings import Finding, Level
 from server.verify.recordings import decrypted_name, read_manifest
@@ -30,7 +30,7 @@ AUDIO_SAMPLE, VIDEO_SAMPLE = 32, 8  # files that are opened for one verdict
 
 async def check_decryption(
     services: CoreServices,
-    row: RowMapping,
+    row: ReceivedReport,
     log: Sequence[VerifiedEntry],
     received: RecordingEvidence,
 ) -> list[Finding]:
@@ -39,7 +39,7 @@ async def check_decryption(
     here = [one for one in sealed if has_replica(received, one)]
     if not sealed or (received.destroyed and not here):
         return []
-    identities = await session_keys.decryption_identities(services, row["session_id"])
+    identities = await session_keys.decryption_identities(services, row.session_id)
     opened = shut = other = 0
     for record in await in_thread_pool(_sample, services, here):
         data = await committee_copies.read_replica(
@@ -62,7 +62,7 @@ async def check_decryption(
         return [Finding("ok", say("portal.unsealing.opened", count=opened, total=len(sealed)))]
     # Key and files follow the report by themselves, and are given the time to.
     level: Level = (
-        "note" if services.clock() < row["received_at"] + RECORDING_FINISH_DELAY else "unchecked"
+        "note" if services.clock() < row.received_at + RECORDING_FINISH_DELAY else "unchecked"
     )
     return [Finding(level, say("vault.no_key") if shut else say("portal.unsealing.none_here"))]
 

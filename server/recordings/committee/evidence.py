@@ -26,10 +26,12 @@ from server.recordings.committee.assessment import (
 from server.recordings.storage import committee_copies
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.federation import peers
+from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received as store
 from server.store.recordings import received_files, retention
+from server.store.recordings.rows import ReceivedFileRow
 from server.verify.chain import VerifiedEntry
 from server.verify.recordings import read_manifest
 
@@ -62,13 +64,13 @@ class FetchBudget:
 
 
 async def refresh_manifest(
-    services: CoreServices, client: PeerClient, row: RowMapping
+    services: CoreServices, client: PeerClient, row: ReceivedReport
 ) -> ManifestFetchResult:
     """Asks the cell for its manifest, and keeps it when it is another than before.
 
     `row` has `peer_id`, `url` and `session_id`.
     """
-    to, session_id = PeerAddress(row["peer_id"], row["url"]), row["session_id"]
+    to, session_id = PeerAddress(row.peer_id, row.url), row.session_id
     try:
         data = await client.fetch(to, evidence_path(session_id, MANIFEST))
     except PeerUnavailable:
@@ -78,15 +80,15 @@ async def refresh_manifest(
     return "given" if await store_manifest(services, row, data) else "garbled"
 
 
-async def store_manifest(services: CoreServices, row: RowMapping, data: bytes) -> bool:
+async def store_manifest(services: CoreServices, row: ReceivedReport, data: bytes) -> bool:
     """A copy of what the cell gave as its manifest; False when it cannot be read."""
-    session_id = row["session_id"]
+    session_id = row.session_id
     data = data[: data.rfind(b"\n") + 1]  # what is being written was told to nobody yet
     if not await in_thread_pool(_usable, data):
         return False
-    known = await services.database.read(store.files, row["peer_id"], session_id, MANIFEST)
+    known = await services.database.read(store.files, row.peer_id, session_id, MANIFEST)
     digest = hashlib.sha256(data).hexdigest()
-    if digest not in {one["sha256"] for one in known} and len(known) < MAX_MANIFEST_COPIES:
+    if digest not in {one.sha256 for one in known} and len(known) < MAX_MANIFEST_COPIES:
         await services.blobs.put(_blob(session_id, digest), data)
         await store_file_hashes(services, row, [(MANIFEST, digest)])
     return True
@@ -106,17 +108,17 @@ class ManifestCollector:
         since = self.services.clock() - COLLECTION_PERIOD
         rows = await self.services.database.read(peers.received_since, since)
         for row in rows:
-            if row["session_id"] in self.done:
+            if row.session_id in self.done:
                 continue
             answer = await refresh_manifest(self.services, self.client, row)
             # While the recorder is at work the manifest grows; then it has been told as finished.
             finished = (
-                "recorded" in row["status"]
-                or row["received_at"] < since + COLLECTION_PERIOD - RECORDING_FINISH_DELAY
+                "recorded" in row.status
+                or row.received_at < since + COLLECTION_PERIOD - RECORDING_FINISH_DELAY
             )
             if answer != "away" and finished:
-                self.done.add(row["session_id"])
-        self.done &= {row["session_id"] for row in rows}
+                self.done.add(row.session_id)
+        self.done &= {row.session_id for row in rows}
 
 
 def _usable(data: bytes) -> bool:
@@ -137,56 +139,56 @@ def _usable(data: bytes) -> bool:
 
 
 async def load_recording_evidence(
-    services: CoreServices, row: RowMapping, answer: ManifestFetchResult
+    services: CoreServices, row: ReceivedReport, answer: ManifestFetchResult
 ) -> RecordingEvidence:
     """All that we have of the recording."""
-    peer_id, session_id = row["peer_id"], row["session_id"]
+    peer_id, session_id = row.peer_id, row.session_id
     rows = await services.database.read(store.files, peer_id, session_id)
     head, told_at = await last_head(services, row)
     files = defaultdict[str, dict[str, datetime]](dict)
     for one in rows:
-        files[one["name"]][one["sha256"]] = one["received_at"]
+        files[one.name][one.sha256] = one.received_at
     files.pop(MANIFEST, None)
     handed = await services.database.read(received_files.list_files, peer_id, session_id)
     return RecordingEvidence(
         answer,
         await load_manifest_copies(
-            services, session_id, [one for one in rows if one["name"] == MANIFEST]
+            services, session_id, [one for one in rows if one.name == MANIFEST]
         ),
         files,
         head,
         told_at,
-        held={one["name"]: (one["sha256"], one["kept_at"]) for one in handed if one["kept_at"]},
+        held={one.name: (one.sha256, one.kept_at) for one in handed if one.kept_at},
         destroyed=await services.database.read(retention.certificates, session_id),
         seals=services.keys.public_keys,
     )
 
 
-async def last_head(services: CoreServices, row: RowMapping) -> tuple[str, datetime | None]:
+async def last_head(services: CoreServices, row: ReceivedReport) -> tuple[str, datetime | None]:
     """Return the manifest's final hash as the cell reported it, and when, if it has."""
-    key = row["peer_id"], row["session_id"]
+    key = row.peer_id, row.session_id
     followed = await services.database.read(peers.followed_row, *key)
-    last = (followed["status"] if followed else {}).get("recorded") or {}
+    last = (followed.status if followed else {}).get("recorded") or {}
     return last.get("head", ""), from_text(last["at"]) if last else None
 
 
 async def load_manifest_copies(
-    services: CoreServices, session_id: str, rows: list[RowMapping]
+    services: CoreServices, session_id: str, rows: list[ReceivedFileRow]
 ) -> list[ManifestCopy]:
     found = []
     for row in rows:
         try:
-            data = await services.blobs.get(_blob(session_id, row["sha256"]))
+            data = await services.blobs.get(_blob(session_id, row.sha256))
         except BlobMissing:
             continue
-        found.append(ManifestCopy(row["received_at"], lines_of(data)))
+        found.append(ManifestCopy(row.received_at, lines_of(data)))
     return found
 
 
 async def hash_segments(
     services: CoreServices,
     client: PeerClient,
-    row: RowMapping,
+    row: ReceivedReport,
     log: list[VerifiedEntry],
     received: RecordingEvidence,
     budget: FetchBudget,
@@ -232,15 +234,15 @@ async def hash_segments(
     return bool(found) or lost
 
 
-async def _hash(client: PeerClient, row: RowMapping, record: Record) -> str | None:
+async def _hash(client: PeerClient, row: ReceivedReport, record: Record) -> str | None:
     """The SHA-256 of what the cell gives for that file; empty if it has none, None if it is away.
 
     More than the manifest tells is another file, and not read to its end.
     """
     digest, size = hashlib.sha256(), 0
     try:
-        path = evidence_path(row["session_id"], segment_basename(record))
-        async with client.stream(PeerAddress(row["peer_id"], row["url"]), path, {}) as response:
+        path = evidence_path(row.session_id, segment_basename(record))
+        async with client.stream(PeerAddress(row.peer_id, row.url), path, {}) as response:
             if response.status_code == 404:
                 return ""
             if response.status_code != 200:
@@ -256,13 +258,13 @@ async def _hash(client: PeerClient, row: RowMapping, record: Record) -> str | No
 
 
 async def store_file_hashes(
-    services: CoreServices, row: RowMapping, found: list[tuple[str, str]]
+    services: CoreServices, row: ReceivedReport, found: list[tuple[str, str]]
 ) -> None:
     now = services.clock()
 
     def write(conn: Connection) -> None:
         for name, digest in found:
-            store.put_file(conn, row["peer_id"], row["session_id"], name, digest, now)
+            store.put_file(conn, row.peer_id, row.session_id, name, digest, now)
 
     if found:
         await services.database.write(write)

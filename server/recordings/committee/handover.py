@@ -21,8 +21,9 @@ from server.recordings.committee.selection import RULE
 from server.recordings.storage import committee_copies
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 from server.store.accounts.rulings import rules_on
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.federation import peers
+from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received_files as store
 from server.store.recordings import retention
 from server.store.recordings.received_files import File
@@ -47,7 +48,7 @@ async def next_files_to_transfer(
         return WantedFiles(files=[], files_left=0, bytes_left=0)
     end, _ = await last_head(services, row)
     manifest = await services.database.read(store.get_file, *key, MANIFEST)
-    if manifest is None or manifest["sha256"] != end:
+    if manifest is None or manifest.sha256 != end:
         ours = await load_recording_index(services, row)
         if ours and ours.whole:
             await _want(services, row, ours, now)
@@ -73,14 +74,14 @@ async def accept_recording_file(
     known = await services.database.read(store.get_file, *key)
     if known is None:
         raise Conflict("recording_file_unasked")
-    if known["kept_at"] is not None:
+    if known.kept_at is not None:
         return
     if name == MANIFEST:
         await _take_manifest(services, row, data, now)
         return
     digest = await in_thread_pool(committee_copies.digest_of, data) if data else ""
-    if (digest, len(data)) == (known["sha256"], known["bytes"]):
-        file = File(name, digest, len(data), known["turn"])
+    if (digest, len(data)) == (known.sha256, known.bytes):
+        file = File(name, digest, len(data), known.turn)
         await committee_copies.store_replica(services, row, file, data)
         return
     await services.database.write(store.mark_rejected, *key, now)
@@ -92,7 +93,9 @@ async def accept_recording_file(
         raise Conflict("recording_file_altered")
 
 
-async def _take_manifest(services: Services, row: RowMapping, data: bytes, now: datetime) -> None:
+async def _take_manifest(
+    services: Services, row: ReceivedReport, data: bytes, now: datetime
+) -> None:
     """It comes packed. Whatever it is worth, what we want follows from the copy that we believe."""
     ours = None
     if data and await store_manifest(services, row, await in_thread_pool(_unpacked, data)):
@@ -100,9 +103,7 @@ async def _take_manifest(services: Services, row: RowMapping, data: bytes, now: 
     if ours is not None:
         await _want(services, row, ours, now)
         return
-    await services.database.write(
-        store.mark_rejected, row["peer_id"], row["session_id"], MANIFEST, now
-    )
+    await services.database.write(store.mark_rejected, row.peer_id, row.session_id, MANIFEST, now)
     if data:
         raise BadInput("recording_manifest_unusable")
 
@@ -116,10 +117,12 @@ def _unpacked(data: bytes) -> bytes:
     return found if unpacking.eof else b""
 
 
-async def _want(services: Services, row: RowMapping, ours: RecordingIndex, now: datetime) -> None:
+async def _want(
+    services: Services, row: ReceivedReport, ours: RecordingIndex, now: datetime
+) -> None:
     """What the rules of today choose. A manifest without the end that was told is asked for again
     in time."""
-    key = row["peer_id"], row["session_id"]
+    key = row.peer_id, row.session_id
     end, _ = await last_head(services, row)
 
     def write(conn: Connection) -> None:
@@ -146,19 +149,19 @@ def _manifest(end: str) -> File:
     return File(MANIFEST, end, 0, -1)
 
 
-async def require_reported(services: Services, peer_id: str, session_id: str) -> RowMapping:
+async def require_reported(services: Services, peer_id: str, session_id: str) -> ReceivedReport:
     """The report of that session, by which we know whom its recording shows. Raises Conflict."""
     row = await services.database.read(peers.received, session_id)
-    if row is None or row["peer_id"] != peer_id:
+    if row is None or row.peer_id != peer_id:
         raise Conflict("recording_before_report")
     return row
 
 
-async def request_all_files(services: Services, row: RowMapping) -> None:
+async def request_all_files(services: Services, row: ReceivedReport) -> None:
     """An officer wants what the rules leave at the cell; it comes when the cell asks next."""
-    if await services.database.read(retention.certificates, row["session_id"]):
+    if await services.database.read(retention.certificates, row.session_id):
         raise Conflict("recording_destroyed")
-    key, ours = (row["peer_id"], row["session_id"]), await load_recording_index(services, row)
+    key, ours = (row.peer_id, row.session_id), await load_recording_index(services, row)
     if ours is None:  # of a recording that was finished before cells handed them over
         async with PeerClient(services.keys, services.clock) as client:
             await refresh_manifest(services, client, row)
@@ -167,12 +170,12 @@ async def request_all_files(services: Services, row: RowMapping) -> None:
     await services.database.write(store.mark_wanted, *key, files)
 
 
-async def replica_status(services: Services, row: RowMapping, now: datetime) -> RecordingCopy:
+async def replica_status(services: Services, row: ReceivedReport, now: datetime) -> RecordingCopy:
     """How much of it is here, as the officer reads it."""
-    key, ours = (row["peer_id"], row["session_id"]), await load_recording_index(services, row)
+    key, ours = (row.peer_id, row.session_id), await load_recording_index(services, row)
     files = files_to_transfer(ours, everything=True) if ours else []
     rows = await services.database.read(store.list_files, *key)
-    here = {one["name"]: one["kept_at"] for one in rows if one["kept_at"]}
+    here = {one.name: one.kept_at for one in rows if one.kept_at}
     kept = [file for file in files if file.name in here]
     left = await services.database.read(store.count_remaining, *key, now - RETRY_DELAY)
     return RecordingCopy(
@@ -181,6 +184,6 @@ async def replica_status(services: Services, row: RowMapping, now: datetime) -> 
         bytes=sum(file.bytes for file in files),
         bytes_here=sum(file.bytes for file in kept),
         coming=left.files,
-        destroyed=bool(await services.database.read(retention.certificates, row["session_id"])),
+        destroyed=bool(await services.database.read(retention.certificates, row.session_id)),
         last_at=max((here[file.name] for file in kept), default=None),
     )

@@ -53,7 +53,7 @@ async def store_deposit(services: CoreServices, session_id: str, told: Deposit) 
     if key and key != had:
         await session_keys.store_key(services, key, session_keys.ESCROWED_KEY_FILE)
     row = await services.database.read(retention.get_row, session_id)
-    gone = row and (row["certificate"] or row["cells_certificate"])
+    gone = row and (row.certificate or row.cells_certificate)
     back = to_base64url(key.wrap_for(told.recipient)) if key and not gone else ""
     return Deposited(
         key=back, signature=services.keys.seal.sign(deposit_statement(session_id, back))

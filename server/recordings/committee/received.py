@@ -33,7 +33,7 @@ from server.session.log.chain import Entry
 from server.session.log.fold import BrokenLog, apply, initial_state
 from server.session.log.state import State
 from server.store.core import CoreServices
-from server.store.database import RowMapping
+from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received as store
 from server.verify.chain import read_log
 from server.verify.findings import Findings
@@ -69,18 +69,18 @@ _opened: OrderedDict[tuple[str, ...], RecordingIndex] = (
 )  # a player asks for many files
 
 
-async def load_recording_index(services: CoreServices, row: RowMapping) -> RecordingIndex | None:
+async def load_recording_index(
+    services: CoreServices, row: ReceivedReport
+) -> RecordingIndex | None:
     """None while we have no manifest that can be read."""
-    rows = await services.database.read(store.files, row["peer_id"], row["session_id"], MANIFEST)
+    rows = await services.database.read(store.files, row.peer_id, row.session_id, MANIFEST)
     end, _ = await last_head(services, row)
-    key = (row["session_id"], row["sha256"], end, *(one["sha256"] for one in rows))
+    key = (row.session_id, row.sha256, end, *(one.sha256 for one in rows))
     if key not in _opened:
-        package = await load_received_package(services, row["blob"])
-        copies = await load_manifest_copies(services, row["session_id"], list(rows))
+        package = await load_received_package(services, row.blob)
+        copies = await load_manifest_copies(services, row.session_id, list(rows))
         received = RecordingEvidence("given", copies, last_head=end)
-        found = await in_thread_pool(
-            _open, row["session_id"], package.files.get(LOG, b""), received
-        )
+        found = await in_thread_pool(_open, row.session_id, package.files.get(LOG, b""), received)
         if found is None:
             return None
         _opened[key] = found

@@ -12,14 +12,16 @@ from server.recordings.storage import committee_copies
 from server.recordings.storage.committee_copies import MAX_FILE_BYTES
 from server.recordings.timeline import segment_name
 from server.store.core import CoreServices
-from server.store.database import RowMapping
+from server.store.federation.rows import ReceivedReport
 from server.store.recordings import retention
 from server.store.recordings.received_files import File
 
 log = structlog.get_logger()
 
 
-async def load_verified_segment(services: CoreServices, row: RowMapping, record: Record) -> bytes:
+async def load_verified_segment(
+    services: CoreServices, row: ReceivedReport, record: Record
+) -> bytes:
     """The segment as the recorder made it: ours, or the cell's, which is then kept.
 
     Raises Unavailable, NotFound or Conflict.
@@ -31,13 +33,13 @@ async def load_verified_segment(services: CoreServices, row: RowMapping, record:
         try:
             await committee_copies.store_replica(services, row, file, data)
         except Unavailable as refusal:  # it can be played all the same
-            log.warning("copy_not_kept", session=row["session_id"], reason=refusal.code)
+            log.warning("copy_not_kept", session=row.session_id, reason=refusal.code)
     return data
 
 
-async def _fetched(services: CoreServices, row: RowMapping, record: Record) -> bytes:
+async def _fetched(services: CoreServices, row: ReceivedReport, record: Record) -> bytes:
     data = await _asked(
-        services, row, record, evidence_path(row["session_id"], segment_basename(record))
+        services, row, record, evidence_path(row.session_id, segment_basename(record))
     )
     digest = committee_copies.digest_of(data)
     await store_file_hashes(services, row, [(record["file"], digest)])
@@ -46,27 +48,29 @@ async def _fetched(services: CoreServices, row: RowMapping, record: Record) -> b
     return data
 
 
-async def fetch_decrypted_segment(services: CoreServices, row: RowMapping, record: Record) -> bytes:
+async def fetch_decrypted_segment(
+    services: CoreServices, row: ReceivedReport, record: Record
+) -> bytes:
     """Fetch an encrypted segment's plaintext from the cell, while we lack its key.
 
     Raises Unavailable, NotFound or Conflict.
     """
     name = quote(segment_name(record["track"], record["index"]), safe="")
-    path = f"/api/peer/sessions/{row['session_id']}/recording/{name}"
+    path = f"/api/peer/sessions/{row.session_id}/recording/{name}"
     data = await _asked(services, row, record, path)
     if committee_copies.digest_of(data) != record["clear_sha256"]:
         raise Conflict("recording_file_altered")
     return data
 
 
-async def _asked(services: CoreServices, row: RowMapping, record: Record, path: str) -> bytes:
-    if await services.database.read(retention.certificates, row["session_id"]):
+async def _asked(services: CoreServices, row: ReceivedReport, record: Record, path: str) -> bytes:
+    if await services.database.read(retention.certificates, row.session_id):
         raise Conflict("recording_destroyed")
     if record["bytes"] > MAX_FILE_BYTES:
         raise Conflict("recording_file_altered")
     async with PeerClient(services.keys, services.clock) as client:
         try:
-            return await client.fetch(PeerAddress(row["peer_id"], row["url"]), path)
+            return await client.fetch(PeerAddress(row.peer_id, row.url), path)
         except PeerUnavailable:
             raise Unavailable("recording_file_elsewhere") from None
         except PeerRefused as refusal:

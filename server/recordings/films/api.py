@@ -19,8 +19,8 @@ from server.recordings.keys import session_keys
 from server.recordings.storage import derived
 from server.store.accounts.audit_log import name_of
 from server.store.blobs import BlobMissing
-from server.store.database import RowMapping
 from server.store.recordings import films as store
+from server.store.recordings.rows import FilmRow
 
 FILE_EXTENSIONS = {"video": "mp4", "audio": "m4a"}
 
@@ -70,7 +70,7 @@ async def read_film(call: Call) -> Response:
     """The film, in the ranges that a player asks for. The access record names it by its hash."""
     assert isinstance(call.request, Request)
     row = await _done(call)
-    session_id, kind = row["session_id"], row["kind"]
+    session_id, kind = row.session_id, row.kind
     await audit_log.log_access_once(call, "film", about=_film(row).sha256, **await _purpose(call))
     named = {"Content-Disposition": f'inline; filename="{session_id}.{FILE_EXTENSIONS[kind]}"'}
     pieces = partial(derived.read, call.services, session_id, film_file_name(kind))
@@ -85,28 +85,28 @@ async def read_film(call: Call) -> Response:
 
 async def read_provenance(call: Call) -> Response:
     row = await _done(call)
-    name = f"{row['session_id']}.{FILE_EXTENSIONS[row['kind']]}.json"
+    name = f"{row.session_id}.{FILE_EXTENSIONS[row.kind]}.json"
     named = {"Content-Disposition": f'attachment; filename="{name}"'}
-    return Response(row["parentage"], headers=named, media_type="application/json")
+    return Response(row.parentage, headers=named, media_type="application/json")
 
 
 async def _purpose(call: Call) -> dict[str, str]:
     return {} if session_keys.is_cell(call.services) else {"purpose": await stated_purpose(call)}
 
 
-async def _rows(call: Call) -> dict[str, RowMapping]:
+async def _rows(call: Call) -> dict[str, FilmRow]:
     """An officer's look at them is on record."""
     if not session_keys.is_cell(call.services):
         await access_dossier(call)
     return await call.services.database.read(store.films_by_kind, call.path["session_id"])
 
 
-async def _row(call: Call, state: str) -> RowMapping | None:
+async def _row(call: Call, state: str) -> FilmRow | None:
     row = (await _rows(call)).get(call.path["kind"])
-    return row if row and row["state"] == state else None
+    return row if row and row.state == state else None
 
 
-async def _done(call: Call) -> RowMapping:
+async def _done(call: Call) -> FilmRow:
     await session_keys.require_not_destroyed(call.services, call.path["session_id"])
     row = await _row(call, "done")
     if row is None:
@@ -114,14 +114,14 @@ async def _done(call: Call) -> RowMapping:
     return row
 
 
-def _film(row: RowMapping) -> Film:
-    made = json.loads(row["parentage"])["record"] if row["parentage"] else {}
+def _film(row: FilmRow) -> Film:
+    made = json.loads(row.parentage)["record"] if row.parentage else {}
     return Film(
-        kind=row["kind"],
-        state=row["state"],
-        percent=100 if made else 95 * row["parts_done"] // max(row["parts"], 1),
-        why=row["why"],
-        left_out=len(row["left_out"]),
+        kind=row.kind,
+        state=row.state,
+        percent=100 if made else 95 * row.parts_done // max(row.parts, 1),
+        why=row.why,
+        left_out=len(row.left_out),
         bytes=made.get("bytes", 0),
         sha256=made.get("sha256", ""),
     )

@@ -21,17 +21,17 @@ from server.recordings.storage import derived
 from server.recordings.storage.committee_copies import DISK_RESERVE
 from server.store.blobs import BlobMissing, translate_os_errors
 from server.store.core import CoreServices
-from server.store.database import RowMapping
 from server.store.recordings import films as store
+from server.store.recordings.rows import FilmRow
 from voting.signing import canonical_bytes, to_base64url
 
 log = structlog.get_logger()
 
 
 class FilmRenderJob:
-    def __init__(self, services: CoreServices, row: RowMapping, folder: Path) -> None:
+    def __init__(self, services: CoreServices, row: FilmRow, folder: Path) -> None:
         self.services, self.row, self.folder = services, row, folder
-        self.session, self.kind = row["session_id"], row["kind"]
+        self.session, self.kind = row.session_id, row.kind
         self.left_out = set[str]()
 
     async def run(self) -> None:
@@ -52,8 +52,8 @@ class FilmRenderJob:
         await to_thread_uninterrupted(self.folder.mkdir, 0o700, parents=True)
         footage, done = await load_footage(self.services, self.session), 0
         source, parts = footage.manifest_line["hash"], footage.script.parts
-        if source == self.row["source"]:
-            done, self.left_out = self.row["parts_done"], set(self.row["left_out"])
+        if source == self.row.source:
+            done, self.left_out = self.row.parts_done, set(self.row.left_out)
         for number in range(done, parts):
             await self._part(footage, number)
             far = {"parts": parts, "parts_done": number + 1, "left_out": sorted(self.left_out)}
@@ -97,7 +97,7 @@ class FilmRenderJob:
             "log": {"seq": footage.state.seq, "hash": footage.state.head},
             "manifest": footage.manifest_line,
             "left_out": sorted(self.left_out),
-            "asked_by": self.row["asked_by"],
+            "asked_by": self.row.asked_by,
             "made_at": to_text(self.services.clock()),
         }
         seal = self.services.keys.seal

@@ -5,8 +5,8 @@ import shutil
 from datetime import datetime
 
 from server.store.core import CoreServices
-from server.store.database import RowMapping
 from server.store.recordings import films as store
+from server.store.recordings.rows import FilmRow
 
 POLL_INTERVAL = 0.5  # seconds; ffmpeg ends this soon after somebody has stopped the film
 FOLDER = "film-work"  # the one place where a sealed recording is in the clear, while ffmpeg works
@@ -37,6 +37,6 @@ async def render_next_film(services: CoreServices) -> datetime | None:
     return services.clock()
 
 
-async def _wanted(services: CoreServices, row: RowMapping) -> bool:
-    now = (await services.database.read(store.films_by_kind, row["session_id"])).get(row["kind"])
-    return now is not None and now["state"] != "stopped" and now["asked_at"] == row["asked_at"]
+async def _wanted(services: CoreServices, row: FilmRow) -> bool:
+    now = (await services.database.read(store.films_by_kind, row.session_id)).get(row.kind)
+    return now is not None and now.state != "stopped" and now.asked_at == row.asked_at

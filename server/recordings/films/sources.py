@@ -64,8 +64,8 @@ async def load_footage(services: CoreServices, session_id: str) -> Footage:
     row = await read(peers.received, session_id)
     state: State | None
     if row and (ours := await load_recording_index(services, row)):
-        handed = await read(received_files.list_files, row["peer_id"], session_id)
-        kept = {one["name"] for one in handed if one["kept_at"]}
+        handed = await read(received_files.list_files, row.peer_id, session_id)
+        kept = {one.name for one in handed if one.kept_at}
         state, elsewhere = ours.state, {ours.files[name] for name in ours.files.keys() - kept}
     else:
         entries = await read(events.entries_after, session_id, 0)

@@ -27,7 +27,7 @@ from server.recordings.models import HandedRecording, Recording
 from server.recordings.playback.cell import media_response, thumbnail_of
 from server.recordings.playback.reader import is_encrypted, open_recording, verify_and_decrypt
 from server.recordings.timeline import THUMBNAIL, recording_of
-from server.store.database import RowMapping
+from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received_files as store
 from server.store.recordings import retention
 
@@ -38,7 +38,7 @@ PROXIED_HEADERS = ("content-type", "content-length", "content-range", "accept-ra
 PROXIED_MEDIA_TYPES = ("video/webm", "audio/webm", "image/jpeg")
 
 
-async def describe_recording(call: Call, row: RowMapping) -> HandedRecording:
+async def describe_recording(call: Call, row: ReceivedReport) -> HandedRecording:
     """Return the recording's tracks and timeline, with file URLs on this server.
 
     It is built from our own data, and needs no cell once all files are here. While the cell
@@ -46,18 +46,18 @@ async def describe_recording(call: Call, row: RowMapping) -> HandedRecording:
     description is used, and the verdict says so.
     """
     services, away = call.services, False
-    await session_keys.require_not_destroyed(services, row["session_id"])
+    await session_keys.require_not_destroyed(services, row.session_id)
     ours, here = await load_recording_index(services, row), await _kept(services, row)
-    gone = await services.database.read(retention.certificates, row["session_id"])  # at the cell
+    gone = await services.database.read(retention.certificates, row.session_id)  # at the cell
     if ours is None or not ours.whole:
         async with PeerClient(services.keys, services.clock) as client:
             away = await refresh_manifest(services, client, row) == "away"
         ours = await load_recording_index(services, row)
     elif not gone and not ours.files.keys() <= here:
         away = not await _probe_cell(services, row)
-    base = f"/api/officer/sessions/{row['session_id']}/recording"
+    base = f"/api/officer/sessions/{row.session_id}/recording"
     if ours is None or (
-        ours.encrypted and not await session_keys.has_key(services, row["session_id"])
+        ours.encrypted and not await session_keys.has_key(services, row.session_id)
     ):
         told = await _fetch_from_cell(
             services, row
@@ -74,15 +74,15 @@ def _shown(found: Recording) -> HandedRecording:
     return HandedRecording(**dict(found))
 
 
-async def _kept(services: Services, row: RowMapping) -> set[str]:
+async def _kept(services: Services, row: ReceivedReport) -> set[str]:
     """Names of the files in our own store."""
-    files = await services.database.read(store.list_files, row["peer_id"], row["session_id"])
-    return {one["name"] for one in files if one["kept_at"]}
+    files = await services.database.read(store.list_files, row.peer_id, row.session_id)
+    return {one.name for one in files if one.kept_at}
 
 
-async def _probe_cell(services: Services, row: RowMapping) -> bool:
+async def _probe_cell(services: Services, row: ReceivedReport) -> bool:
     """Probe whether the cell is reachable, without reading the response body."""
-    to, path = PeerAddress(row["peer_id"], row["url"]), evidence_path(row["session_id"], MANIFEST)
+    to, path = PeerAddress(row.peer_id, row.url), evidence_path(row.session_id, MANIFEST)
     try:
         async with (
             PeerClient(services.keys, services.clock) as client,
@@ -94,12 +94,12 @@ async def _probe_cell(services: Services, row: RowMapping) -> bool:
         return False
 
 
-async def _fetch_from_cell(services: Services, row: RowMapping) -> Recording:
+async def _fetch_from_cell(services: Services, row: ReceivedReport) -> Recording:
     """As the cell tells it. Raises Unavailable or NotFound."""
-    path = f"/api/peer/sessions/{row['session_id']}/recording"
+    path = f"/api/peer/sessions/{row.session_id}/recording"
     async with PeerClient(services.keys, services.clock) as client:
         try:
-            return await client.get(PeerAddress(row["peer_id"], row["url"]), path, Recording)
+            return await client.get(PeerAddress(row.peer_id, row.url), path, Recording)
         except PeerUnavailable:
             raise Unavailable("cell_away") from None
         except PeerRefused:
@@ -138,9 +138,9 @@ def rebase_urls(found: Recording, base: str) -> Recording:
     return found.model_copy(update={"tracks": tracks, "thumbnail": thumbnail})
 
 
-async def serve_recording_file(call: Call, row: RowMapping) -> Response:
+async def serve_recording_file(call: Call, row: ReceivedReport) -> Response:
     """One file, or the range of it that the player asks for."""
-    await session_keys.require_not_destroyed(call.services, row["session_id"])
+    await session_keys.require_not_destroyed(call.services, row.session_id)
     ours = await load_recording_index(call.services, row)
     record = ours.records.get(call.path["file"]) if ours else None
     if ours and record is None and call.path["file"] != THUMBNAIL:
@@ -157,12 +157,12 @@ async def serve_recording_file(call: Call, row: RowMapping) -> Response:
     return await _proxy_file(call, row, record)
 
 
-async def _proxy_file(call: Call, row: RowMapping, record: Record | None) -> Response:
+async def _proxy_file(call: Call, row: ReceivedReport, record: Record | None) -> Response:
     """Stream a file from the cell, where we have no hash of its plaintext."""
     assert isinstance(call.request, Request)
     file = quote(call.path["file"], safe="")
-    path = f"/api/peer/sessions/{row['session_id']}/recording/{file}"
-    to = PeerAddress(row["peer_id"], row["url"])
+    path = f"/api/peer/sessions/{row.session_id}/recording/{file}"
+    to = PeerAddress(row.peer_id, row.url)
     asked = call.request.headers.get("range")
     async with AsyncExitStack() as stack:
         client = await stack.enter_async_context(
@@ -194,9 +194,9 @@ async def _proxy_file(call: Call, row: RowMapping, record: Record | None) -> Res
     raise AssertionError("unreachable")
 
 
-async def _decrypt_locally(services: Services, row: RowMapping, record: Record) -> bytes | None:
+async def _decrypt_locally(services: Services, row: ReceivedReport, record: Record) -> bytes | None:
     """The segment in the clear; None when it is sealed and no key here opens it."""
-    if is_encrypted(record) and not await session_keys.has_key(services, row["session_id"]):
+    if is_encrypted(record) and not await session_keys.has_key(services, row.session_id):
         return None
     data = await segments.load_verified_segment(services, row, record)
     with suppress(Conflict):
@@ -204,13 +204,13 @@ async def _decrypt_locally(services: Services, row: RowMapping, record: Record) 
             verify_and_decrypt,
             record,
             data,
-            await session_keys.decryption_identities(services, row["session_id"]),
+            await session_keys.decryption_identities(services, row.session_id),
         )
     return None
 
 
-async def _thumbnail(services: Services, row: RowMapping) -> Response:
+async def _thumbnail(services: Services, row: ReceivedReport) -> Response:
     """Of what is here. Raises NotFound."""
-    reader, here = await open_recording(services, row["session_id"]), await _kept(services, row)
+    reader, here = await open_recording(services, row.session_id), await _kept(services, row)
     held = {place for place, one in reader.records.items() if segment_basename(one) in here}
     return await thumbnail_of(reader, held)

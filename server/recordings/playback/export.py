@@ -19,8 +19,8 @@ from server.recordings.keys import session_keys
 from server.recordings.playback.reader import verify_and_decrypt
 from server.recordings.storage import committee_copies, segments
 from server.store.core import CoreServices
-from server.store.database import RowMapping
 from server.store.federation import peers
+from server.store.federation.rows import ReceivedReport
 from server.store.recordings import retention
 from server.verify.chain import read_log
 from server.verify.findings import Findings
@@ -55,7 +55,7 @@ async def recording_files(
         yield FOLDER + name, data
 
 
-async def _report(services: CoreServices, session_id: str) -> RowMapping | None:
+async def _report(services: CoreServices, session_id: str) -> ReceivedReport | None:
     """None at a cell."""
     read = services.database.read
     return None if session_keys.is_cell(services) else await read(peers.received, session_id)
@@ -68,14 +68,14 @@ async def manifest_of(services: CoreServices, session_id: str) -> bytes:
         with suppress(NotFound):
             return await segments.read_raw(services, session_id, NAME)
         return b""
-    package = await load_received_package(services, row["blob"])
+    package = await load_received_package(services, row.blob)
     log = await in_thread_pool(read_log, lines_of(package.files[LOG]), Findings())
     copy = trusted_manifest(log, await load_recording_evidence(services, row, "unasked"))
     return b"".join(line + b"\n" for line in copy.lines) if copy else b""
 
 
 async def _segment(
-    services: CoreServices, session_id: str, row: RowMapping | None, record: Record
+    services: CoreServices, session_id: str, row: ReceivedReport | None, record: Record
 ) -> bytes | None:
     if row is not None:
         return await committee_copies.read_replica(

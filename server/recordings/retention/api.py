@@ -17,7 +17,7 @@ from server.recordings.keys import session_keys
 from server.recordings.retention import status as retention_status
 from server.recordings.retention.consent import countersign_destruction
 from server.recordings.storage import disk_space
-from server.store.database import RowMapping
+from server.store.federation.rows import ReceivedReport
 
 
 async def show_retention(call: Call) -> m.Keeping:
@@ -69,7 +69,7 @@ async def show_audit_key(call: Call) -> m.AuditKey:
 
 async def receive_key_deposit(call: Call[m.Deposit]) -> m.Deposited:
     return await key_escrow.store_deposit(
-        call.services, (await _theirs(call))["session_id"], call.body
+        call.services, (await _theirs(call)).session_id, call.body
     )
 
 
@@ -82,7 +82,7 @@ async def approve_cell_destruction(
     return m.DestructionCertificate(**whole)
 
 
-async def _theirs(call: Call) -> RowMapping:
+async def _theirs(call: Call) -> ReceivedReport:
     return await require_reported(
         call.services, call.principal.peer_id or "", call.path["session_id"]
     )

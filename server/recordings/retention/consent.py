@@ -20,7 +20,8 @@ from server.recordings.retention import status as retention_status
 from server.recordings.retention.destruction import sign_with_key_history
 from server.store.accounts.rulings import rules_on
 from server.store.core import CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
+from server.store.federation.rows import ReceivedReport
 from server.store.recordings import received_files, retention
 from server.verify.destruction import Certificate, consent_statement, signed_certificate_fault
 
@@ -29,10 +30,10 @@ EVER = datetime(2000, 1, 1, tzinfo=UTC)
 
 
 async def countersign_destruction(
-    services: CoreServices, row: RowMapping, asked: Certificate, now: datetime
+    services: CoreServices, row: ReceivedReport, asked: Certificate, now: datetime
 ) -> Certificate:
     """The certificate with our signature. `row` is the report's. Raises BadInput or Conflict."""
-    session_id, today = row["session_id"], now.astimezone(VIETNAM).date()
+    session_id, today = row.session_id, now.astimezone(VIETNAM).date()
     received = await load_recording_evidence(services, row, "unasked")
     _require_theirs(asked, row, received.last_head, now)
     ours = await load_recording_index(services, row)
@@ -43,12 +44,12 @@ async def countersign_destruction(
             0
         ].destruction_blocker(today):
             raise obstacle
-        settled = kept["certificate"] or kept["cells_certificate"]
+        settled = kept.certificate or kept.cells_certificate
         if ours is None or (not settled and _wants_more(conn, services, row, ours, received)):
             return None
         lost = _lost(ours, received)
-        if kept["cells_certificate"]:  # asked again: what it owned to then stays known
-            before = json.loads(kept["cells_certificate"])
+        if kept.cells_certificate:  # asked again: what it owned to then stays known
+            before = json.loads(kept.cells_certificate)
             lost |= {*before["statement"]["lost"], *before["consent"]["lost"]}
         given = {"time": to_text(now), "lost": sorted(lost)}
         signed = sign_with_key_history(
@@ -65,12 +66,12 @@ async def countersign_destruction(
     return whole
 
 
-def _require_theirs(asked: Certificate, row: RowMapping, head: str, now: datetime) -> None:
+def _require_theirs(asked: Certificate, row: ReceivedReport, head: str, now: datetime) -> None:
     if signed_certificate_fault(asked):
         raise BadInput("certificate_unusable")
     said = asked["statement"]
     told = said["session"], said["installation"], said["side"], said["head"], asked["seal"]["spki"]
-    known = row["session_id"], row["peer_id"], "cell", head or said["head"], row["spki"]
+    known = row.session_id, row.peer_id, "cell", head or said["head"], row.spki
     if told != known or abs(now - datetime.fromisoformat(said["time"])) > 2 * SKEW:
         raise BadInput("certificate_unusable")
 
@@ -78,7 +79,7 @@ def _require_theirs(asked: Certificate, row: RowMapping, head: str, now: datetim
 def _wants_more(
     conn: Connection,
     services: CoreServices,
-    row: RowMapping,
+    row: ReceivedReport,
     ours: RecordingIndex,
     received: RecordingEvidence,
 ) -> bool:
@@ -86,7 +87,7 @@ def _wants_more(
 
     The sample is the same on every call, and the cell cannot predict it.
     """
-    key = row["peer_id"], row["session_id"]
+    key = row.peer_id, row.session_id
     files = files_to_transfer(ours, everything=True)
     files.sort(key=lambda file: services.keys.mac("sample", file.sha256.encode()))
     whole = rules_on(conn, services.clock().astimezone(VIETNAM).date()).flag(RULE)

@@ -70,8 +70,9 @@ class RecordingDestroyer:
         """Destroys what is approved and not backing off. Returns whether any was approved."""
         approved = await self.services.database.read(retention.to_destroy)
         for row in approved:
-            session_id = row["session_id"]
-            approval = session_id, row["approved"]["time"]
+            session_id = row.session_id
+            assert row.approved is not None
+            approval = session_id, row.approved["time"]
             then, pause = self._tried.get(approval, (0.0, 0.0))
             if time.monotonic() < then + pause:
                 continue
@@ -80,7 +81,7 @@ class RecordingDestroyer:
                 min(max(FIRST_RETRY_DELAY, 2 * pause), MAX_RETRY_DELAY),
             )
             try:
-                if not row["certificate"]:
+                if not row.certificate:
                     await self._certify(session_id)
                 await _wipe(self.services, session_id)
             except (Refused, PeerUnavailable, PeerRefused) as error:
@@ -144,7 +145,7 @@ class RecordingDestroyer:
         # Its copy must not be left without a key.
         await escort.deposit(committee, await escort.fetch_audit_key(committee), session_id)
         to, path = (
-            PeerAddress(committee["id"], committee["url"]),
+            PeerAddress(committee.id, committee.url),
             f"{PATH}/{session_id}/destruction",
         )
         asked = DestructionCertificate(**certificate)
@@ -155,7 +156,7 @@ class RecordingDestroyer:
                 await database.write(handovers.begin, session_id, self.services.clock())
             raise
         whole = {**certificate, "consent": answer.consent}
-        if certificate_fault(whole) or whole["consent"]["spki"] != committee["spki"]:
+        if certificate_fault(whole) or whole["consent"]["spki"] != committee.spki:
             raise PeerUnavailable("not signed by the committee")
         return whole
 
@@ -164,11 +165,11 @@ async def _at_cell(services: CoreServices, session_id: str) -> dict[str, Any]:
     """Reads every file: what is missing or altered now was lost, and is certified as that."""
     manifest = await _manifest(services, session_id)
     row = await services.database.read(status_store.by_session, session_id)
-    if row is None or row["head"] not in manifest.heads:
+    if row is None or row.head not in manifest.heads:
         raise Conflict("destruction_without_manifest")
     found = await segments.hash_stored_segments(services, session_id, manifest.segments)
     lost = [one["seq"] for one in manifest.segments if found.get(one["file"]) != one["sha256"]]
-    return {"head": row["head"], "files": len(manifest.segments) - len(lost), "lost": lost}
+    return {"head": row.head, "files": len(manifest.segments) - len(lost), "lost": lost}
 
 
 async def _at_committee(services: CoreServices, session_id: str) -> dict[str, Any]:
@@ -177,9 +178,7 @@ async def _at_committee(services: CoreServices, session_id: str) -> dict[str, An
     row = await read(peers.received, session_id)
     if row is None:
         raise NotFound("no_recording")
-    wanted = {
-        one["name"] for one in await read(received_files.list_files, row["peer_id"], session_id)
-    }
+    wanted = {one.name for one in await read(received_files.list_files, row.peer_id, session_id)}
     ours = [one for one in manifest.segments if segment_basename(one) in wanted]
     lost = [
         one["seq"]

@@ -20,8 +20,9 @@ from server.recordings.retention_models import Keeping, KeepingBody, Keepings
 from server.store.accounts import accounts, assignments, audit_log, people, permissions
 from server.store.accounts.rulings import rules_on
 from server.store.caller import Actor
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.recordings import retention
+from server.store.recordings.rows import RetainedSession
 from server.verify.destruction import describe_certificate, loss_sentences, months_after
 
 MAX_DUE_LISTED = 50  # listed at once
@@ -29,7 +30,7 @@ MAX_DUE_LISTED = 50  # listed at once
 
 def load_retention_state(
     conn: Connection, session_id: str, today: date
-) -> tuple[RetentionState, RowMapping]:
+) -> tuple[RetentionState, RetainedSession]:
     """With its row of `vault.subject`. Raises NotFound."""
     row = retention.subject(conn, session_id)
     if row is None:
@@ -39,10 +40,10 @@ def load_retention_state(
     ]
     term, accepted = (
         RetentionPeriod.from_rules(rules_on(conn, today)),
-        "accepted" in (row["review"], *reviews),
+        "accepted" in (row.review, *reviews),
     )
-    done = row["hold"], row["asked"], row["approved"]
-    return RetentionState(term, row["since"], accepted, *done, bool(row["certificate"])), row
+    done = row.hold, row.asked, row.approved
+    return RetentionState(term, row.since, accepted, *done, bool(row.certificate)), row
 
 
 def apply_retention_action(
@@ -58,7 +59,7 @@ def apply_retention_action(
     deed, role = build_action_record(conn, actor, body), retention_role(conn, row, account, admin)
     retention.change(conn, session_id, changes_for_action(now, body.act, role, deed, actor.today))
     audit_and_notify(
-        conn, actor, row, f"recording.{body.act}", f"{row['cell_name']}, {row['title']}", deed
+        conn, actor, row, f"recording.{body.act}", f"{row.cell_name}, {row.title}", deed
     )
     return describe_retention(conn, session_id, actor, admin)
 
@@ -70,13 +71,18 @@ def build_action_record(conn: Connection, actor: Actor, body: KeepingBody) -> Ac
 
 
 def audit_and_notify(
-    conn: Connection, actor: Actor, row: RowMapping, what: str, subject: str, deed: ActionRecord
+    conn: Connection,
+    actor: Actor,
+    row: RetainedSession,
+    what: str,
+    subject: str,
+    deed: ActionRecord,
 ) -> None:
     """Write to the audit log, and notify the administrators and others who may decide."""
     reason = deed["reason"]
     actor.audit(conn, what, f"{subject}: {reason}" if reason else subject)
     others = {*_keepers(conn, row), *(p.id for p in people.holders(conn, "administrator", None))}
-    words = {"name": deed["name"], "title": row["title"], "cell": row["cell_name"]}
+    words = {"name": deed["name"], "title": row.title, "cell": row.cell_name}
     words |= {"subject": subject, "reason": reason}
     notice = {"code": what.replace(".", "_"), "params": words, "created_at": actor.now}
     accounts.notify(
@@ -93,7 +99,7 @@ def describe_retention(conn: Connection, session_id: str, actor: Actor, admin: b
 def build_retention_view(
     conn: Connection,
     now: RetentionState,
-    row: RowMapping,
+    row: RetainedSession,
     actor: Actor,
     admin: bool,
     said: Iterator[str],
@@ -108,9 +114,10 @@ def build_retention_view(
     }
     return Keeping.model_validate(
         {
-            **{name: row[name] for name in ("title", "cell_name")},
-            "session_id": row["id"],
-            "ended_at": row["since"],
+            "title": row.title,
+            "cell_name": row.cell_name,
+            "session_id": row.id,
+            "ended_at": row.since,
             "kept_until": now.until,
             "state": next((state for state, holds in states.items() if holds), "kept"),
             "sentences": list(said),
@@ -124,9 +131,9 @@ def build_retention_view(
 def list_pending_and_due(conn: Connection, actor: Actor) -> Keepings:
     term = RetentionPeriod.from_rules(rules_on(conn, actor.today))
     due = [
-        row["id"]
+        row.id
         for row in retention.oldest(conn, MAX_DUE_LISTED)
-        if months_after(row["since"], term.months) <= actor.today
+        if row.since and months_after(row.since, term.months) <= actor.today
     ]
     found = (
         describe_retention(conn, one, actor, True)
@@ -135,32 +142,34 @@ def list_pending_and_due(conn: Connection, actor: Actor) -> Keepings:
     return Keepings(rule=_rule(term), recordings=[one for one in found if one.state != "kept"])
 
 
-def retention_role(conn: Connection, row: RowMapping, account: str, admin: bool) -> RetentionRole:
+def retention_role(
+    conn: Connection, row: RetainedSession, account: str, admin: bool
+) -> RetentionRole:
     return "keeper" if account in _keepers(conn, row) else "administrator" if admin else "reader"
 
 
-def _keepers(conn: Connection, row: RowMapping) -> set[str]:
-    if not row["peer_id"]:
-        held = (people.holders(conn, role, row["cell_id"]) for role in permissions.LEADERS)
+def _keepers(conn: Connection, row: RetainedSession) -> set[str]:
+    if not row.peer_id:
+        held = (people.holders(conn, role, row.cell_id) for role in permissions.LEADERS)
         return {one.id for holders in held for one in holders}
-    assigned = assignments.assigned(conn).get((row["peer_id"], row["cell_id"]))
+    assigned = assignments.assigned(conn).get((row.peer_id, row.cell_id))
     return set(assigned or assignments.officers(conn))
 
 
-def _sentences(now: RetentionState, row: RowMapping) -> Iterator[str]:
-    for text in (row["certificate"], row["cells_certificate"]):
+def _sentences(now: RetentionState, row: RetainedSession) -> Iterator[str]:
+    for text in (row.certificate, row.cells_certificate):
         if text:
             yield describe_certificate(json.loads(text))
             yield from loss_sentences(json.loads(text))
     if now.destroyed:
-        yield say("vault.backups" if row["wiped_at"] else "vault.wiping")
+        yield say("vault.backups" if row.wiped_at else "vault.wiping")
         return
     yield _rule(now.term)
     if now.until and now.term.months:
         yield say("vault.until", day=f"{now.until:%d/%m/%Y}")
     yield from describe_actions(now)
-    if row["waits"]:
-        yield row["waits"]
+    if row.waits:
+        yield row.waits
 
 
 def _rule(term: RetentionPeriod) -> str:

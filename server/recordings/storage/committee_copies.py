@@ -8,7 +8,7 @@ import structlog
 from server.base.errors import Unavailable
 from server.store.blobs import BlobMissing
 from server.store.core import CoreServices
-from server.store.database import RowMapping
+from server.store.federation.rows import InboxRow
 from server.store.recordings import received_files as store
 from server.store.recordings import retention
 from server.store.recordings.received_files import File
@@ -24,38 +24,36 @@ async def require_disk_space(services: CoreServices, data: bytes) -> None:
         raise Unavailable("committee_full")
 
 
-async def store_replica(services: CoreServices, row: RowMapping, file: File, data: bytes) -> None:
+async def store_replica(services: CoreServices, row: InboxRow, file: File, data: bytes) -> None:
     """Store a file whose hash was checked. Raises Unavailable if space is short."""
     await require_disk_space(services, data)
-    await services.blobs.put(_blob(row["session_id"], file.sha256), data)
-    key, now = (row["peer_id"], row["session_id"]), services.clock()
+    await services.blobs.put(_blob(row.session_id, file.sha256), data)
+    key, now = (row.peer_id, row.session_id), services.clock()
     await services.database.write(store.mark_stored, *key, file, now)
-    if await services.database.read(
-        retention.destroyed, row["session_id"]
-    ):  # while it was on its way
-        await services.blobs.delete(_blob(row["session_id"], file.sha256))
-        await services.database.write(store.forget, row["session_id"], True)
+    if await services.database.read(retention.destroyed, row.session_id):  # while it was on its way
+        await services.blobs.delete(_blob(row.session_id, file.sha256))
+        await services.database.write(store.forget, row.session_id, True)
 
 
 async def read_replica(
-    services: CoreServices, row: RowMapping, name: str, sha256: str
+    services: CoreServices, row: InboxRow, name: str, sha256: str
 ) -> bytes | None:
     """Return the verified replica of a file, or None if there is none.
 
     A damaged replica is marked as lost, so that it is requested again. Raises Unavailable
     while the store is down.
     """
-    key = row["peer_id"], row["session_id"], name
+    key = row.peer_id, row.session_id, name
     known = await services.database.read(store.get_file, *key)
-    if known is None or known["kept_at"] is None or known["sha256"] != sha256:
+    if known is None or known.kept_at is None or known.sha256 != sha256:
         return None
     try:
-        data = await services.blobs.get(_blob(row["session_id"], sha256))
+        data = await services.blobs.get(_blob(row.session_id, sha256))
     except BlobMissing:
         data = b""
     if await asyncio.to_thread(digest_of, data) == sha256:
         return data
-    log.error("copy_damaged", session=row["session_id"], file=name)
+    log.error("copy_damaged", session=row.session_id, file=name)
     await services.database.write(store.mark_lost, *key)
     return None
 

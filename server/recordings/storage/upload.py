@@ -25,8 +25,9 @@ from server.recordings.storage.disk import (
 from server.store import key_values
 from server.store.blobs import BlobMissing, LocalBlobs
 from server.store.core import Blobs, CoreServices
-from server.store.database import Connection, RowMapping
+from server.store.database import Connection
 from server.store.recordings import retention
+from server.store.recordings.rows import UnmovedRecording
 
 CONCURRENT_UPLOADS = 4  # files on the way
 TIME_SLICE = (
@@ -52,7 +53,7 @@ class SegmentUploader:
             if store := segments.recording_store(self.services):
                 for row in await database.read(retention.unmoved):
                     found = True
-                    if row["finished_at"] and time.monotonic() > until:
+                    if row.finished_at and time.monotonic() > until:
                         break
                     await self._turn(store, row)
         except Unavailable as refusal:
@@ -67,15 +68,15 @@ class SegmentUploader:
         if key_values.get(conn, "upload_waits") is None:
             key_values.put(conn, "upload_waits", {}, self.services.clock())
 
-    async def _turn(self, store: Blobs, row: RowMapping) -> None:
-        session_id, write = row["session_id"], self.services.database.write
+    async def _turn(self, store: Blobs, row: UnmovedRecording) -> None:
+        session_id, write = row.session_id, self.services.database.write
         folder, ended = (
             recording_directory(self.services, session_id),
-            row["finished_at"] is not None,
+            row.finished_at is not None,
         )
         try:
             left = await asyncio.to_thread(
-                _local_segments, folder, 0 if ended else row["uploaded"] or 0
+                _local_segments, folder, 0 if ended else row.uploaded or 0
             )
         except NotFound:  # nothing yet, or a manifest that the verdict will speak of
             return

@@ -29,8 +29,9 @@ from server.recordings.transcription.names import apply_correction
 from server.recordings.transcription.transcript import display_lines
 from server.session.log.stages import ENDED
 from server.store.accounts.audit_log import name_of
-from server.store.accounts.people import Line
 from server.store.recordings import transcripts as store
+from server.store.recordings.rows import TranscriptRow
+from server.store.rows import Values
 
 T = TypeVar("T")
 B = TypeVar("B")
@@ -70,16 +71,16 @@ async def show_transcript(call: Call) -> m.SessionWords | Response:
     row = await call.services.database.read(store.get_transcript, call.path["session_id"])
     if row is None:
         return m.SessionWords(stage="none", version=0, items={}, lines=[], unread=0, advice=None)
-    if call.request.query_params.get("known") == str(row["version"]):
+    if call.request.query_params.get("known") == str(row.version):
         return Response(status_code=204, headers={"Cache-Control": "no-store"})
     text = await transcription_storage.decrypt_transcript(call.services, row)
     if text.utterances:
-        why = {"purpose": await assignments.stated_purpose(call)} if row["peer_id"] else {}
+        why = {"purpose": await assignments.stated_purpose(call)} if row.peer_id else {}
         await audit_log.log_access_once(call, "read", about=say("words.transcript"), **why)
-    advised = call.services.config.words.language_model is not None and not row["peer_id"]
+    advised = call.services.config.words.language_model is not None and not row.peer_id
     return m.SessionWords(
-        stage="open" if row["stage"] == "open" else "made",
-        version=row["version"],
+        stage="open" if row.stage == "open" else "made",
+        version=row.version,
         items=text.items,
         lines=await asyncio.to_thread(display_lines, text, text.utterances),
         unread=text.unread,
@@ -100,7 +101,7 @@ async def correct_utterance(call: Call[m.MendBody]) -> m.SessionWords | Response
     body = call.body
     by = await call.services.database.read(name_of, call.principal.account_id or "")
 
-    def correct(_row: Line, text: m.Transcript) -> tuple[m.Transcript, Line]:
+    def correct(_row: TranscriptRow, text: m.Transcript) -> tuple[m.Transcript, Values]:
         one = _utterance(call, text)
         if one.mended_by and one.said not in (body.before, body.text):
             raise Conflict("words_changed")

@@ -60,10 +60,10 @@ class CaptionFeed:
         row = await database.read(store.captions_of, session)
         if row is None:
             return
-        if (row["wanted_until"] or now) < now + DEMAND_TTL / 2:
+        if (row.wanted_until or now) < now + DEMAND_TTL / 2:
             await database.write(store.set_captions, session, {"wanted_until": now + DEMAND_TTL})
-        if row["sealed"] is None or now - row["heard_at"] > STALE:
+        if row.sealed is None or row.heard_at is None or now - row.heard_at > STALE:
             self._lines = []
-        elif row["sealed"] != self._sealed:
-            self._sealed = row["sealed"]
-            self._lines = CaptionLines.model_validate_json(self._key.decrypt(row["sealed"])).lines
+        elif row.sealed != self._sealed:
+            self._sealed = row.sealed
+            self._lines = CaptionLines.model_validate_json(self._key.decrypt(row.sealed)).lines

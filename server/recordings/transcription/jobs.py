@@ -30,8 +30,9 @@ from server.recordings.transcription.transcript import append_utterances, transc
 from server.session.log import events as e
 from server.session.log.stages import ENDED
 from server.session.log.state import State
-from server.store.accounts.people import Line
 from server.store.recordings import transcripts as store
+from server.store.recordings.rows import TranscriptProgress, TranscriptRow
+from server.store.rows import Values
 
 
 async def start_transcription(services: Services, session_id: str, now: datetime) -> None:
@@ -55,8 +56,8 @@ async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
     rows = await services.database.read(store.unfinished)
     captioned = await services.database.read(store.captioned, call.now) if rows else frozenset()
     for row in rows:
-        state = await services.session.state(row["session_id"])
-        if row["stage"] == "made":
+        state = await services.session.state(row.session_id)
+        if row.stage == "made":
             await _log_transcript(services, row, state, call.now)
         elif await consent.transcription_allowed(services, state, call.now):
             jobs.append(_job(row, state, state.session in captioned, call.now))
@@ -65,7 +66,7 @@ async def list_jobs(call: Call[ScribeTroubles]) -> ScribeJobs:
     return ScribeJobs(jobs=jobs)
 
 
-def _job(row: Line, state: State, captions: bool, now: datetime) -> ScribeJob:
+def _job(row: TranscriptProgress, state: State, captions: bool, now: datetime) -> ScribeJob:
     names, comrade = [one.line.name for one in state.members.values()], say("words.comrade")
     called = dict.fromkeys(f"{comrade} {name.rpartition(' ')[2]}" for name in names)
     titles = (one.line.title for one in state.items.values())
@@ -76,13 +77,13 @@ def _job(row: Line, state: State, captions: bool, now: datetime) -> ScribeJob:
         finished=state.recording_finished,
         captions=captions and state.stage not in ENDED,
         phrases=[state.convened.cell_name, *names, *titles, *called],
-        places=row["places"],
+        places=row.places,
     )
 
 
 async def read_audio_segment(call: Call[SegmentAsked]) -> Response:
     """Return a segment's plaintext, only while its session is being transcribed."""
-    services, session_id = call.services, (await _open(call))["session_id"]
+    services, session_id = call.services, (await _open(call)).session_id
     asked = call.body
     data = await segments.read_raw_by_path(services, session_id, asked.file)
     openers = await session_keys.decryption_identities(services, session_id)
@@ -94,18 +95,18 @@ async def receive_track_text(call: Call[TrackText]) -> Done:
     """Append a track's new utterances to the transcript. Idempotent."""
     services, known = call.services, await _open(call)
     told = call.body
-    state = await services.session.state(known["session_id"])
-    names = {} if known["places"] else await _names_so_far(services, known["cell_id"])
+    state = await services.session.state(known.session_id)
+    names = {} if known.places else await _names_so_far(services, known.cell_id)
 
-    def extend(row: Line, text: Transcript) -> tuple[Transcript, Line] | None:
-        place = tuple(row["places"].get(told.track, START))
+    def extend(row: TranscriptRow, text: Transcript) -> tuple[Transcript, Values] | None:
+        place = tuple(row.places.get(told.track, START))
         if place == told.until:
             return None
-        if row["stage"] != "open" or place != told.after:
+        if row.stage != "open" or place != told.after:
             raise Conflict("words_changed")
         text = text.model_copy(update={"names": names | text.names})
         return append_utterances(text, told, state), {
-            "places": row["places"] | {told.track: told.until}
+            "places": row.places | {told.track: told.until}
         }
 
     await transcription_storage.update_transcript(services, state.session, extend)
@@ -118,9 +119,9 @@ async def finish_transcription(call: Call) -> Done:
     return Done()
 
 
-async def _open(call: Call) -> Line:
+async def _open(call: Call) -> TranscriptProgress:
     for row in await call.services.database.read(store.unfinished):
-        if (row["session_id"], row["stage"]) == (call.path["session_id"], "open"):
+        if (row.session_id, row.stage) == (call.path["session_id"], "open"):
             return row
     raise Conflict("no_words")
 
@@ -131,22 +132,24 @@ async def _names_so_far(services: Services, cell_id: str) -> dict[str, str]:
     They pass from one transcript to the next, and so are always stored encrypted.
     """
     for row in (await services.database.read(store.with_text, cell_id))[:3]:
-        if text := await transcription_storage.try_load_transcript(services, row["session_id"]):
+        if text := await transcription_storage.try_load_transcript(services, row.session_id):
             return text.names
     return {}
 
 
-async def _end(services: Services, row: Line) -> None:
-    await services.database.write(store.end_captions, row["session_id"])
+async def _end(services: Services, row: TranscriptProgress) -> None:
+    await services.database.write(store.end_captions, row.session_id)
     await services.database.write(store.replace, row, {"stage": "made"})
 
 
-async def _log_transcript(services: Services, row: Line, state: State, now: datetime) -> None:
+async def _log_transcript(
+    services: Services, row: TranscriptProgress, state: State, now: datetime
+) -> None:
     """Log the transcript's hash, but only after the report is signed.
 
     The report therefore neither waits for the transcript nor mentions it.
     """
-    if row["places"] and not state.report_sealed:
+    if row.places and not state.report_sealed:
         return
     text = await transcription_storage.try_load_transcript(services, state.session)
     values: dict[str, object] = {"stage": "logged"}

@@ -26,9 +26,10 @@ from server.recordings.transcription.models import (
     Transcript,
 )
 from server.recordings.transcription.transcript import display_lines
-from server.store.accounts.people import Line
 from server.store.core import CoreServices
 from server.store.recordings import transcripts as store
+from server.store.recordings.rows import TranscriptRow
+from server.store.rows import Values
 
 LLM_TIMEOUT = timedelta(minutes=10)  # for all parts of one question
 MAX_PROMPT_CHARS = (
@@ -137,11 +138,11 @@ async def _questions(services: CoreServices, session_id: str, body: AdviceBody) 
     return list(build_prompts([one for one in said if one.item == body.item], False))
 
 
-async def _months(services: CoreServices, last: Line) -> list[model_output.SessionCounts]:
-    rows, found = await services.database.read(store.with_text, last["cell_id"]), []
-    for row in reversed([one for one in rows if one["held_at"] <= last["held_at"]][:MONTHS]):
-        if text := await transcription_storage.try_load_transcript(services, row["session_id"]):
-            day = f"{row['held_at'].astimezone(VIETNAM):%d/%m/%Y}"
+async def _months(services: CoreServices, last: TranscriptRow) -> list[model_output.SessionCounts]:
+    rows, found = await services.database.read(store.with_text, last.cell_id), []
+    for row in reversed([one for one in rows if one.held_at <= last.held_at][:MONTHS]):
+        if text := await transcription_storage.try_load_transcript(services, row.session_id):
+            day = f"{row.held_at.astimezone(VIETNAM):%d/%m/%Y}"
             found.append((day, await asyncio.to_thread(_counted, text)))
     return list(found)
 
@@ -180,7 +181,7 @@ def _answers(reply: str) -> list[object]:
 
 
 async def _keep(services: CoreServices, session_id: str, new: Advice) -> None:
-    def put(_row: Line, text: Transcript) -> tuple[Transcript, Line]:
+    def put(_row: TranscriptRow, text: Transcript) -> tuple[Transcript, Values]:
         others = [one for one in text.advice if (one.about, one.item) != (new.about, new.item)]
         return text.model_copy(update={"advice": [*others, new]}), {}
 

@@ -11,9 +11,10 @@ from server.recordings.transcription import storage as transcription_storage
 from server.recordings.transcription.models import HandedTranscript, Transcript
 from server.recordings.transcription.transcript import transcript_digest
 from server.store.accounts import assignments
-from server.store.accounts.people import Line
 from server.store.federation import peers
 from server.store.recordings import transcripts as store
+from server.store.recordings.rows import TranscriptRow
+from server.store.rows import Values
 
 MAX_TRANSCRIPT_BYTES = 8 * 1024 * 1024  # bytes; a day of talk is a quarter of it
 
@@ -24,13 +25,13 @@ async def receive_transcript(call: Call[HandedTranscript]) -> Done:
     services, session_id = call.services, call.path["session_id"]
     report = await services.database.read(peers.received, session_id)
     cell = await services.database.read(assignments.cell_of, session_id)
-    if report is None or cell is None or report["peer_id"] != call.principal.peer_id:
+    if report is None or cell is None or report.peer_id != call.principal.peer_id:
         raise Conflict("recording_before_report")
     await require_not_destroyed(services, session_id)
-    await services.database.write(store.begin, session_id, *cell, report["received_at"])
+    await services.database.write(store.begin, session_id, *cell, report.received_at)
     told = Transcript(**dict(call.body))
 
-    def keep(_row: Line, text: Transcript) -> tuple[Transcript, Line]:
+    def keep(_row: TranscriptRow, text: Transcript) -> tuple[Transcript, Values]:
         if text.utterances and transcript_digest(text) != transcript_digest(told):
             raise Conflict("words_changed")
         return told, {}

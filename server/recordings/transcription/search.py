@@ -20,9 +20,9 @@ from server.recordings.transcription.models import (
     Transcript,
 )
 from server.recordings.transcription.transcript import display_lines
-from server.store.accounts.people import Line
 from server.store.database import Connection
 from server.store.recordings import transcripts as store
+from server.store.recordings.rows import TranscriptProgress
 
 MAX_SEARCHED, MAX_SHOWN = 30, 5  # sessions, at most, for one answer
 MAX_HITS_PER_SESSION = 5  # hits; the rest is found in that session's own transcript
@@ -38,7 +38,7 @@ async def search_speech(call: Call[SpeechSearch]) -> SpeechHits:
     rows = await call.services.database.read(_within_reach, call)
     found, passed = list[SpeechOfSession](), body.skip
     for row in rows[passed : passed + MAX_SEARCHED]:
-        text = await transcription_storage.try_load_transcript(call.services, row["session_id"])
+        text = await transcription_storage.try_load_transcript(call.services, row.session_id)
         passed += 1
         if text and (hits := await in_thread_pool(_hits, row, text, phrases)):
             found.append(hits)
@@ -50,24 +50,26 @@ async def search_speech(call: Call[SpeechSearch]) -> SpeechHits:
     return SpeechHits(sessions=found, next=passed if passed < len(rows) else None)
 
 
-def _within_reach(conn: Connection, call: Call) -> list[Line]:
+def _within_reach(conn: Connection, call: Call) -> list[TranscriptProgress]:
     reach = search_scope(conn, call)
 
-    def may_play(row: Line) -> bool:
-        if row["peer_id"]:
-            cell = row["peer_id"], row["cell_id"]
-            return reach.sight is not None and reach.sight.covers_session(cell, row["session_id"])
-        return row["cell_id"] in reach.leads and row["session_id"] not in reach.shut_out
+    def may_play(row: TranscriptProgress) -> bool:
+        if row.peer_id:
+            cell = row.peer_id, row.cell_id
+            return reach.sight is not None and reach.sight.covers_session(cell, row.session_id)
+        return row.cell_id in reach.leads and row.session_id not in reach.shut_out
 
     return list(filter(may_play, store.with_text(conn)))
 
 
-def _hits(row: Line, text: Transcript, phrases: Sequence[Phrase]) -> SpeechOfSession | None:
+def _hits(
+    row: TranscriptProgress, text: Transcript, phrases: Sequence[Phrase]
+) -> SpeechOfSession | None:
     said = [one for one in text.utterances if matches(one.said, phrases)]
     if not said:
         return None
-    session_id = row["session_id"]
-    page = f"/ho-so/{session_id}" if row["peer_id"] else f"/phien/{session_id}/ban-ghi"
+    session_id = row.session_id
+    page = f"/ho-so/{session_id}" if row.peer_id else f"/phien/{session_id}/ban-ghi"
     hits = [
         SpeechHit(
             name=one.name,

@@ -35,4 +35,4 @@ def transcript_kind(services: CoreServices, client: PeerClient) -> Kind[str]:
 
 
 def _pending(conn: Connection, to: Peer) -> Sequence[Message[str]]:
-    return [Message(one, one, one) for one in store.to_send(conn, to["id"])]
+    return [Message(one, one, one) for one in store.to_send(conn, to.id)]

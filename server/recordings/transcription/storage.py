@@ -11,15 +11,18 @@ from collections.abc import Callable
 from server.base.errors import Conflict, NotFound, Unavailable
 from server.recordings.keys.session_keys import SessionKey, session_key
 from server.recordings.transcription.models import Transcript
-from server.store.accounts.people import Line
 from server.store.core import CoreServices
 from server.store.recordings import transcripts as store
+from server.store.recordings.rows import TranscriptRow
+from server.store.rows import Values
 
 MAX_ATTEMPTS = 8  # scribe, secretary and chair may write at the same time
-Change = Callable[[Line, Transcript], tuple[Transcript, Line] | None]
+Change = Callable[[TranscriptRow, Transcript], tuple[Transcript, Values] | None]
 
 
-async def load_transcript(services: CoreServices, session_id: str) -> tuple[Line, Transcript]:
+async def load_transcript(
+    services: CoreServices, session_id: str
+) -> tuple[TranscriptRow, Transcript]:
     """Raises NotFound, or Conflict where the session's key is destroyed or not ours."""
     row = await services.database.read(store.get_transcript, session_id)
     if row is None:
@@ -27,11 +30,11 @@ async def load_transcript(services: CoreServices, session_id: str) -> tuple[Line
     return row, await decrypt_transcript(services, row)
 
 
-async def decrypt_transcript(services: CoreServices, row: Line) -> Transcript:
-    if row["sealed"] is None:
+async def decrypt_transcript(services: CoreServices, row: TranscriptRow) -> Transcript:
+    if row.sealed is None:
         return Transcript()
-    key = await session_key(services, row["session_id"])
-    return await asyncio.to_thread(_decrypt, key, row["sealed"])
+    key = await session_key(services, row.session_id)
+    return await asyncio.to_thread(_decrypt, key, row.sealed)
 
 
 async def try_load_transcript(services: CoreServices, session_id: str) -> Transcript | None:

@@ -1,6 +1,6 @@
 """Queries for cells, members, roles, authorisations and the audit log."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
@@ -19,8 +19,6 @@ from server.store.accounts.rows import (
 )
 from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.main import account, audit, authorisation, cell, factor, member, role
-
-Line = Mapping[Any, Any]  # a row by column name
 
 CURRENT = member.c.left_at.is_(None)
 _OWN = CURRENT & (member.c.temporary != "here")

@@ -1,14 +1,21 @@
 """Queries for issued documents: drafts, versions, personal keys and reminders."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import datetime
-from typing import Any
 
-from sqlalchemy import Connection, RowMapping, Table, delete, insert, select, update
+from sqlalchemy import Connection, Table, delete, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
 from server.store.documents import register
+from server.store.documents.rows import (
+    DeliveredDocument,
+    IssuedDocumentRow,
+    IssuedDraftRow,
+    SignaturesOwedRow,
+    SigningKeyRow,
+)
 from server.store.federation.outbox import reported_sessions
+from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.documents import issued_document as document
 from server.store.tables.documents import (
     issued_draft,
@@ -21,7 +28,6 @@ from server.store.tables.main import member, message, notice, session, summons
 OURS = ""  # in the place of a sender's id
 OUTBOX_KIND = "document"
 KEY = ("peer_id", "session_id", "name", "version")
-Values = Mapping[Any, Any]
 
 
 def _added(conn: Connection, table: Table, values: Values) -> bool:
@@ -34,16 +40,16 @@ def _added(conn: Connection, table: Table, values: Values) -> bool:
     return True
 
 
-def drafts(conn: Connection, session_id: str) -> dict[str, RowMapping]:
-    rows = conn.execute(select(issued_draft).filter_by(session_id=session_id)).mappings()
-    return {row["name"]: row for row in rows}
+def drafts(conn: Connection, session_id: str) -> dict[str, IssuedDraftRow]:
+    rows = fetch_all(conn, IssuedDraftRow, select(issued_draft).filter_by(session_id=session_id))
+    return {row.name: row for row in rows}
 
 
 def put_draft(conn: Connection, session_id: str, name: str, after: int, texts: Values) -> bool:
     """False unless `after` is the revision that stands; 0 where there is none yet."""
     key, values = {"session_id": session_id, "name": name}, {"revision": after + 1, "texts": texts}
     if after == 0:
-        return _added(conn, issued_draft, key | values)
+        return _added(conn, issued_draft, {**key, **values})
     changed = update(issued_draft).filter_by(**key, revision=after).values(**values)
     return conn.execute(changed).rowcount == 1
 
@@ -59,21 +65,23 @@ def number_of(
     return number
 
 
-def versions(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
+def versions(conn: Connection, peer_id: str, session_id: str) -> Sequence[IssuedDocumentRow]:
     query = select(document).filter_by(peer_id=peer_id, session_id=session_id)
-    return conn.execute(query.order_by(document.c.name, document.c.version)).mappings().all()
+    return fetch_all(conn, IssuedDocumentRow, query.order_by(document.c.name, document.c.version))
 
 
-def put(conn: Connection, old: Values | None, values: Values) -> bool:
+def put(
+    conn: Connection, old: IssuedDocumentRow | DeliveredDocument | None, values: Values
+) -> bool:
     """Adds a version, or changes `old`. False when its file has become another meanwhile."""
     if old is None:
         return _added(conn, document, values)
-    same = {name: old[name] for name in (*KEY, "sha256")}
+    same = {name: getattr(old, name) for name in (*KEY, "sha256")}
     return conn.execute(update(document).filter_by(**same).values(**values)).rowcount == 1
 
 
-def session_versions(conn: Connection, session_id: str) -> Sequence[RowMapping]:
-    return conn.execute(select(document).filter_by(session_id=session_id)).mappings().all()
+def session_versions(conn: Connection, session_id: str) -> Sequence[IssuedDocumentRow]:
+    return fetch_all(conn, IssuedDocumentRow, select(document).filter_by(session_id=session_id))
 
 
 def drop(conn: Connection, peer_id: str, session_id: str, names: Sequence[str]) -> None:
@@ -84,27 +92,27 @@ def drop(conn: Connection, peer_id: str, session_id: str, names: Sequence[str]) 
     conn.execute(drafts.where(issued_draft.c.name.in_(names)))
 
 
-def to_send(conn: Connection, peer_id: str) -> Sequence[RowMapping]:
+def to_send(conn: Connection, peer_id: str) -> Sequence[IssuedDocumentRow]:
     """Signed documents that are to go to that peer, which has their session's report."""
     query = select(document).where(
         document.c.send_at.is_not(None), document.c.session_id.in_(reported_sessions(peer_id))
     )
-    return conn.execute(query.order_by(document.c.send_at)).mappings().all()
+    return fetch_all(conn, IssuedDocumentRow, query.order_by(document.c.send_at))
 
 
-def next_due_for_check(conn: Connection, now: datetime) -> RowMapping | None:
+def next_due_for_check(conn: Connection, now: datetime) -> IssuedDocumentRow | None:
     query = select(document).where(document.c.send_at.is_(None), document.c.look_at <= now)
-    return conn.execute(query.order_by(document.c.look_at).limit(1)).mappings().first()
+    return fetch_first(conn, IssuedDocumentRow, query.order_by(document.c.look_at).limit(1))
 
 
-def delivered(conn: Connection, peer_id: str) -> Sequence[RowMapping]:
+def delivered(conn: Connection, peer_id: str) -> Sequence[DeliveredDocument]:
     """Key and SHA-256 of all that has arrived at the committee."""
     query = select(*document.c[(*KEY, "sha256")]).where(
         document.c.peer_id == peer_id,
         document.c.received_at.is_not(None),
         document.c.send_at.is_(None),
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, DeliveredDocument, query)
 
 
 def put_owed(conn: Connection, session_id: str, names: Values, due: datetime) -> None:
@@ -112,9 +120,9 @@ def put_owed(conn: Connection, session_id: str, names: Values, due: datetime) ->
     _added(conn, signatures_owed, {"session_id": session_id, "owed": names, "sign_by": due})
 
 
-def owed(conn: Connection, session_id: str) -> RowMapping | None:
+def owed(conn: Connection, session_id: str) -> SignaturesOwedRow | None:
     query = select(signatures_owed).filter_by(session_id=session_id).with_for_update()
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, SignaturesOwedRow, query)
 
 
 def set_signature_status(conn: Connection, session_id: str, word: str) -> None:
@@ -131,8 +139,8 @@ def accounts_of(conn: Connection, session_id: str) -> dict[str, str]:
     return {person: account for person, account in conn.execute(query) if account}
 
 
-def key_of(conn: Connection, account_id: str) -> RowMapping | None:
-    return conn.execute(select(signing_key).filter_by(account_id=account_id)).mappings().first()
+def key_of(conn: Connection, account_id: str) -> SigningKeyRow | None:
+    return fetch_first(conn, SigningKeyRow, select(signing_key).filter_by(account_id=account_id))
 
 
 def put_key(conn: Connection, account_id: str, certificate: bytes, locked: bytes) -> None:

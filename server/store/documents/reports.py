@@ -4,9 +4,11 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, delete, func, insert, select, update
+from sqlalchemy import Connection, delete, func, insert, select, update
 
 from server.session.log.stages import ENDED, RUNNING
+from server.store.documents.rows import ReportRow, ReportUnderReview
+from server.store.rows import fetch_all, fetch_first
 from server.store.tables.federation import outbox, peer
 from server.store.tables.main import report, session
 
@@ -50,7 +52,7 @@ def unwitnessed(conn: Connection, since: datetime) -> Sequence[str]:
     return conn.execute(query).scalars().all()
 
 
-def under_review(conn: Connection, since: datetime) -> Sequence[RowMapping]:
+def under_review(conn: Connection, since: datetime) -> Sequence[ReportUnderReview]:
     """Acknowledged reports, the newest of each session first: with cell_id, title, url, spki."""
     query = (
         select(
@@ -74,7 +76,7 @@ def under_review(conn: Connection, since: datetime) -> Sequence[RowMapping]:
         )
         .order_by(outbox.c.created_at.desc())
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, ReportUnderReview, query)
 
 
 def put_review(conn: Connection, message_id: str, body: str) -> None:
@@ -88,11 +90,11 @@ def version(conn: Connection, session_id: str) -> int:
     return int(conn.execute(query).scalar_one()) + 1
 
 
-def file_row(conn: Connection, session_id: str, kind: str, form: str) -> RowMapping | None:
+def file_row(conn: Connection, session_id: str, kind: str, form: str) -> ReportRow | None:
     query = select(report).where(
         report.c.session_id == session_id, report.c.kind == kind, report.c.form == form
     )
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, ReportRow, query)
 
 
 def put_files(conn: Connection, session_id: str, rows: Sequence[Mapping[str, Any]]) -> None:

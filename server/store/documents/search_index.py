@@ -4,12 +4,14 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, delete, insert, select, text
+from sqlalchemy import Connection, delete, insert, select, text
 
 from server.base.access_scope import AccessScope
 from server.base.search_passage import Passage
 from server.base.search_terms import Phrase, index_terms
 from server.store.accounts.assignments import scope_filter
+from server.store.documents.rows import FoundPassage
+from server.store.rows import fetch_all
 from server.store.tables.main import member, summons
 from server.store.tables.oversight import passage, summary
 
@@ -65,7 +67,7 @@ def find(
     kind: str | None,
     skip: int,
     most: int,
-) -> Sequence[RowMapping]:
+) -> Sequence[FoundPassage]:
     """The newest first."""
     query = (
         select(passage, *summary.c["peer_id", "cell_id", "cell_name", "title", "figures"])
@@ -75,7 +77,7 @@ def find(
     )
     if kind:
         query = query.where(passage.c.kind == kind)
-    return conn.execute(query.offset(skip).limit(most)).mappings().all()
+    return fetch_all(conn, FoundPassage, query.offset(skip).limit(most))
 
 
 def _having(conn: Connection, phrases: Sequence[Phrase]) -> Any:

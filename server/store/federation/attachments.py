@@ -3,9 +3,11 @@
 from collections.abc import Sequence
 from contextlib import suppress
 
-from sqlalchemy import Connection, RowMapping, func, insert, select
+from sqlalchemy import Connection, func, insert, select
 from sqlalchemy.exc import IntegrityError
 
+from server.store.federation.rows import ReportedAttachment
+from server.store.rows import fetch_all
 from server.store.tables.archive import received_paper, stored_file
 from server.store.tables.federation import outbox
 from server.store.tables.main import agenda_item, document
@@ -17,14 +19,14 @@ def count_reports(conn: Connection) -> int:
     return conn.execute(select(func.count()).select_from(_ACKNOWLEDGED.subquery())).scalar_one()
 
 
-def reported(conn: Connection, peer_id: str) -> Sequence[RowMapping]:
+def reported(conn: Connection, peer_id: str) -> Sequence[ReportedAttachment]:
     """The newest first, each with what its agenda item is about."""
     query = (
         select(document, agenda_item.c.decision, agenda_item.c.contents.label("item_contents"))
         .outerjoin_from(document, agenda_item, agenda_item.c.id == document.c.item_id)
         .where(document.c.session_id.in_(_ACKNOWLEDGED.filter_by(peer_id=peer_id)))
     )
-    return conn.execute(query.order_by(document.c.uploaded_at.desc())).mappings().all()
+    return fetch_all(conn, ReportedAttachment, query.order_by(document.c.uploaded_at.desc()))
 
 
 def add(conn: Connection, peer_id: str, session_id: str, sha256: str, blob: str) -> None:

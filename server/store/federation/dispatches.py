@@ -4,13 +4,15 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, delete, exists, func, insert, literal, select
+from sqlalchemy import Connection, delete, exists, func, insert, literal, select
 from sqlalchemy.exc import IntegrityError
 
 from server.base.access_scope import AccessScope
 from server.store.accounts.assignments import scope_filter
 from server.store.federation.dispatch_envelopes import parse_dispatch
 from server.store.federation.dispatch_models import Envelope
+from server.store.federation.rows import Unanswered
+from server.store.rows import fetch_all
 from server.store.tables.oversight import dispatch, petition, summary, told_cell
 
 
@@ -62,7 +64,7 @@ def petitions(conn: Connection, session_id: str) -> dict[str, str]:
     return {row.id: row.text for row in rows}
 
 
-def awaiting_answer(conn: Connection, sight: AccessScope) -> Sequence[RowMapping]:
+def awaiting_answer(conn: Connection, sight: AccessScope) -> Sequence[Unanswered]:
     """By session: answers to findings that no conclusion rests on, petitions without an answer."""
     other = dispatch.alias()
     to_finding = exists().where(other.c.id == dispatch.c.about, other.c.kind == "finding")
@@ -77,14 +79,14 @@ def awaiting_answer(conn: Connection, sight: AccessScope) -> Sequence[RowMapping
         other.c.about == petition.c.id,
     )
 
-    def counted(kind: str, table: Any, *open_: Any) -> Sequence[RowMapping]:
+    def counted(kind: str, table: Any, *open_: Any) -> Sequence[Unanswered]:
         named = summary.c["session_id", "cell_name", "starts_at"]
         query = (
             select(*named, literal(kind).label("kind"), func.count().label("count"))
             .join_from(table, summary, summary.c.session_id == table.c.session_id)
             .where(*open_, summary.c.peer_id != "", scope_filter(sight, summary))
         )
-        return conn.execute(query.group_by(*named).order_by(summary.c.starts_at)).mappings().all()
+        return fetch_all(conn, Unanswered, query.group_by(*named).order_by(summary.c.starts_at))
 
     return [
         *counted("answered", dispatch, dispatch.c.kind == "answer", to_finding, ~concluded),

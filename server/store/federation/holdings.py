@@ -3,9 +3,11 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, select, update
+from sqlalchemy import Connection, select, update
 
-from server.store.tables.federation import inbox, inbox_former, outbox
+from server.store.federation.rows import InboxRow, SentReport
+from server.store.rows import fetch_all
+from server.store.tables.federation import inbox, inbox_former, outbox, peer
 
 
 def report_states(conn: Connection, peer_id: str) -> dict[str, str]:
@@ -16,12 +18,16 @@ def report_states(conn: Connection, peer_id: str) -> dict[str, str]:
     return found | {row.sha256: row.state for row in newest}
 
 
-def acknowledged(conn: Connection, peer_id: str) -> Sequence[RowMapping]:
+def acknowledged(conn: Connection, peer_id: str) -> Sequence[SentReport]:
     """Every version that was sent, the oldest first."""
-    query = select(outbox).filter_by(peer_id=peer_id, kind="report", state="acknowledged")
-    return conn.execute(query.order_by(outbox.c.created_at)).mappings().all()
+    query = (
+        select(outbox, peer.c.url, peer.c.spki)
+        .filter_by(peer_id=peer_id, kind="report", state="acknowledged")
+        .join(peer)
+    )
+    return fetch_all(conn, SentReport, query.order_by(outbox.c.created_at))
 
 
-def restore(conn: Connection, row: RowMapping, values: Mapping[str, Any]) -> None:
-    same = {name: row[name] for name in ("peer_id", "session_id", "sha256")}
+def restore(conn: Connection, row: InboxRow, values: Mapping[str, Any]) -> None:
+    same = {"peer_id": row.peer_id, "session_id": row.session_id, "sha256": row.sha256}
     conn.execute(update(inbox).filter_by(**same).values(**values))

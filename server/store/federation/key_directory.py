@@ -3,8 +3,10 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, insert, or_, select
+from sqlalchemy import Connection, insert, or_, select
 
+from server.store.federation.rows import KeyDirectoryRow
+from server.store.rows import fetch_all
 from server.store.tables.federation import key_directory
 
 
@@ -12,10 +14,12 @@ def put_keys(conn: Connection, rows: Sequence[Mapping[str, Any]]) -> int | None:
     """Adds what is new; the line of the first key that stands here otherwise, and then nothing."""
     if not rows:
         return None
-    known = {k["seq"]: k for k in keys_of(conn, rows[0]["peer_id"], rows[0]["session_id"])}
+    known = {k.seq: k for k in keys_of(conn, rows[0]["peer_id"], rows[0]["session_id"])}
     for row in rows:
         old = known.get(row["seq"])
-        if old and any(old[name] != row[name] for name in ("type", "person", "key_id", "spki")):
+        if old and any(
+            getattr(old, name) != row[name] for name in ("type", "person", "key_id", "spki")
+        ):
             return int(row["seq"])
     new = [dict(row) for row in rows if row["seq"] not in known]
     if new:
@@ -23,11 +27,11 @@ def put_keys(conn: Connection, rows: Sequence[Mapping[str, Any]]) -> int | None:
     return None
 
 
-def keys_of(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
+def keys_of(conn: Connection, peer_id: str, session_id: str) -> Sequence[KeyDirectoryRow]:
     query = select(key_directory).where(
         key_directory.c.peer_id == peer_id, key_directory.c.session_id == session_id
     )
-    return conn.execute(query.order_by(key_directory.c.seq)).mappings().all()
+    return fetch_all(conn, KeyDirectoryRow, query.order_by(key_directory.c.seq))
 
 
 def reused_key_ids(conn: Connection, peer_id: str, session_id: str) -> frozenset[str]:

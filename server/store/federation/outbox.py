@@ -5,43 +5,18 @@ while it fails: the row then holds its attempts, its next try, the reason, and i
 """
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
 from sqlalchemy import Connection, Select, delete, func, insert, select, update
 
+from server.store.federation.rows import OutboxRow, PeerBackoffRow, TitledMessage
+from server.store.rows import fetch_all, fetch_first
 from server.store.tables.federation import outbox, peer_backoff
 from server.store.tables.main import session
 
 QUEUED_KINDS = ("report", "schedule")
 _WAITING = outbox.c.state == "waiting"
-
-
-@dataclass(frozen=True, slots=True)
-class OutboxRow:
-    id: str
-    peer_id: str
-    kind: str
-    session_id: str | None
-    blob: str | None
-    body: str | None
-    sha256: str
-    state: str
-    attempts: int
-    created_at: datetime
-    next_try_at: datetime
-    error: str
-    receipt: str | None
-    fault: bool
-
-
-@dataclass(frozen=True, slots=True)
-class Backoff:
-    peer_id: str
-    failures: int
-    since: datetime
-    retry_at: datetime
 
 
 def queue(
@@ -64,18 +39,16 @@ def queue(
 
 
 def get(conn: Connection, message_id: str) -> OutboxRow | None:
-    row = conn.execute(select(outbox).filter_by(id=message_id)).mappings().first()
-    return OutboxRow(**row) if row else None
+    return fetch_first(conn, OutboxRow, select(outbox).filter_by(id=message_id))
 
 
 def waiting(conn: Connection, peer_id: str, kind: str) -> list[OutboxRow]:
     """The oldest first."""
     query = select(outbox).where(_WAITING).filter_by(peer_id=peer_id, kind=kind)
-    rows = conn.execute(query.order_by(outbox.c.created_at)).mappings()
-    return [OutboxRow(**row) for row in rows]
+    return fetch_all(conn, OutboxRow, query.order_by(outbox.c.created_at))
 
 
-def failing(conn: Connection) -> list[tuple[OutboxRow, str | None]]:
+def failing(conn: Connection) -> list[TitledMessage]:
     """Messages whose last attempt failed, the oldest first, each with its session's title."""
     query = (
         select(outbox, session.c.title)
@@ -83,7 +56,7 @@ def failing(conn: Connection) -> list[tuple[OutboxRow, str | None]]:
         .where(_WAITING, outbox.c.error != "")
         .order_by(outbox.c.created_at)
     )
-    return [(OutboxRow(*row[:-1]), row.title) for row in conn.execute(query)]
+    return fetch_all(conn, TitledMessage, query)
 
 
 def reported_sessions(peer_id: str) -> Select[Any]:
@@ -137,13 +110,12 @@ def finish(conn: Connection, message_id: str) -> None:
     conn.execute(update(outbox).filter_by(id=message_id).values(state="acknowledged"))
 
 
-def backoff(conn: Connection, peer_id: str) -> Backoff | None:
+def backoff(conn: Connection, peer_id: str) -> PeerBackoffRow | None:
     """None while the peer is reachable."""
-    row = conn.execute(select(peer_backoff).filter_by(peer_id=peer_id)).mappings().first()
-    return Backoff(**row) if row else None
+    return fetch_first(conn, PeerBackoffRow, select(peer_backoff).filter_by(peer_id=peer_id))
 
 
-def set_backoff(conn: Connection, state: Backoff) -> None:
+def set_backoff(conn: Connection, state: PeerBackoffRow) -> None:
     values = {"failures": state.failures, "since": state.since, "retry_at": state.retry_at}
     changed = update(peer_backoff).filter_by(peer_id=state.peer_id).values(**values)
     if conn.execute(changed).rowcount == 0:

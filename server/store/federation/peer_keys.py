@@ -2,10 +2,12 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from typing import Any, Literal
+from typing import Literal
 
-from sqlalchemy import Connection, RowMapping, delete, exists, insert, or_, select, update
+from sqlalchemy import Connection, delete, exists, insert, or_, select, update
 
+from server.store.federation.rows import CommitteeKey, PeerRow, ProposedKeyRow
+from server.store.rows import fetch_all
 from server.store.tables.federation import former_key, peer, proposed_key
 
 How = Literal["rotation", "administrator"]
@@ -13,7 +15,7 @@ How = Literal["rotation", "administrator"]
 
 def replace_key(
     conn: Connection,
-    old: RowMapping,
+    old: PeerRow,
     key_id: str,
     spki: str,
     how: How,
@@ -22,7 +24,7 @@ def replace_key(
     rotation: str = "",
     acceptance: str = "",
 ) -> bool:
-    """Puts another key in the place of `old`'s, a row of `peer`; False if it changed meanwhile.
+    """Puts another key in the place of `old`'s; False if it changed meanwhile.
 
     In JSON, `rotation` is the change as the old key signed for it, or `acceptance` our own word
     for one that it did not sign.
@@ -30,18 +32,18 @@ def replace_key(
     done = conn.execute(
         update(peer)
         .where(
-            peer.c.id == old["id"],
-            peer.c.key_id == old["key_id"],
+            peer.c.id == old.id,
+            peer.c.key_id == old.key_id,
             peer.c.confirmed_at.is_not(None),
         )
         .values(key_id=key_id, spki=spki)
     )
     if done.rowcount == 0:
         return False
-    gone = {"peer_id": old["id"], "key_id": old["key_id"], "spki": old["spki"]}
+    gone = {"peer_id": old.id, "key_id": old.key_id, "spki": old.spki}
     said = {"rotation": rotation, "acceptance": acceptance}
     conn.execute(insert(former_key).values(**gone, **said, ended_at=now, how=how))
-    drop_proposal(conn, old["id"])
+    drop_proposal(conn, old.id)
     return True
 
 
@@ -76,8 +78,8 @@ def acceptances(conn: Connection, peer_id: str) -> Sequence[str]:
     return conn.execute(query.order_by(former_key.c.ended_at)).scalars().all()
 
 
-def committees(conn: Connection) -> Sequence[dict[str, Any]]:
-    """Every key, also those given up, of the upper committees: name, key_id, spki."""
+def committees(conn: Connection) -> Sequence[CommitteeKey]:
+    """Every key, also those given up, of the upper committees."""
     ours = (peer.c.kind == "committee") & peer.c.confirmed_at.is_not(None)
     now = select(peer.c.name, peer.c.key_id, peer.c.spki).where(ours)
     before = (
@@ -85,8 +87,8 @@ def committees(conn: Connection) -> Sequence[dict[str, Any]]:
         .join(peer, peer.c.id == former_key.c.peer_id)
         .where(ours)
     )
-    rows = [*conn.execute(now).mappings(), *conn.execute(before).mappings()]
-    return sorted((dict(row) for row in rows), key=lambda row: str(row["key_id"]))
+    rows = [*fetch_all(conn, CommitteeKey, now), *fetch_all(conn, CommitteeKey, before)]
+    return sorted(rows, key=lambda row: row.key_id)
 
 
 def propose(conn: Connection, peer_id: str, key_id: str, spki: str, now: datetime) -> None:
@@ -96,9 +98,9 @@ def propose(conn: Connection, peer_id: str, key_id: str, spki: str, now: datetim
     conn.execute(insert(proposed_key).values(**values))
 
 
-def proposals(conn: Connection) -> dict[str, RowMapping]:
+def proposals(conn: Connection) -> dict[str, ProposedKeyRow]:
     """By installation."""
-    return {row["peer_id"]: row for row in conn.execute(select(proposed_key)).mappings()}
+    return {row.peer_id: row for row in fetch_all(conn, ProposedKeyRow, select(proposed_key))}
 
 
 def drop_proposal(conn: Connection, peer_id: str) -> bool:
@@ -106,13 +108,13 @@ def drop_proposal(conn: Connection, peer_id: str) -> bool:
     return done.rowcount == 1
 
 
-def peers_unaware_of_key(conn: Connection, key_id: str) -> Sequence[RowMapping]:
+def peers_unaware_of_key(conn: Connection, key_id: str) -> Sequence[PeerRow]:
     """Confirmed installations that are not known to have taken that key of ours."""
     query = select(peer).where(
         peer.c.confirmed_at.is_not(None),
         or_(peer.c.told_key_id.is_(None), peer.c.told_key_id != key_id),
     )
-    return conn.execute(query.order_by(peer.c.id)).mappings().all()
+    return fetch_all(conn, PeerRow, query.order_by(peer.c.id))
 
 
 def mark_key_delivered(conn: Connection, peer_id: str, key_id: str) -> None:

@@ -6,7 +6,6 @@ from typing import Any
 
 from sqlalchemy import (
     Connection,
-    RowMapping,
     Table,
     and_,
     delete,
@@ -22,6 +21,17 @@ from sqlalchemy.exc import IntegrityError
 from server.base.access_scope import AccessScope
 from server.store.accounts.assignments import scope_filter
 from server.store.federation.outbox import end_backoff
+from server.store.federation.rows import (
+    BoardSession,
+    FollowedRow,
+    InboxFormerRow,
+    InboxRow,
+    PeerRow,
+    ReceivedReport,
+    RecentReport,
+    SentReport,
+)
+from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.documents import signatures_owed
 from server.store.tables.federation import (
     enrolment_code,
@@ -33,7 +43,12 @@ from server.store.tables.federation import (
     peer,
 )
 
-Values = Mapping[str, Any]
+_SENDER = (
+    peer.c.name.label("peer_name"),
+    peer.c.url,
+    peer.c.spki,
+    peer.c.key_id.label("peer_key_id"),
+)
 A_YEAR = timedelta(days=365)
 
 
@@ -44,33 +59,33 @@ class WriteConflict(Exception):
 # Each other installation, and the codes by which they come.
 
 
-def peers(conn: Connection) -> Sequence[RowMapping]:
-    return conn.execute(select(peer).order_by(peer.c.enrolled_at, peer.c.id)).mappings().all()
+def peers(conn: Connection) -> Sequence[PeerRow]:
+    return fetch_all(conn, PeerRow, select(peer).order_by(peer.c.enrolled_at, peer.c.id))
 
 
-def peer_by_id(conn: Connection, peer_id: str) -> RowMapping | None:
-    return conn.execute(select(peer).where(peer.c.id == peer_id)).mappings().first()
+def peer_by_id(conn: Connection, peer_id: str) -> PeerRow | None:
+    return fetch_first(conn, PeerRow, select(peer).where(peer.c.id == peer_id))
 
 
-def committees(conn: Connection) -> Sequence[RowMapping]:
+def committees(conn: Connection) -> Sequence[PeerRow]:
     """The confirmed installations of upper committees, the first enrolled first."""
     query = select(peer).where(peer.c.kind == "committee", peer.c.confirmed_at.is_not(None))
-    return conn.execute(query.order_by(peer.c.enrolled_at)).mappings().all()
+    return fetch_all(conn, PeerRow, query.order_by(peer.c.enrolled_at))
 
 
-def committee(conn: Connection) -> RowMapping | None:
+def committee(conn: Connection) -> PeerRow | None:
     """The upper committee's installation: the first that both sides have confirmed."""
     return next(iter(committees(conn)), None)
 
 
-def put_peer(conn: Connection, values: Values) -> bool:
+def put_peer(conn: Connection, values: Mapping[str, Any]) -> bool:
     """Adds a peer, or replaces one that is not confirmed; False when a confirmed one is there."""
     old = peer_by_id(conn, values["id"])
     if old is None:
         conn.execute(insert(peer).values(**values))
         return True
-    if old["confirmed_at"] or old["removed_at"]:  # its reports are checked with the key it has
-        return bool(old["key_id"] == values["key_id"] and old["url"] == values["url"])
+    if old.confirmed_at or old.removed_at:  # its reports are checked with the key it has
+        return bool(old.key_id == values["key_id"] and old.url == values["url"])
     conn.execute(update(peer).where(peer.c.id == values["id"]).values(**values))
     return True
 
@@ -87,7 +102,7 @@ def set_peer_contact(conn: Connection, peer_id: str, contact: str, phone: str) -
     return conn.execute(update(peer).where(peer.c.id == peer_id).values(**values)).rowcount == 1
 
 
-def confirm_peer(conn: Connection, peer_id: str, now: datetime) -> RowMapping | None:
+def confirm_peer(conn: Connection, peer_id: str, now: datetime) -> PeerRow | None:
     conn.execute(
         update(peer)
         .where(peer.c.id == peer_id, peer.c.confirmed_at.is_(None))
@@ -123,24 +138,24 @@ def use_code(conn: Connection, code_hash: str, now: datetime) -> bool:
 # What we send.
 
 
-def report_message(conn: Connection, session_id: str) -> RowMapping | None:
+def report_message(conn: Connection, session_id: str) -> SentReport | None:
     query = (
         select(outbox, peer.c.url, peer.c.spki)
         .join(peer, peer.c.id == outbox.c.peer_id)
         .where(outbox.c.session_id == session_id, outbox.c.kind == "report")
         .order_by(outbox.c.created_at.desc())
     )
-    return conn.execute(query.limit(1)).mappings().first()
+    return fetch_first(conn, SentReport, query.limit(1))
 
 
 # What we heard, as the upper committee's installation.
 
 
-def followed_row(conn: Connection, peer_id: str, session_id: str) -> RowMapping | None:
+def followed_row(conn: Connection, peer_id: str, session_id: str) -> FollowedRow | None:
     query = select(followed).where(
         followed.c.peer_id == peer_id, followed.c.session_id == session_id
     )
-    return conn.execute(query.with_for_update()).mappings().first()
+    return fetch_first(conn, FollowedRow, query.with_for_update())
 
 
 def claimed_by_other_peer(conn: Connection, peer_id: str, session_id: str) -> bool:
@@ -161,7 +176,7 @@ def put_followed(conn: Connection, values: Values) -> None:
         _insert(conn, followed, [values])
 
 
-def all_followed(conn: Connection, since: datetime, seen: AccessScope) -> Sequence[RowMapping]:
+def all_followed(conn: Connection, since: datetime, seen: AccessScope) -> Sequence[BoardSession]:
     """Sessions of every cell that begin since then, or still want something, and a year's of those
     that are `seen`; with their reports."""
     query = (
@@ -201,7 +216,7 @@ def all_followed(conn: Connection, since: datetime, seen: AccessScope) -> Sequen
         .where(or_(peer.c.removed_at.is_(None), inbox.c.state.is_not(None)))
         .order_by(followed.c.starts_at, followed.c.session_id)
     )
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, BoardSession, query)
 
 
 def hashes(
@@ -242,7 +257,7 @@ def reported_live_results(conn: Connection, peer_id: str, session_id: str) -> li
 
 def opened_around(
     conn: Connection, peer_id: str, session_id: str, within: timedelta
-) -> Sequence[RowMapping]:
+) -> Sequence[FollowedRow]:
     """Other sessions of the same cell that were opened and began so near to that one."""
     this = conn.execute(
         select(followed.c.cell_id, followed.c.starts_at).where(
@@ -257,8 +272,8 @@ def opened_around(
         followed.c.session_id != session_id,
         followed.c.starts_at.between(this.starts_at - within, this.starts_at + within),
     )
-    rows = conn.execute(query.order_by(followed.c.starts_at)).mappings()
-    return [row for row in rows if row["status"].get("opened")]
+    rows = fetch_all(conn, FollowedRow, query.order_by(followed.c.starts_at))
+    return [row for row in rows if row.status.get("opened")]
 
 
 def reported_before(conn: Connection, peer_id: str, session_id: str, most: int) -> Sequence[str]:
@@ -288,41 +303,35 @@ def reported_before(conn: Connection, peer_id: str, session_id: str, most: int) 
 
 def inbox_row(
     conn: Connection, peer_id: str, session_id: str, lock: bool = False
-) -> RowMapping | None:
+) -> InboxRow | None:
     """`lock` makes other changes of this row wait for this transaction (SQLite always does)."""
     query = select(inbox).where(inbox.c.peer_id == peer_id, inbox.c.session_id == session_id)
     if lock:
         query = query.with_for_update()
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, InboxRow, query)
 
 
-def received(conn: Connection, session_id: str) -> RowMapping | None:
+def received(conn: Connection, session_id: str) -> ReceivedReport | None:
     """A report by its session alone, with its sender; ids of sessions are random and long."""
     query = (
-        select(
-            inbox,
-            peer.c.name.label("peer_name"),
-            peer.c.url,
-            peer.c.spki,
-            peer.c.key_id.label("peer_key_id"),
-        )
+        select(inbox, *_SENDER)
         .join(peer, peer.c.id == inbox.c.peer_id)
         .where(inbox.c.session_id == session_id)
         .order_by(inbox.c.received_at)
     )
-    return conn.execute(query.limit(1)).mappings().first()
+    return fetch_first(conn, ReceivedReport, query.limit(1))
 
 
-def received_since(conn: Connection, since: datetime) -> Sequence[RowMapping]:
+def received_since(conn: Connection, since: datetime) -> Sequence[RecentReport]:
     """Reports that came since then, with the sender's address and the session's status."""
     of = and_(followed.c.peer_id == inbox.c.peer_id, followed.c.session_id == inbox.c.session_id)
     query = (
-        select(inbox, peer.c.url, followed.c.status)
+        select(inbox, *_SENDER, followed.c.status)
         .join(peer, peer.c.id == inbox.c.peer_id)
         .join(followed, of)
         .where(inbox.c.received_at >= since)
     )
-    return conn.execute(query.order_by(inbox.c.received_at)).mappings().all()
+    return fetch_all(conn, RecentReport, query.order_by(inbox.c.received_at))
 
 
 def next_number(conn: Connection) -> int:
@@ -343,18 +352,18 @@ def _insert(conn: Connection, table: Table, rows: Sequence[Values]) -> None:
         raise WriteConflict from None
 
 
-def save_returned_report(conn: Connection, row: RowMapping) -> None:
+def save_returned_report(conn: Connection, row: InboxRow) -> None:
     """The returned report as it was, before a corrected one takes its place in the inbox."""
     names = inbox_former.c.keys()
-    conn.execute(insert(inbox_former).values(**{name: row[name] for name in names}))
+    conn.execute(insert(inbox_former).values(**{name: getattr(row, name) for name in names}))
 
 
-def returned_reports(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
+def returned_reports(conn: Connection, peer_id: str, session_id: str) -> Sequence[InboxFormerRow]:
     """Returned reports of that session, the oldest first."""
     query = select(inbox_former).where(
         inbox_former.c.peer_id == peer_id, inbox_former.c.session_id == session_id
     )
-    return conn.execute(query.order_by(inbox_former.c.received_at)).mappings().all()
+    return fetch_all(conn, InboxFormerRow, query.order_by(inbox_former.c.received_at))
 
 
 def correct_received(conn: Connection, values: Values) -> None:
@@ -368,7 +377,7 @@ def correct_received(conn: Connection, values: Values) -> None:
 
 def review(
     conn: Connection,
-    of: RowMapping,
+    of: InboxRow,
     state: str,
     note: str,
     account_id: str,
@@ -378,9 +387,9 @@ def review(
     done = conn.execute(
         update(inbox)
         .where(
-            inbox.c.peer_id == of["peer_id"],
-            inbox.c.session_id == of["session_id"],
-            inbox.c.sha256 == of["sha256"],
+            inbox.c.peer_id == of.peer_id,
+            inbox.c.session_id == of.session_id,
+            inbox.c.sha256 == of.sha256,
             inbox.c.state != "accepted",
         )
         .values(state=state, review_note=note, reviewed_by=account_id, reviewed_at=now)

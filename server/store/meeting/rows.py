@@ -164,3 +164,13 @@ class EndedSessionEntry:
     kind: str
     opened_at: datetime
     stage: str
+
+
+@dataclass(frozen=True, slots=True)
+class ReportDelivery:
+    """The outbox's progress with a session's report."""
+
+    state: str
+    attempts: int
+    next_try_at: datetime
+    error: str

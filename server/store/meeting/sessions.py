@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, RowMapping, and_, bindparam, insert, select, update
+from sqlalchemy import Connection, and_, bindparam, insert, select, update
 
 from server.session.log.stages import ENDED, RUNNING, Stage
 from server.store.meeting.rows import (
@@ -12,6 +12,7 @@ from server.store.meeting.rows import (
     CheckpointRow,
     DocumentRow,
     ReadMark,
+    ReportDelivery,
     RoomDeviceRow,
 )
 from server.store.rows import fetch_all, fetch_first
@@ -103,14 +104,14 @@ def read_marks(conn: Connection, session_id: str) -> list[ReadMark]:
     return fetch_all(conn, ReadMark, _READ_MARKS, {"session": session_id})
 
 
-def report_delivery(conn: Connection, session_id: str) -> RowMapping | None:
+def report_delivery(conn: Connection, session_id: str) -> ReportDelivery | None:
     """The outbox line of the session's report, or None before it is sealed."""
     query = (
         select(outbox.c.state, outbox.c.attempts, outbox.c.next_try_at, outbox.c.error)
         .where(outbox.c.session_id == session_id, outbox.c.kind == "report")
         .order_by(outbox.c.created_at.desc())
     )
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, ReportDelivery, query)
 
 
 def report_kinds(conn: Connection, session_id: str) -> list[str]:

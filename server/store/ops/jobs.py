@@ -6,6 +6,7 @@ from datetime import datetime
 
 from sqlalchemy import Connection, delete, insert, select
 
+from server.store.rows import fetch_all
 from server.store.tables.main import job
 
 
@@ -20,7 +21,7 @@ class JobStatus:
 
 
 def all_statuses(conn: Connection) -> list[JobStatus]:
-    return [JobStatus(**row) for row in conn.execute(select(job).order_by(job.c.name)).mappings()]
+    return fetch_all(conn, JobStatus, select(job).order_by(job.c.name))
 
 
 def replace_all(conn: Connection, statuses: Iterable[JobStatus]) -> None:

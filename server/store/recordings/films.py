@@ -4,9 +4,11 @@ from collections.abc import Mapping
 from contextlib import suppress
 from datetime import datetime
 
-from sqlalchemy import Connection, RowMapping, delete, insert, select, update
+from sqlalchemy import Connection, delete, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
+from server.store.recordings.rows import FilmRow
+from server.store.rows import fetch_all, fetch_first
 from server.store.tables.films import film
 
 ANEW = {"source": "", "parts": 0, "parts_done": 0, "left_out": (), "parentage": ""}
@@ -19,26 +21,26 @@ def request_film(conn: Connection, session_id: str, kind: str, by: str, now: dat
     if row is None:
         with suppress(IntegrityError), conn.begin_nested():  # somebody else asked just now
             conn.execute(insert(film).values(session_id=session_id, kind=kind, **asked, **ANEW))
-    elif row["state"] == "stopped":
+    elif row.state == "stopped":
         change(conn, row, asked)
-    elif row["state"] == "done" and row["left_out"]:
+    elif row.state == "done" and row.left_out:
         change(conn, row, {**asked, **ANEW})
 
 
-def change(conn: Connection, row: RowMapping, values: Mapping[str, object]) -> bool:
+def change(conn: Connection, row: FilmRow, values: Mapping[str, object]) -> bool:
     """False, and nothing changes, when the film is no longer in the state of that row."""
-    same = [film.c[name] == row[name] for name in ("session_id", "kind", "state")]
-    return conn.execute(update(film).where(*same).values(**values)).rowcount == 1
+    same = {"session_id": row.session_id, "kind": row.kind, "state": row.state}
+    return conn.execute(update(film).filter_by(**same).values(**values)).rowcount == 1
 
 
-def films_by_kind(conn: Connection, session_id: str) -> dict[str, RowMapping]:
-    rows = conn.execute(select(film).where(film.c.session_id == session_id)).mappings()
-    return {row["kind"]: row for row in rows}
+def films_by_kind(conn: Connection, session_id: str) -> dict[str, FilmRow]:
+    rows = fetch_all(conn, FilmRow, select(film).where(film.c.session_id == session_id))
+    return {row.kind: row for row in rows}
 
 
-def next_queued(conn: Connection) -> RowMapping | None:
+def next_queued(conn: Connection) -> FilmRow | None:
     query = select(film).where(film.c.state == "making").order_by(film.c.asked_at)
-    return conn.execute(query.limit(1)).mappings().first()
+    return fetch_first(conn, FilmRow, query.limit(1))
 
 
 def forget(conn: Connection, session_id: str) -> None:

@@ -3,9 +3,11 @@
 from collections.abc import Collection, Sequence
 from datetime import datetime
 
-from sqlalchemy import Connection, RowMapping, func, insert, select, update
+from sqlalchemy import Connection, func, insert, select, update
 
 from server.store.federation.outbox import reported_sessions
+from server.store.recordings.rows import HandoverRow
+from server.store.rows import fetch_first
 from server.store.tables.federation import handover
 from server.store.tables.main import recording
 
@@ -16,7 +18,7 @@ def begin(conn: Connection, session_id: str, now: datetime) -> None:
     if row is None:
         values = {"session_id": session_id, "state": "waiting"}
         conn.execute(insert(handover).values(**values, changed_at=now))
-    elif row["state"] == "done":
+    elif row.state == "done":
         _change(conn, session_id, state="waiting", changed_at=now)
 
 
@@ -44,9 +46,9 @@ def record_offer(conn: Connection, session_id: str, files: int, size: int, now: 
     _change(conn, session_id, **left, **({} if files else {"state": "done"}))
 
 
-def get_handover(conn: Connection, session_id: str) -> RowMapping | None:
+def get_handover(conn: Connection, session_id: str) -> HandoverRow | None:
     query = select(handover).where(handover.c.session_id == session_id)
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, HandoverRow, query)
 
 
 def count_waiting(conn: Connection) -> int:

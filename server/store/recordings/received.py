@@ -3,8 +3,10 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from sqlalchemy import Connection, RowMapping, insert, select, update
+from sqlalchemy import Connection, insert, select, update
 
+from server.store.recordings.rows import ReceivedFileRow
+from server.store.rows import fetch_all
 from server.store.tables.federation import received_file
 
 
@@ -19,11 +21,13 @@ def put_file(
         conn.execute(insert(received_file).values(**key, received_at=now))
 
 
-def files(conn: Connection, peer_id: str, session_id: str, name: str = "") -> Sequence[RowMapping]:
+def files(
+    conn: Connection, peer_id: str, session_id: str, name: str = ""
+) -> Sequence[ReceivedFileRow]:
     """All of that name, or of all names; the oldest first."""
     query = select(received_file).where(
         received_file.c.peer_id == peer_id, received_file.c.session_id == session_id
     )
     if name:
         query = query.where(received_file.c.name == name)
-    return conn.execute(query.order_by(received_file.c.received_at)).mappings().all()
+    return fetch_all(conn, ReceivedFileRow, query.order_by(received_file.c.received_at))

@@ -8,7 +8,6 @@ from datetime import datetime
 from sqlalchemy import (
     ColumnElement,
     Connection,
-    RowMapping,
     and_,
     func,
     insert,
@@ -18,6 +17,8 @@ from sqlalchemy import (
 )
 from sqlalchemy.exc import IntegrityError
 
+from server.store.recordings.rows import HandedFileRow
+from server.store.rows import fetch_all, fetch_first
 from server.store.tables.federation import handed_file
 
 
@@ -50,7 +51,7 @@ def _wanted(before: datetime) -> ColumnElement[bool]:
 
 def mark_wanted(conn: Connection, peer_id: str, session_id: str, files: Collection[File]) -> None:
     """Also these. One that is here stays, unless the manifest now has another under its name."""
-    known = {row["name"]: row["sha256"] for row in list_files(conn, peer_id, session_id)}
+    known = {row.name: row.sha256 for row in list_files(conn, peer_id, session_id)}
     new = [file for file in files if file.name not in known]
     key = {"peer_id": peer_id, "session_id": session_id}
     if new:
@@ -61,13 +62,13 @@ def mark_wanted(conn: Connection, peer_id: str, session_id: str, files: Collecti
             _change(conn, peer_id, session_id, file.name, **told, kept_at=None, refused_at=None)
 
 
-def list_files(conn: Connection, peer_id: str, session_id: str) -> Sequence[RowMapping]:
-    return conn.execute(select(handed_file).where(_of(peer_id, session_id))).mappings().all()
+def list_files(conn: Connection, peer_id: str, session_id: str) -> Sequence[HandedFileRow]:
+    return fetch_all(conn, HandedFileRow, select(handed_file).where(_of(peer_id, session_id)))
 
 
-def get_file(conn: Connection, peer_id: str, session_id: str, name: str) -> RowMapping | None:
+def get_file(conn: Connection, peer_id: str, session_id: str, name: str) -> HandedFileRow | None:
     query = select(handed_file).where(_of(peer_id, session_id), handed_file.c.name == name)
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, HandedFileRow, query)
 
 
 def next_names(

@@ -8,7 +8,6 @@ from typing import Any
 
 from sqlalchemy import (
     Connection,
-    RowMapping,
     Select,
     Subquery,
     and_,
@@ -23,8 +22,16 @@ from sqlalchemy import (
 )
 from sqlalchemy.exc import IntegrityError
 
-from server.store.accounts.people import CURRENT, Line
+from server.store.accounts.people import CURRENT
 from server.store.federation.outbox import reported_sessions
+from server.store.recordings.rows import (
+    KeptRecordingRow,
+    PlannedSession,
+    RetainedSession,
+    RetentionSubject,
+    UnmovedRecording,
+)
+from server.store.rows import Values, fetch_all, fetch_first, fetch_one
 from server.store.tables.federation import followed, inbox, received_file
 from server.store.tables.main import (
     agenda_item,
@@ -38,20 +45,20 @@ from server.store.tables.main import (
 from server.store.tables.recordings import kept_recording as kept
 
 
-def get_row(conn: Connection, session_id: str) -> RowMapping | None:
-    return conn.execute(select(kept).where(kept.c.session_id == session_id)).mappings().first()
+def get_row(conn: Connection, session_id: str) -> KeptRecordingRow | None:
+    return fetch_first(conn, KeptRecordingRow, select(kept).where(kept.c.session_id == session_id))
 
 
-def lock_row(conn: Connection, session_id: str) -> RowMapping:
+def lock_row(conn: Connection, session_id: str) -> KeptRecordingRow:
     """Its row, made if need be; nobody else changes it until this transaction ends."""
     if get_row(conn, session_id) is None:
         with suppress(IntegrityError), conn.begin_nested():  # another process was as quick
             conn.execute(insert(kept).values(session_id=session_id))
     query = select(kept).where(kept.c.session_id == session_id).with_for_update()
-    return conn.execute(query).mappings().one()
+    return fetch_one(conn, KeptRecordingRow, query)
 
 
-def change(conn: Connection, session_id: str, values: Line) -> None:
+def change(conn: Connection, session_id: str, values: Values) -> None:
     lock_row(conn, session_id)
     conn.execute(update(kept).where(kept.c.session_id == session_id).values(**values))
 
@@ -64,7 +71,7 @@ def destroyed(conn: Connection, session_id: str) -> bool:
 def certificates(conn: Connection, session_id: str) -> list[Any]:
     """Of destruction: the cell's first."""
     found = get_row(conn, session_id)
-    texts = (found["cells_certificate"], found["certificate"]) if found else ()
+    texts = (found.cells_certificate, found.certificate) if found else ()
     return [json.loads(text) for text in texts if text]
 
 
@@ -73,9 +80,9 @@ def set_wait_reason(conn: Connection, session_id: str, why: str) -> None:
     conn.execute(this.values(waits=why))
 
 
-def to_destroy(conn: Connection) -> Sequence[RowMapping]:
+def to_destroy(conn: Connection) -> Sequence[KeptRecordingRow]:
     query = select(kept).where(kept.c.approved.is_not(None), kept.c.wiped_at.is_(None))
-    return conn.execute(query).mappings().all()
+    return fetch_all(conn, KeptRecordingRow, query)
 
 
 def pending(conn: Connection) -> Sequence[str]:
@@ -85,18 +92,19 @@ def pending(conn: Connection) -> Sequence[str]:
     return conn.execute(query.order_by(kept.c.asked.is_(None), kept.c.session_id)).scalars().all()
 
 
-def subject(conn: Connection, session_id: str) -> RowMapping | None:
+def subject(conn: Connection, session_id: str) -> RetainedSession | None:
     """A session of ours or one reported to us, with its row here; that part may be all null."""
     known = _subjects()
-    query = select(known, kept).outerjoin_from(known, kept, kept.c.session_id == known.c.id)
-    return (
-        conn.execute(query.where(known.c.id == session_id).order_by(known.c.since))
-        .mappings()
-        .first()
+    decided = kept.c[
+        "hold", "asked", "approved", "waits", "certificate", "wiped_at", "cells_certificate"
+    ]
+    query = select(known, *decided).outerjoin_from(known, kept, kept.c.session_id == known.c.id)
+    return fetch_first(
+        conn, RetainedSession, query.where(known.c.id == session_id).order_by(known.c.since)
     )
 
 
-def oldest(conn: Connection, most: int) -> Sequence[RowMapping]:
+def oldest(conn: Connection, most: int) -> Sequence[RetentionSubject]:
     """Of those that have ended, and about which nobody has decided anything."""
     known = _subjects()
     query = (
@@ -104,7 +112,7 @@ def oldest(conn: Connection, most: int) -> Sequence[RowMapping]:
         .outerjoin_from(known, kept, kept.c.session_id == known.c.id)
         .where(known.c.since.is_not(None), kept.c.asked.is_(None), kept.c.hold.is_(None))
     )
-    return conn.execute(query.order_by(known.c.since).limit(most)).mappings().all()
+    return fetch_all(conn, RetentionSubject, query.order_by(known.c.since).limit(most))
 
 
 def _subjects() -> Subquery:
@@ -162,8 +170,8 @@ def without_escrowed_key(conn: Connection, peer_id: str, between: str) -> Sequen
     return conn.execute(query).scalars().all()
 
 
-def unmoved(conn: Connection) -> Sequence[RowMapping]:
-    return conn.execute(_recordings().where(kept.c.moved_at.is_(None))).mappings().all()
+def unmoved(conn: Connection) -> Sequence[UnmovedRecording]:
+    return fetch_all(conn, UnmovedRecording, _recordings().where(kept.c.moved_at.is_(None)))
 
 
 def _recordings() -> Select[Any]:
@@ -176,7 +184,7 @@ def _recordings() -> Select[Any]:
     )
 
 
-def upcoming_sessions(conn: Connection, since: datetime, also: str) -> Sequence[RowMapping]:
+def upcoming_sessions(conn: Connection, since: datetime, also: str) -> Sequence[PlannedSession]:
     """Convened sessions that have not opened, and that draft: their people and planned minutes."""
     people = select(func.count()).where(member.c.cell_id == session.c.cell_id, CURRENT)
     minutes = select(func.sum(agenda_item.c.minutes)).where(
@@ -190,4 +198,6 @@ def upcoming_sessions(conn: Connection, since: datetime, also: str) -> Sequence[
         people.scalar_subquery().label("people"),
         minutes.scalar_subquery().label("minutes"),
     )
-    return conn.execute(query.where(recorded, or_(convened, session.c.id == also))).mappings().all()
+    return fetch_all(
+        conn, PlannedSession, query.where(recorded, or_(convened, session.c.id == also))
+    )

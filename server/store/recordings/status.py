@@ -4,8 +4,9 @@ from datetime import datetime
 
 from sqlalchemy import Connection, insert, select, update
 
-from server.store.accounts.people import Line
 from server.store.recordings import handovers
+from server.store.recordings.rows import RecordingRow
+from server.store.rows import Values, fetch_first
 from server.store.tables.main import recording
 
 
@@ -16,7 +17,7 @@ def begin(conn: Connection, session_id: str, now: datetime) -> None:
         conn.execute(insert(recording).values(session_id=session_id, started_at=now))
 
 
-def finish(conn: Connection, session_id: str, values: Line, now: datetime) -> bool:
+def finish(conn: Connection, session_id: str, values: Values, now: datetime) -> bool:
     """Keeps `head`, `segments`, `duration_ms`, `bytes`; False when it had been told so before.
 
     From then on it is on its way to the upper committee.
@@ -24,7 +25,7 @@ def finish(conn: Connection, session_id: str, values: Line, now: datetime) -> bo
     begin(conn, session_id, now)
     before = by_session(conn, session_id)
     assert before is not None
-    if before["finished_at"] is not None and all(before[n] == v for n, v in values.items()):
+    if before.finished_at is not None and all(getattr(before, n) == v for n, v in values.items()):
         return False
     conn.execute(
         update(recording)
@@ -35,6 +36,6 @@ def finish(conn: Connection, session_id: str, values: Line, now: datetime) -> bo
     return True
 
 
-def by_session(conn: Connection, session_id: str) -> Line | None:
+def by_session(conn: Connection, session_id: str) -> RecordingRow | None:
     query = select(recording).where(recording.c.session_id == session_id)
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, RecordingRow, query)

@@ -7,8 +7,9 @@ from datetime import datetime
 from sqlalchemy import Connection, delete, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
-from server.store.accounts.people import Line
 from server.store.federation.outbox import reported_sessions
+from server.store.recordings.rows import CaptionRow, TranscriptProgress, TranscriptRow
+from server.store.rows import Values, fetch_all, fetch_first
 from server.store.tables.transcripts import caption, transcript
 
 _listed = select(*(column for column in transcript.c if column.name != "sealed"))
@@ -28,29 +29,29 @@ def begun(conn: Connection, session_id: str) -> bool:
     return conn.execute(_listed.where(transcript.c.session_id == session_id)).first() is not None
 
 
-def get_transcript(conn: Connection, session_id: str) -> Line | None:
+def get_transcript(conn: Connection, session_id: str) -> TranscriptRow | None:
     query = select(transcript).where(transcript.c.session_id == session_id)
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, TranscriptRow, query)
 
 
-def unfinished(conn: Connection) -> Sequence[Line]:
+def unfinished(conn: Connection) -> Sequence[TranscriptProgress]:
     query = _listed.where(transcript.c.stage.in_(("open", "made")))
-    return conn.execute(query.order_by(transcript.c.held_at)).mappings().all()
+    return fetch_all(conn, TranscriptProgress, query.order_by(transcript.c.held_at))
 
 
-def with_text(conn: Connection, cell_id: str = "") -> Sequence[Line]:
+def with_text(conn: Connection, cell_id: str = "") -> Sequence[TranscriptProgress]:
     """Of all cells or of one, the newest first."""
     query = _listed.where(transcript.c.sealed.is_not(None))
     if cell_id:
         query = query.where(transcript.c.cell_id == cell_id)
     order = transcript.c.held_at.desc(), transcript.c.session_id
-    return conn.execute(query.order_by(*order)).mappings().all()
+    return fetch_all(conn, TranscriptProgress, query.order_by(*order))
 
 
-def replace(conn: Connection, row: Line, values: Line) -> bool:
+def replace(conn: Connection, row: TranscriptProgress, values: Values) -> bool:
     """False when somebody else has changed it since `row` was read."""
-    same = (transcript.c.session_id == row["session_id"], transcript.c.version == row["version"])
-    changed = update(transcript).where(*same).values(**values, version=row["version"] + 1)
+    same = (transcript.c.session_id == row.session_id, transcript.c.version == row.version)
+    changed = update(transcript).where(*same).values(**values, version=row.version + 1)
     return conn.execute(changed).rowcount == 1
 
 
@@ -62,9 +63,9 @@ def to_send(conn: Connection, peer_id: str) -> Sequence[str]:
     return conn.execute(query).scalars().all()
 
 
-def captions_of(conn: Connection, session_id: str) -> Line | None:
+def captions_of(conn: Connection, session_id: str) -> CaptionRow | None:
     query = select(caption).where(caption.c.session_id == session_id)
-    return conn.execute(query).mappings().first()
+    return fetch_first(conn, CaptionRow, query)
 
 
 def captioned(conn: Connection, now: datetime) -> frozenset[str]:
@@ -73,7 +74,7 @@ def captioned(conn: Connection, now: datetime) -> frozenset[str]:
     return frozenset(conn.execute(query).scalars())
 
 
-def set_captions(conn: Connection, session_id: str, values: Line) -> None:
+def set_captions(conn: Connection, session_id: str, values: Values) -> None:
     conn.execute(update(caption).where(caption.c.session_id == session_id).values(**values))
 
 

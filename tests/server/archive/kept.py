@@ -41,7 +41,7 @@ async def acknowledged(cell: Installation, reports: int) -> bool:
     if len(await cell.events("report-received")) < reports:
         return False
     message = await cell.services.database.read(peers.report_message, SESSION)
-    return message["state"] == "acknowledged"
+    return message.state == "acknowledged"
 
 
 async def forwarded(cell: Installation) -> None:
@@ -83,7 +83,7 @@ async def held(cell: Installation) -> tuple[Meeting, list[Person]]:
 
     async def handed_over() -> bool:
         row = await services.database.read(handovers.get_handover, SESSION)
-        return row["state"] == "done" and bool(await cell.events("head-witnessed"))
+        return row.state == "done" and bool(await cell.events("head-witnessed"))
 
     async with cell.worker():
         await until(lambda: acknowledged(cell, 1))

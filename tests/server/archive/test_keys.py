@@ -49,8 +49,8 @@ async def test_a_changed_key_is_followed_and_a_lost_one_is_no_alteration(pair):
 
     database = cell.services.database
     (row,) = await database.read(issuing.versions, issuing.OURS, SESSION)
-    anew = Record.from_signed_json(row["sealed"]).columns(
-        issuing.OURS, Record.from_signed_json(row["sealed"]).signed_json(keys(cell).seal)
+    anew = Record.from_signed_json(row.sealed).columns(
+        issuing.OURS, Record.from_signed_json(row.sealed).signed_json(keys(cell).seal)
     )
     assert await database.write(issuing.put, row, anew)
     verdict = await verdict_of(cell)

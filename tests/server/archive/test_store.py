@@ -46,9 +46,7 @@ async def test_what_is_damaged_is_due_sooner_and_twice_is_once(database: Databas
         for at in (NOW, LATER):
             sessions_store.add_filing(conn, "s", {"place": "archive", "reference": "3", "at": at})
             films.request_film(conn, "s", "video", "Chung", at)
-        assert (
-            sessions_store.transferred(conn)["s"].at == films.next_queued(conn)["asked_at"] == NOW
-        )
+        assert sessions_store.transferred(conn)["s"].at == films.next_queued(conn).asked_at == NOW
 
         for values in ({"asked": {"name": "Chung"}}, {"hold": None}):
             disposals.change(conn, "s", "papers", values)
@@ -56,7 +54,7 @@ async def test_what_is_damaged_is_due_sooner_and_twice_is_once(database: Databas
         assert disposals.on_hold(conn, "peer") == disposals.without_documents(conn, "peer") == []
         issuing.put_owed(conn, "s", {"minutes": 1}, NOW)
         update_signature_summary(conn, "peer", "s")
-        assert issuing.owed(conn, "s")["signatures"] == "missing"
+        assert issuing.owed(conn, "s").signatures == "missing"
 
     await database.write(work)
 

@@ -95,7 +95,7 @@ async def test_a_returned_report_comes_back_as_a_second_version_beside_the_first
         ok(await review(officer, accept=False, note=NOTE))
         await send_once(cell_side.services, "review")
         decided = (await cell_side.events("report-reviewed"))[0].event
-        key = (await cell_side.services.database.read(store.committee))["spki"]
+        key = (await cell_side.services.database.read(store.committee)).spki
         said = statements.review(
             SESSION, first["sha256"], "returned", NOTE, from_text(decided.reviewed_at)
         )
@@ -125,7 +125,7 @@ async def test_a_returned_report_comes_back_as_a_second_version_beside_the_first
         sealed_two = [x.event.sha256 for x in await cell_side.events("report-sealed")]
         assert sealed_two == [first["sha256"], dossier["sha256"]]
     path = tmp_path / "report.zip"
-    blob = (await cell_side.services.database.read(store.report_message, SESSION))["blob"]
+    blob = (await cell_side.services.database.read(store.report_message, SESSION)).blob
     path.write_bytes(await cell_side.services.blobs.get(blob))
     findings = verify(path)
     assert findings.intact, findings.first_break
@@ -143,7 +143,7 @@ async def test_a_review_that_is_asked_for_again_is_written_once(pair: Pair):
             """What is kept of the answer, and the log's head, once it is this answer."""
             await send_once(cell_side.services, "review")
             head = await database.read(event_store.head, SESSION)
-            kept = (await database.read(store.report_message, SESSION))["body"]
+            kept = (await database.read(store.report_message, SESSION)).body
             known = kept and ReportStatus.model_validate_json(kept).state == state
             return (kept, head) if known else None
 

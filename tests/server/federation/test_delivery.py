@@ -79,7 +79,7 @@ async def test_the_report_of_a_closed_session_is_acknowledged_by_itself(pair: Pa
         "received_at": event.received_at,
     }
     peer = await cell_side.services.database.read(store.committee)
-    assert PublicKey.from_spki(from_base64url(peer["spki"])).verify(said, event.signature)
+    assert PublicKey.from_spki(from_base64url(peer.spki)).verify(said, event.signature)
 
 
 async def test_nothing_is_lost_while_the_committee_is_away(pair: Pair):
@@ -90,11 +90,11 @@ async def test_nothing_is_lost_while_the_committee_is_away(pair: Pair):
 
         async def failed_twice():
             message = await cell_side.services.database.read(store.report_message, SESSION)
-            return message if message and message["attempts"] >= 2 else None
+            return message if message and message.attempts >= 2 else None
 
         message = await until(failed_twice)
-        assert message["state"] == "waiting"
-        assert "chưa trả lời" in message["error"]
+        assert message.state == "waiting"
+        assert "chưa trả lời" in message.error
         await committee.start()
         assert await until(lambda: cell_side.events("report-received"))
 
@@ -113,7 +113,7 @@ async def test_a_committee_that_is_full_and_then_too_slow_gives_one_receipt(
 
     async def told(words: str) -> bool:
         message = await cell_side.services.database.read(store.report_message, SESSION)
-        return bool(message) and words in message["error"]
+        return bool(message) and words in message.error
 
     monkeypatch.setattr(committee.services.blobs, "put", troubled)
     async with cell_side.worker():
@@ -319,7 +319,7 @@ async def test_of_schedule_messages_the_one_of_the_later_line_wins(pair: Pair):
         await store_schedule(committee.services, peer_id, body.model_copy(update=more), now)
         row = await committee.services.database.read(store.followed_row, peer_id, SESSION)
         assert row is not None
-        return row["starts_at"], row["stage"]
+        return row.starts_at, row.stage
 
     later = now + timedelta(days=9)
     assert await told() == (body.starts_at, "convened")

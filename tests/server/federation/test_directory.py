@@ -23,7 +23,7 @@ Pair = tuple[Installation, Installation]
 
 async def keys(committee: Installation) -> list[tuple[str, str]]:
     rows = await committee.services.database.read(directory.keys_of, "installation1", SESSION)
-    return [(row["person"], row["key_id"]) for row in rows]
+    return [(row.person, row.key_id) for row in rows]
 
 
 async def test_keys_are_kept_as_they_are_told_and_once(pair: Pair):

@@ -1,7 +1,7 @@
 """Two installations come to trust each other's keys, by a code and by people who compare."""
 
 import json
-from dataclasses import replace
+from dataclasses import asdict, replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -80,7 +80,7 @@ async def test_a_pair_enrols_and_cannot_be_replaced_by_another_key(
     await enrol(cell_side, committee)
     stranger = PrivateKey.generate()
     row = await committee.services.database.read(store.peer_by_id, "installation1")
-    values = dict(row) | {"spki": to_base64url(stranger.public.spki), "key_id": stranger.key_id}
+    values = asdict(row) | {"spki": to_base64url(stranger.public.spki), "key_id": stranger.key_id}
     assert not await committee.services.database.write(store.put_peer, values)
 
 
@@ -97,7 +97,7 @@ async def test_a_report_reaches_a_committee_that_moved_once_its_address_is_chang
 
         async def put_off() -> bool:
             message = await database.read(store.report_message, SESSION)
-            return message is not None and message["attempts"] >= 3
+            return message is not None and message.attempts >= 3
 
         await until(put_off)
         for wrong in ("", "hop.example", committee.url + "/x", "ftp://hop.example"):

@@ -55,7 +55,7 @@ async def test_the_sealed_documents_bear_the_numbers_that_the_log_tells(pair: Pa
     (told,) = await cell_side.events("documents-numbered")
     assert (told.event.year, dict(told.event.numbers)) == (years[0], dict.fromkeys(KINDS, 2))
     assert told.seq < (await cell_side.events("report-sealed"))[0].seq
-    blob = (await cell_side.services.database.read(store.report_message, SESSION))["blob"]
+    blob = (await cell_side.services.database.read(store.report_message, SESSION)).blob
     path = tmp_path / "report.zip"
     path.write_bytes(await cell_side.services.blobs.get(blob))
     findings = verify(path)

@@ -52,7 +52,7 @@ async def known_key(at: Installation, of: Installation) -> str:
     assert at.services
     row = await at.services.database.read(store.peer_by_id, keys(of).installation_id)
     assert row is not None
-    return str(row["key_id"])
+    return str(row.key_id)
 
 
 async def change_key(side: Installation) -> None:
@@ -68,7 +68,7 @@ async def everything(side: Installation) -> Any:
     return (
         await read(store.peers),
         await read(peer_keys.proposals),
-        [await read(peer_keys.keys_of, row["id"]) for row in await read(store.peers)],
+        [await read(peer_keys.keys_of, row.id) for row in await read(store.peers)],
     )
 
 
@@ -360,7 +360,7 @@ async def test_a_report_sealed_after_the_change_is_known_for_the_same_installati
     message = await cell_side.services.database.read(store.report_message, SESSION)
     assert message
     path = tmp_path / "report.zip"
-    path.write_bytes(await cell_side.services.blobs.get(message["blob"]))
+    path.write_bytes(await cell_side.services.blobs.get(message.blob))
     findings = verify(path)
     assert findings.intact, findings.first_break
     altered = tmp_path / "altered.zip"

@@ -110,8 +110,8 @@ async def test_a_late_message_leaves_the_number_of_the_report(pair: Pair):
     ok(await say(cell_side, committee, told(m, 5)))
     row = await committee.services.database.read(store.followed_row, peer_id, "s1")
     assert row is not None
-    assert row["seq"] == m.state.seq
-    assert row["status"]["number"] == "Số 01-BC/CB"
+    assert row.seq == m.state.seq
+    assert row.status["number"] == "Số 01-BC/CB"
 
 
 async def test_a_committee_that_lost_lines_gets_them_again(pair: Pair):
@@ -129,7 +129,7 @@ async def test_a_committee_that_lost_lines_gets_them_again(pair: Pair):
 
         async def all_known() -> bool:
             row = await committee.services.database.read(store.followed_row, "installation1", "s1")
-            return row is not None and row["seq"] >= m.state.seq
+            return row is not None and row.seq >= m.state.seq
 
         assert await until(all_known)
 

@@ -116,7 +116,7 @@ def test_a_backup_of_the_released_version_opens_whole(config: Config) -> None:
 def test_an_upgrade_sends_up_no_paper_that_was_attached_before_it(config: Config) -> None:
     database = Database(config.database_url)
     committee = database.write_blocking(peers.committee)
-    reported = database.write_blocking(attachments.reported, committee["id"])
+    reported = database.write_blocking(attachments.reported, committee.id)
     database.close()
     assert reported
     assert not any(map(may_forward, reported))

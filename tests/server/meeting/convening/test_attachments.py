@@ -102,7 +102,7 @@ async def test_what_is_refused_leaves_nothing_behind(cell: Cell, pdf: Make) -> N
         await cell.upload(session.id, pdf(1), surprise="1")
     shown = await cell.desk("GET", SESSION, session_id=session.id)
     assert shown.documents == []
-    assert not list(cell.desk.services.blobs.names())  # type: ignore[attr-defined]
+    assert not list(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
 
 
 async def test_a_late_document_needs_a_reason(cell: Cell, pdf: Make) -> None:
@@ -132,7 +132,7 @@ async def test_a_removed_document_is_gone_with_its_pictures(cell: Cell, pdf: Mak
     where = {"session_id": session.id, "document_id": made.id}
     await cell.desk("POST", DOCUMENT + "/read", {"page": 1}, **where)
     await cell.desk("DELETE", DOCUMENT, **where)
-    assert not list(cell.desk.services.blobs.names())  # type: ignore[attr-defined]
+    assert not list(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
     with pytest.raises(NotFound):
         await cell.desk("GET", DOCUMENT + "/file", **where)
 

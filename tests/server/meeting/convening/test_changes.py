@@ -322,7 +322,7 @@ async def test_a_withdrawn_paper_is_gone_and_leaves_its_trace(
     assert shown.documents == []
     [gone] = shown.withdrawn
     assert (gone.sha256, gone.reason, gone.replaced_by) == (made.sha256, "Nhầm bản", None)
-    assert not list(cell.desk.services.blobs.names())  # type: ignore[attr-defined]
+    assert not list(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
     [text] = await told(cell, 4)
     assert "thu hồi" in text
     assert made.name in text
@@ -357,7 +357,7 @@ async def test_a_replacement_obeys_the_day_before_and_names_its_reasons(
     assert [(d.id, d.late_reason) for d in shown.documents] == [(new.id, "Số liệu vừa có")]
     [gone] = shown.withdrawn
     assert (gone.id, gone.replaced_by, gone.reason) == (old.id, new.id, "Sai số liệu")
-    names = set(cell.desk.services.blobs.names())  # type: ignore[attr-defined]
+    names = set(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
     assert names
     assert all(new.id in name for name in names)
     [text] = await told(cell, 2)

@@ -136,7 +136,7 @@ async def test_a_running_session_takes_no_documents(cell: Cell, pdf: Any) -> Non
         await cell.upload(draft.id, pdf(1))
     assert refusal.value.code == "too_late_to_upload"
     assert (await cell.desk.services.session.state(draft.id)).added == ()
-    assert not list(cell.desk.services.blobs.names())  # type: ignore[attr-defined]
+    assert not list(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
 
 
 async def test_exactly_one_half_may_not_convene(cell: Cell, log: Log) -> None:

@@ -112,7 +112,7 @@ async def test_a_copy_is_made_whole_or_not_at_all(
 ) -> None:
     old = await cancelled(cell, pdf(pages=1))
     before = await cell.desk("GET", "/api/sessions")
-    blobs = sorted(cell.desk.services.blobs.names())  # type: ignore[attr-defined]
+    blobs = sorted(cell.desk.services.blobs.files.names())  # type: ignore[attr-defined]
 
     def fails(*_: Any) -> None:
         raise RuntimeError("the power went")
@@ -122,4 +122,4 @@ async def test_a_copy_is_made_whole_or_not_at_all(
         with pytest.raises(RuntimeError):
             await copy(cell, old.id)
     assert await cell.desk("GET", "/api/sessions") == before
-    assert sorted(cell.desk.services.blobs.names()) == blobs  # type: ignore[attr-defined]
+    assert sorted(cell.desk.services.blobs.files.names()) == blobs  # type: ignore[attr-defined]

@@ -4,7 +4,6 @@ import os
 import stat
 from datetime import datetime
 from pathlib import Path
-from typing import Any
 
 import pytest
 from cryptography import x509
@@ -20,6 +19,7 @@ from server.ops.setup import command
 from server.ops.setup.checks import check_components
 from server.ops.setup.questions import QUESTIONS
 from server.recordings.storage.disk_space import estimate_bytes
+from server.store.recordings.rows import PlannedSession
 from tests.authority import Authority
 from tests.ports import free_port
 from tests.server.ops.setup.administrator import Administrator
@@ -259,7 +259,7 @@ def test_the_disk_lasts_as_long_as_the_screens_say(
     admin: Administrator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for minutes, said in ((95, "95 phút"), (600, "10 giờ")):
-        session: Any = {"people": 25, "minutes": minutes}
+        session = PlannedSession("s", datetime.min, people=25, minutes=minutes)
         needed = estimate_bytes([session], moved=False)
         monkeypatch.setattr(machine, "free_bytes", lambda _, free=needed: free)
         assert f"khoảng {said} họp với 25 máy ảnh" in admin.types("check")[1]

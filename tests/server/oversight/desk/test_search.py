@@ -48,7 +48,7 @@ async def test_both_databases_find_the_same_with_and_without_marks(database: Dat
     await database.write(search_index.put, "a", [Passage("task", text, now) for text in TEXTS])
     for typed, expected in FINDS.items():
         rows = await database.read(search_index.find, parse_query(typed), reach, None, 0, 9)
-        assert [TEXTS.index(row["text"]) for row in rows] == expected, typed
+        assert [TEXTS.index(row.text) for row in rows] == expected, typed
         assert [n for n, text in enumerate(TEXTS) if matches(text, parse_query(typed))] == expected
 
 

@@ -4,13 +4,14 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from server.oversight.portal.board import CellInstallation, build_board, month_start
+from server.store.federation.rows import BoardSession
 
 NOW = datetime(2026, 12, 10, 3, 0, tzinfo=UTC)
 PEERS = [CellInstallation(f"peer{n}", f"Chi bộ {n}") for n in range(1, 8)]
 
 
-def row(n: int, stage: str, starts: timedelta, **more: Any) -> dict[str, Any]:
-    return {
+def row(n: int, stage: str, starts: timedelta, **more: Any) -> BoardSession:
+    columns = {
         "peer_id": f"peer{n}",
         "session_id": f"s{n}",
         "cell_id": f"cell{n}",
@@ -23,8 +24,13 @@ def row(n: int, stage: str, starts: timedelta, **more: Any) -> dict[str, Any]:
         "review": None,
         "received_at": None,
         "corrected": False,
-        **more,
+        "seq": 0,
+        "head": "",
+        "peer_name": "",
+        "signatures": None,
+        "sign_by": None,
     }
+    return BoardSession(**columns | more)
 
 
 RUNNING = {
@@ -47,7 +53,7 @@ ROWS = [
 ]
 
 
-def states(rows: list[dict[str, Any]], now: datetime = NOW) -> dict[str, str]:
+def states(rows: list[BoardSession], now: datetime = NOW) -> dict[str, str]:
     return {tile.name: tile.state for tile in build_board("Đảng ủy", PEERS, rows, 2, now).tiles}
 
 
@@ -120,7 +126,7 @@ def test_a_cell_that_has_not_met_this_month_shows_beside_its_neighbour_that_has(
 def test_a_cell_that_has_reported_counts_as_such_while_its_next_session_is_due():
     done = row(1, "closed", -DAY, review="accepted", received_at=NOW, status=RUNNING)
     [tile] = build_board(
-        "", PEERS[:1], [done, row(1, "convened", DAY) | {"session_id": "s9"}], 2, NOW
+        "", PEERS[:1], [done, row(1, "convened", DAY, session_id="s9")], 2, NOW
     ).tiles
     assert (tile.state, tile.has_reported, tile.overdue) == ("due", True, False)
 

@@ -27,6 +27,7 @@ from server.recordings.storage import committee_copies
 from server.routes import ROUTES
 from server.store.database import Connection
 from server.store.federation import outbox
+from server.store.federation.rows import OutboxRow
 from server.store.recordings import handovers
 from server.store.recordings import status as status_store
 from server.store.tables.federation import handed_file, handover
@@ -105,9 +106,9 @@ async def standing(cell_side: Installation) -> Any:
     return await cell_side.services.database.read(handovers.get_handover, SESSION)
 
 
-async def failures(cell_side: Installation) -> list[outbox.OutboxRow]:
+async def failures(cell_side: Installation) -> list[OutboxRow]:
     failing = await cell_side.services.database.read(outbox.failing)
-    return [row for row, _ in failing if row.kind == "recording"]
+    return [row for row in failing if row.kind == "recording"]
 
 
 async def handed_over(pair: Pair, line: Line | None = None) -> None:

@@ -150,12 +150,12 @@ async def test_a_file_altered_in_our_store_is_named(pair: Pair):
     await delivered(pair)
     services: Services = pair[1].services  # type: ignore[assignment]
     row = await services.database.read(store.received, SESSION)
-    data = await services.blobs.get(row["blob"])
+    data = await services.blobs.get(row.blob)
     package = unpack_report(data)
     lines = package.files["log.jsonl"].replace("Đảng viên 03".encode(), "Đảng viên 33".encode())
     package.files["log.jsonl"] = lines
     spki = Keyring.open(pair[0].config.keys_dir).seal.public.spki
-    await services.blobs.put(row["blob"], pack_report(package, spki))
+    await services.blobs.put(row.blob, pack_report(package, spki))
     verdict = await get_verdict(pair[1])
     assert not verdict["intact"]
     assert "log.jsonl" in sentences(verdict)

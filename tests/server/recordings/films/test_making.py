@@ -56,7 +56,7 @@ async def test_the_committee_makes_it_without_the_cell_and_goes_on_where_it_stop
 
         async def begun() -> bool:
             rows = await committee.services.database.read(films.films_by_kind, SESSION)
-            return rows["video"]["parts_done"] > 0
+            return rows["video"].parts_done > 0
 
         ok(await officer.post(url))
         work = asyncio.create_task(render_next_film(committee.services))

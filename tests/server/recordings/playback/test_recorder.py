@@ -147,7 +147,7 @@ async def test_a_signed_statement_is_kept_as_posted_and_enters_the_log(
     assert kept.key_id == recorder.signer.key_id
     begun = await desk.services.database.read(status_store.by_session, SESSION)
     assert begun is not None
-    assert (begun["started_at"], begun["finished_at"]) == (desk.now, None)
+    assert (begun.started_at, begun.finished_at) == (desk.now, None)
 
 
 @pytest.mark.parametrize("path", [CHECKPOINTS, FINISHED])
@@ -226,8 +226,8 @@ async def test_the_end_is_logged_once_however_often_it_is_told(
     assert (await kinds(desk)).count("recording-finished") == 1
     kept = await desk.services.database.read(status_store.by_session, SESSION)
     assert kept is not None
-    assert (kept["head"], kept["segments"], kept["bytes"]) == ("cd" * 32, 9, 1234)
-    assert kept["finished_at"] == desk.now - timedelta(seconds=5)
+    assert (kept.head, kept.segments, kept.bytes) == ("cd" * 32, 9, 1234)
+    assert kept.finished_at == desk.now - timedelta(seconds=5)
     state = await desk.services.session.state(SESSION)
     assert state.recording_finished
     assert e.RecordingFinished.TYPE == "recording-finished"

@@ -117,7 +117,7 @@ async def reported(pair: Pair, taping: Taping | None = None) -> None:
 
     async def done() -> bool:
         row = await cell.services.database.read(handovers.get_handover, SESSION)
-        return row["state"] == "done" and bool(await cell.events("report-received"))
+        return row.state == "done" and bool(await cell.events("report-received"))
 
     async with cell.worker():
         await until(done, 90)

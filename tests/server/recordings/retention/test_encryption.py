@@ -54,7 +54,7 @@ async def heard(side: Installation) -> bool:
 async def escorted(cell: Installation) -> None:
     """As a new worker does, after any backoff has passed."""
     committee = await cell.services.database.read(peers.committee)
-    await cell.services.database.write(outbox.end_backoff, committee["id"], cell.services.clock())
+    await cell.services.database.write(outbox.end_backoff, committee.id, cell.services.clock())
     await send_once(cell.services, "audit_key", "session_key")
 
 

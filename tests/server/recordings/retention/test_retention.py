@@ -15,6 +15,7 @@ from server.recordings.retention.rules import (
     changes_for_action,
 )
 from server.recordings.storage import disk_space
+from server.store.recordings.rows import PlannedSession
 from server.verify.destruction import months_after
 
 ENDED = datetime(2026, 1, 30, 18, tzinfo=UTC)  # the 31st in Vietnam
@@ -59,7 +60,7 @@ def test_a_hold_needs_a_reason_and_ends_what_was_approved():
 
 def test_the_administrator_is_told_before_the_week_fills_the_disk():
     week = [
-        {"starts_at": ENDED + timedelta(days=n), "people": 25, "minutes": 120} for n in range(3)
+        PlannedSession(f"s{n}", ENDED + timedelta(days=n), people=25, minutes=120) for n in range(3)
     ]
     seen = HealthStatus(
         disks={"recordings": 20 * 1024**3}, disk_needed=disk_space.estimate_bytes(week, False)

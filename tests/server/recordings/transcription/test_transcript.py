@@ -56,9 +56,8 @@ async def test_the_process_hears_sealed_sound_and_speaks_to_the_application_alon
     async def made() -> Any:
         assert process.returncode is None
         await asyncio.sleep(0.3)
-        return (await transcription_storage.load_transcript(site.services, SESSION))[0][
-            "stage"
-        ] == "made"
+        row, _ = await transcription_storage.load_transcript(site.services, SESSION)
+        return row.stage == "made"
 
     try:
         await until(made, 220)
@@ -155,7 +154,7 @@ async def test_it_is_logged_after_the_report_goes_up_and_lies_nowhere_in_the_cle
     assert holding(tmp_path, "sạt lở") == []
     for side in (site, committee):
         row = await side.services.database.read(transcripts.get_transcript, SESSION)
-        assert row["sealed"].startswith(b"age-encryption.org/")
+        assert row.sealed.startswith(b"age-encryption.org/")
     for forget in ROW_DELETERS:
         await site.services.database.write(forget, SESSION)
     assert ok(await sitting.ask("p01", "words"))["stage"] == "none"

@@ -1,0 +1,106 @@
+"""The rows that the queries of this area return."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from server.base.search_passage import Kind
+
+
+@dataclass(frozen=True, slots=True)
+class IssuedDraftRow:
+    session_id: str
+    name: str
+    revision: int
+    texts: dict[str, Any]
+    number: int | None
+
+
+@dataclass(frozen=True, slots=True)
+class IssuedDocumentRow:
+    peer_id: str
+    session_id: str
+    name: str
+    version: int
+    sha256: str
+    sealed: str
+    findings: list[dict[str, Any]]
+    look_at: datetime | None
+    send_at: datetime | None
+    attempts: int
+    received_at: datetime | None
+
+
+@dataclass(frozen=True, slots=True)
+class DeliveredDocument:
+    """The key and hash of a version that has arrived at the committee."""
+
+    peer_id: str
+    session_id: str
+    name: str
+    version: int
+    sha256: str
+
+
+@dataclass(frozen=True, slots=True)
+class SignaturesOwedRow:
+    session_id: str
+    owed: dict[str, int]
+    sign_by: datetime
+    signatures: str
+
+
+@dataclass(frozen=True, slots=True)
+class SigningKeyRow:
+    account_id: str
+    certificate: bytes
+    locked: bytes
+
+
+@dataclass(frozen=True, slots=True)
+class ReportRow:
+    session_id: str
+    kind: str
+    form: str
+    sha256: str
+    size: int
+    blob: str
+    created_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class ReportUnderReview:
+    """An acknowledged report, with its session and the committee's address and key."""
+
+    id: str
+    session_id: str
+    peer_id: str
+    body: str | None
+    cell_id: str
+    title: str
+    sha256: str
+    url: str
+    spki: str
+
+
+@dataclass(frozen=True, slots=True)
+class PassageRow:
+    n: int
+    session_id: str
+    told: bool
+    kind: Kind
+    name: str
+    at: datetime
+    text: str
+    words: str
+
+
+@dataclass(frozen=True, slots=True)
+class FoundPassage(PassageRow):
+    """With the columns of its session's summary."""
+
+    peer_id: str
+    cell_id: str
+    cell_name: str
+    title: str
+    figures: dict[str, Any] | None
