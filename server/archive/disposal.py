@@ -59,7 +59,7 @@ class DisposalState(RetentionState):
 def load_disposal_state(
     conn: Connection, session_id: str, kind: DisposalKind, today: date
 ) -> tuple[DisposalState, RetainedSession]:
-    """With the session's row of `vault.subject`. Raises Conflict."""
+    """The state, and the session that it is about. Raises Conflict."""
     ended = sessions_store.get_session(conn, session_id)
     if ended is None:
         raise Conflict("archive_not_ended")

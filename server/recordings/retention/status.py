@@ -31,7 +31,7 @@ MAX_DUE_LISTED = 50  # listed at once
 def load_retention_state(
     conn: Connection, session_id: str, today: date
 ) -> tuple[RetentionState, RetainedSession]:
-    """With its row of `vault.subject`. Raises NotFound."""
+    """The state, and the session that it is about. Raises NotFound."""
     row = retention.subject(conn, session_id)
     if row is None:
         raise NotFound("no_recording")

@@ -25,7 +25,6 @@ _OWN = CURRENT & (member.c.temporary != "here")
 
 
 def cells(conn: Connection, only: Iterable[str] | None = None) -> Sequence[CountedCell]:
-    """Cells with `official` and `probationary` counts of their own current members."""
     query = (
         select(
             cell,
@@ -67,7 +66,7 @@ def change_cell(conn: Connection, cell_id: str, values: Values) -> bool:
 
 
 def members(conn: Connection, cell_id: str) -> Sequence[MemberWithFactor]:
-    """Every member the cell ever had, former ones too, with `has_factor`."""
+    """Every member the cell ever had, former ones too."""
     return fetch_all(conn, MemberWithFactor, _members().where(member.c.cell_id == cell_id))
 
 
@@ -130,7 +129,7 @@ def roles_of(conn: Connection, account_ids: Iterable[str]) -> Sequence[RoleRow]:
 
 
 def holders(conn: Connection, name: str, cell_id: str | None) -> Sequence[RoleHolder]:
-    """Who holds a role now, of that cell or of the installation: account id and name."""
+    """Who holds a role now, of that cell or of the installation."""
     query = (
         select(account.c.id, account.c.name)
         .join(role, role.c.account_id == account.c.id)

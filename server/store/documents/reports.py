@@ -53,7 +53,7 @@ def unwitnessed(conn: Connection, since: datetime) -> Sequence[str]:
 
 
 def under_review(conn: Connection, since: datetime) -> Sequence[ReportUnderReview]:
-    """Acknowledged reports, the newest of each session first: with cell_id, title, url, spki."""
+    """Acknowledged reports, the newest of each session first."""
     query = (
         select(
             outbox.c.id,

@@ -34,7 +34,6 @@ def create_session(conn: Connection, values: Values) -> None:
 
 
 def session_by_id(conn: Connection, session_id: str) -> CellSession | None:
-    """With `cell_name` and `committee`."""
     return fetch_first(conn, CellSession, _sessions().where(session.c.id == session_id))
 
 
@@ -177,7 +176,7 @@ def put_agenda(conn: Connection, session_id: str, items: Sequence[Mapping[str, A
 
 
 def documents(conn: Connection, session_id: str, member_id: str | None) -> Sequence[ReadDocument]:
-    """With `my_last_page` of that member (0: not opened) and how many members opened each."""
+    """The session's attachments, each with how far that member has read it."""
     readers = (
         select(read_mark.c.document_id, func.count().label("readers"))
         .group_by(read_mark.c.document_id)

@@ -100,7 +100,7 @@ def documents(conn: Connection, session_id: str) -> list[DocumentRow]:
 
 
 def read_marks(conn: Connection, session_id: str) -> list[ReadMark]:
-    """document_id, member_id, last_page of every member who opened a document."""
+    """One for each member and document that the member has opened."""
     return fetch_all(conn, ReadMark, _READ_MARKS, {"session": session_id})
 
 
@@ -142,8 +142,7 @@ def certified_sign_ins(conn: Connection, session_id: str) -> frozenset[tuple[str
 def device_keys_of(
     conn: Connection, account_id: str, sign_in_id: str | None
 ) -> Sequence[CertifiedKey]:
-    """Keys of an account, or of one sign-in of it, in sessions not ended: session_id,
-    sign_in_id, person, key_id."""
+    """Keys of an account, or of one sign-in of it, in sessions not ended."""
     query = (
         select(
             device_key.c.session_id,
