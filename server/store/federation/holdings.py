@@ -22,8 +22,8 @@ def acknowledged(conn: Connection, peer_id: str) -> Sequence[SentReport]:
     """Every version that was sent, the oldest first."""
     query = (
         select(outbox, peer.c.url, peer.c.spki)
-        .filter_by(peer_id=peer_id, kind="report", state="acknowledged")
-        .join(peer)
+        .join(peer, peer.c.id == outbox.c.peer_id)
+        .where(peer.c.id == peer_id, outbox.c.kind == "report", outbox.c.state == "acknowledged")
     )
     return fetch_all(conn, SentReport, query.order_by(outbox.c.created_at))
 
