@@ -53,15 +53,21 @@ class AppClient:
                 raise aiohttp.ClientResponseError(got.request_info, (), status=got.status)
             return await got.read()
 
-    async def jobs(self, problem: str = "", overloaded: int | None = None) -> Jobs | None:
+    async def jobs(
+        self, problem: str = "", overloaded: int | None = None, wait: bool = False
+    ) -> Jobs | None:
         """The sessions to be recorded now; None if the application cannot say.
 
         `problem` is why nothing could be written now, empty if all is well; `overloaded`, how many
-        seconds ago it last had to record smaller."""
+        seconds ago it last had to record smaller. With `wait`, an idle application answers only
+        when a session begins, or after some seconds (long polling)."""
         asked = {"recorder": self._name} | ({"problem": problem} if problem else {})
         asked |= {} if overloaded is None else {"overloaded": str(overloaded)}
+        asked |= {"wait": "1"} if wait else {}
+        timeout = aiohttp.ClientTimeout(total=2 * TIMEOUT if wait else TIMEOUT)
         try:
-            answer = json.loads(await self._ask("GET", "/api/recorder/jobs", params=asked))
+            body = await self._ask("GET", "/api/recorder/jobs", params=asked, timeout=timeout)
+            answer = json.loads(body)
             mine = tuple(_spec(job) for job in answer["jobs"])
             jobs = Jobs(mine, frozenset(answer.get("elsewhere", ())))
         except (aiohttp.ClientError, TimeoutError, ValueError, KeyError, TypeError) as error:

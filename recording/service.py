@@ -71,7 +71,7 @@ class Recorder:
         self._jobs: dict[str, RecordingJob] = {}
         self._reported: dict[str, _Reported] = {}
         self._backpressure, self._overload = Backpressure(), OverloadTracker()
-        self._changed = asyncio.Event()
+        self._changed, self._job_begun = asyncio.Event(), asyncio.Event()
         self._reports: set[asyncio.Task[None]] = set()
         self._unreported: dict[str, dict[str, Any]] = {}
         self._retry_at: dict[str, float] = {}
@@ -84,7 +84,8 @@ class Recorder:
         checkpointing = asyncio.create_task(self._checkpoint_loop())
         jobs = Jobs()
         while not stop.is_set():
-            poll = asyncio.create_task(self._ask())
+            asked_at, idle = time.monotonic(), not (jobs.mine or self._jobs or self._unreported)
+            poll = asyncio.create_task(self._ask(wait=idle))
             await asyncio.wait([poll, stopped], return_when=asyncio.FIRST_COMPLETED)
             if not poll.done():
                 poll.cancel()
@@ -98,7 +99,9 @@ class Recorder:
             for spec in jobs.mine:
                 self._report_if_due(spec)
             await self._report_finished()
-            await self._pause(stopped)
+            long_polled = idle and time.monotonic() - asked_at >= POLL
+            if not long_polled:
+                await self._pause(stopped)
         for task in (checkpointing, *self._reports):
             task.cancel()
         await asyncio.gather(*(job.stop(final=False) for job in self._jobs.values()))
@@ -112,6 +115,9 @@ class Recorder:
         """Sends checkpoints on time while the main loop is held up by a slow application or by
         ending other sessions; chairs would otherwise wait for them."""
         while True:
+            if not self._jobs and self._backpressure.layer == LARGEST:
+                self._job_begun.clear()
+                await self._job_begun.wait()
             await asyncio.sleep(MIN_POLL)
             self._apply_backpressure()
             for session_id, job in self._jobs.items():
@@ -130,13 +136,13 @@ class Recorder:
         for job in self._jobs.values():
             job.take_layer(layer)
 
-    async def _ask(self) -> Jobs | None:
+    async def _ask(self, wait: bool) -> Jobs | None:
         """Fetches the jobs and reports disk problems and overload, also while there are no jobs."""
         if time.monotonic() - self._disk_tried > DISK_CHECK_INTERVAL:
             self._disk_problem = await asyncio.to_thread(write_problem, self._config.directory)
             self._disk_tried = time.monotonic()
         return await self._application.jobs(
-            self._disk_problem, self._overload.ago(time.monotonic())
+            self._disk_problem, self._overload.ago(time.monotonic()), wait
         )
 
     async def _pause(self, stopped: asyncio.Task[bool]) -> None:
@@ -187,6 +193,7 @@ class Recorder:
         (config.directory / spec.session_id / ACK_FILE).unlink(missing_ok=True)
         self._unreported.pop(spec.session_id, None)
         self._jobs[spec.session_id] = job
+        self._job_begun.set()
         log.info("recording %s", spec.session_id)
 
     def _recover_abandoned(self, running: set[str]) -> None:

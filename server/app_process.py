@@ -2,6 +2,7 @@
 
 import gc
 import signal
+import socket
 import sys
 
 import uvicorn
@@ -9,6 +10,8 @@ from starlette.types import ASGIApp
 
 from server.app import create_app
 from server.config import Config
+from server.http.services import Services
+from server.meeting.live.service import session_service
 from signaling.shared.connection_limits import (
     LimitedConnection,
     ProxiedConnection,
@@ -26,6 +29,18 @@ GC_THRESHOLD = (
     20_000  # new objects between two looks for garbage: most of a request's are gone by then
 )
 PING_SECONDS = 10.0  # a line that is silent this long twice is gone
+
+
+class AppServer(ReloadingServer):
+    """Answers the recorders' long polls when it stops, so that it need not wait for them."""
+
+    def __init__(self, config: uvicorn.Config, services: Services) -> None:
+        super().__init__(config)
+        self._services = services
+
+    async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
+        session_service(self._services).hub.wake()
+        await super().shutdown(sockets)
 
 
 def uvicorn_config(app: ASGIApp, config: Config) -> uvicorn.Config:
@@ -55,7 +70,8 @@ def uvicorn_config(app: ASGIApp, config: Config) -> uvicorn.Config:
 def run_app(config: Config) -> None:
     """Serves until SIGTERM or SIGINT. A lifespan that refuses to begin ends the process."""
     raise_file_limit()
-    server = ReloadingServer(uvicorn_config(create_app(config), config))
+    app = create_app(config)
+    server = AppServer(uvicorn_config(app, config), app.state.services)
     # uvicorn, having stopped, raises the signal again; what our caller does at its end comes then.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     gc.freeze()  # looking through all that was imported would stop every session for a while

@@ -46,6 +46,7 @@ log = logging.getLogger(__name__)
 VERSION = "1.13.5"  # the LiveKit server version whose behaviour clients may assume
 PROTOCOL = 16
 TICK = 0.05  # seconds between rounds of media upkeep
+IDLE_TICK = 5.0  # the same without rooms
 OVERLOADED_TICK = 0.2  # the same under overload; browsers accept feedback up to 0.25 s apart
 TOKEN_INTERVAL = 300.0  # seconds between token refreshes, LiveKit's default
 GC_DELAY = 15.0  # seconds from a departure until a garbage collection
@@ -64,6 +65,7 @@ class Engine:
         self._task: asyncio.Task[None] | None = None
         self._next_tokens = 0.0
         self._gc_at: float | None = None
+        self._room_opened = asyncio.Event()
         self.revocations = Revocations()
         self.shedder, self.work_queue = LoadShedder(), WorkQueue(self.clock)
         self.overload = OverloadTracker()
@@ -109,6 +111,9 @@ class Engine:
     async def _run(self) -> None:
         now, upkeep_at = self.clock(), 0.0
         while True:
+            if not (self.rooms or self.shedder.shed_level or self.shedder.late):
+                await self._wait_for_room()
+                now = self.clock()
             due = now + TICK
             await asyncio.sleep(TICK)
             now = self.clock()
@@ -139,6 +144,12 @@ class Engine:
             if self._gc_at is not None and now >= self._gc_at:
                 self._gc_at = None
                 gc.collect()
+
+    async def _wait_for_room(self) -> None:
+        self._room_opened.clear()
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(IDLE_TICK):
+                await self._room_opened.wait()
 
     def _update_shedding(self, behind: float, now: float) -> bool:
         """Returns whether the shedding level has changed."""
@@ -201,6 +212,7 @@ class Engine:
             info.departure_timeout,
         )
         self.rooms[name] = runtime
+        self._room_opened.set()
         return runtime
 
     def restore(self, lost: RoomSnapshot) -> None:

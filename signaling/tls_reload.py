@@ -9,7 +9,11 @@ import asyncio
 import logging
 import socket
 import ssl
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
 from pathlib import Path
+from types import FrameType
 
 import uvicorn
 
@@ -56,6 +60,27 @@ class CertificateReloader:
 
 
 class ReloadingServer(uvicorn.Server):
+    """Uvicorn's server with certificate reloading, and a main loop that costs less when idle."""
+
+    _wake: Callable[[], object] | None = None
+
+    async def main_loop(self) -> None:
+        """Ticks once a second, for the Date header, and at a signal. Uvicorn's ticks ten times."""
+        signalled = asyncio.Event()
+        self._wake = partial(asyncio.get_running_loop().call_soon_threadsafe, signalled.set)
+        try:
+            while not await self.on_tick(0):
+                with suppress(TimeoutError):
+                    async with asyncio.timeout(1):
+                        await signalled.wait()
+        finally:
+            self._wake = None
+
+    def handle_exit(self, sig: int, frame: FrameType | None) -> None:
+        super().handle_exit(sig, frame)
+        if self._wake:
+            self._wake()
+
     async def startup(self, sockets: list[socket.socket] | None = None) -> None:
         await super().startup(sockets)
         config = self.config

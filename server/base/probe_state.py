@@ -8,7 +8,7 @@ import structlog
 
 log = structlog.get_logger()
 
-RECORDER_SILENCE = timedelta(seconds=5)  # it asks every second
+RECORDER_SILENCE = timedelta(seconds=5)  # it asks at least every three
 
 
 CLOCK_STEP = 5.0  # seconds; less is what a clock is corrected by

@@ -36,6 +36,7 @@ class RevocationMonitor:
         self._database = database
         self._clock = clock
         self._open: dict[str, set[_Open]] = {}  # by sign-in
+        self._opened = asyncio.Event()
         self._task: asyncio.Task[None] | None = None
 
     def start(self) -> None:
@@ -52,6 +53,7 @@ class RevocationMonitor:
         """Yields an event that is set whenever the sign-in's permissions may have changed."""
         entry = _Open()
         self._open.setdefault(sign_in_id, set()).add(entry)
+        self._opened.set()
         try:
             yield entry.changed
         finally:
@@ -70,6 +72,9 @@ class RevocationMonitor:
 
     async def _run(self) -> None:
         while True:
+            if not self._open:
+                self._opened.clear()
+                await self._opened.wait()
             try:
                 await self._look()
             except Unavailable:

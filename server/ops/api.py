@@ -7,11 +7,12 @@ from starlette.responses import JSONResponse, Response
 from server.accounts.identity.throttling import is_any_address_throttled
 from server.base.errors import Unavailable
 from server.http.call import Call
+from server.meeting.live.service import session_service
 from server.ops.alarm_texts import describe_alarm
 from server.ops.condition import evaluate_alarms
 from server.ops.models import Alarms, BackgroundJobs
 from server.ops.monitoring.gauges import gauges
-from server.ops.monitoring.health_checks import check_health
+from server.ops.monitoring.health_checks import are_processes_well, check_health
 from server.ops.monitoring.job_status import describe_job, job_gauges
 from server.store.ops import counts, jobs
 
@@ -30,8 +31,14 @@ async def healthz(_call: Call) -> Response:
 
 async def readyz(call: Call) -> Response:
     """Whether a session could be held now; 503 if not. `why` says what stands in the way,
-    `warnings` what will before long: codes of alarms."""
+    `warnings` what will before long: codes of alarms.
+
+    The supervisor adds `?processes=1`. While no session is running and its processes are well,
+    the answer then says only that."""
     services = call.services
+    brief = call.request.query_params.get("processes") == "1" and session_service(services).hub.idle
+    if brief and await are_processes_well(services, services.probes, call.now):
+        return JSONResponse({"checks": dict.fromkeys(("database", "recorder", "worker"), "ok")})
     seen = await check_health(services, services.probes, call.now)
     alarms = evaluate_alarms(seen, call.now)
     why = [alarm.code for alarm in alarms if alarm.urgent]

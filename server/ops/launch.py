@@ -12,6 +12,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from contextlib import closing, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from functools import cache
 from getpass import getuser
 from http.client import HTTPException
 from pathlib import Path
@@ -142,15 +143,19 @@ async def _not_waited_for() -> bool:
     return True
 
 
-def _body(url: str, timeout: float) -> bytes | None:
-    """Of the answer, whatever its status; None if there is none."""
+@cache
+def _opener() -> urllib.request.OpenerDirector:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # this machine asks itself
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     direct = urllib.request.ProxyHandler({})
-    opener = urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=context))
+    return urllib.request.build_opener(direct, urllib.request.HTTPSHandler(context=context))
+
+
+def _body(url: str, timeout: float) -> bytes | None:
+    """Of the answer, whatever its status; None if there is none."""
     try:
         try:
-            answer = opener.open(url, timeout=timeout)
+            answer = _opener().open(url, timeout=timeout)
         except urllib.error.HTTPError as error:
             answer = error
         with answer:
@@ -159,9 +164,9 @@ def _body(url: str, timeout: float) -> bytes | None:
         return None
 
 
-def fetch_readiness(url: str, timeout: float) -> dict[str, Any] | None:
+def fetch_readiness(url: str, timeout: float, query: str = "") -> dict[str, Any] | None:
     """The application's /readyz response, or None if chibo does not answer there."""
-    body = _body(f"{url}/readyz", timeout) or b""
+    body = _body(f"{url}/readyz{query}", timeout) or b""
     try:
         said = json.loads(body)
     except ValueError:
@@ -195,7 +200,7 @@ def missing_heartbeat_probe(url: str, check: str) -> Probe:
     """A probe that is true when /readyz has the database up but this process away."""
 
     async def hangs() -> bool:
-        said = await asyncio.to_thread(fetch_readiness, url, 3)
+        said = await asyncio.to_thread(fetch_readiness, url, 3, "?processes=1")
         checks = said["checks"] if said else {}
         return checks.get("database") == "ok" and checks.get(check) == "away"
 

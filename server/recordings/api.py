@@ -25,6 +25,8 @@ from server.store.meeting import sessions
 from server.store.recordings import retention, transcripts
 from server.store.recordings import status as store
 
+LONG_POLL_SECONDS = 3.0  # less than RECORDER_SILENCE, after which the recorder counts as away
+
 
 async def list_jobs(call: Call) -> m.RecorderJobs:
     """Sessions from the first arrival to the end, each with a fresh token for a hidden subscriber.
@@ -33,6 +35,7 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     gives none, as before there were several, records all.
     It says as it asks (`?problem=`) why it could not write, if so, also between sessions,
     and how many seconds ago it last was too slow for large pictures (`?overloaded=`).
+    With `?wait=1` the answer is held for some seconds while the installation is idle.
     The nonce changes when a vote opens and closes: the recorder then states at once where it is.
     """
     services, jobs = call.services, []
@@ -43,6 +46,8 @@ async def list_jobs(call: Call) -> m.RecorderJobs:
     # Before the database is asked, which a full disk stops too.
     services.probes.record_recorder_status(recorder, asked.get("problem", "")[:200], call.now)
     services.probes.record_overload(asked.get("overloaded", ""), call.now)
+    if asked.get("wait") == "1":
+        await session_service(services).hub.wait_while_idle(LONG_POLL_SECONDS)
     running = frozenset(await services.database.read(sessions.to_record))
     mine = (
         await assignment.assign_sessions(services.database, running, recorder)

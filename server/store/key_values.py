@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Connection, delete, func, insert, select, update
+from sqlalchemy import Connection, bindparam, delete, func, insert, select, update
 
 from server.session.log.stages import ENDED
 from server.store import changes
@@ -17,6 +17,8 @@ from server.store.tables.main import session, upkeep
 # `overloaded` (when pictures last had to be recorded smaller), `history_differs` (the committee
 # holds other lines of a session), `formats/<peer id>` (what that peer can judge).
 
+_GET = select(upkeep).where(upkeep.c.name == bindparam("key"))
+
 
 def put(conn: Connection, name: str, value: Any, now: datetime) -> None:
     """Stores the value. A job can name the key as a topic that wakes it."""
@@ -28,7 +30,7 @@ def put(conn: Connection, name: str, value: Any, now: datetime) -> None:
 
 def get(conn: Connection, name: str) -> tuple[Any, datetime] | None:
     """The value, and since when it stands."""
-    row = conn.execute(select(upkeep).where(upkeep.c.name == name)).first()
+    row = conn.execute(_GET, {"key": name}).first()
     return (row.value, row.at) if row else None
 
 

@@ -1,12 +1,29 @@
 """Leases for leader election. They expire by the database's clock, not a process's."""
 
+import re
 from datetime import timedelta
 
-from sqlalchemy import ColumnElement, Connection, delete, false, insert, select, update
+from sqlalchemy import Connection, bindparam, delete, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
 from server.store.meeting.presence import database_now
 from server.store.tables.main import job_lease
+
+# Built once: these run every few seconds for as long as the installation does.
+_RENEW = (
+    update(job_lease)
+    .where(
+        job_lease.c.name == bindparam("lease"),
+        (job_lease.c.holder == bindparam("by"))
+        | (job_lease.c.expires_at < bindparam("now"))
+        | job_lease.c.holder.like(bindparam("predecessors"), escape="\\"),
+    )
+    .values(holder=bindparam("by"), expires_at=bindparam("until"))
+)
+_HOLDERS = select(job_lease.c.name, job_lease.c.holder).where(
+    job_lease.c.name.like(bindparam("names"), escape="\\"),
+    job_lease.c.expires_at > bindparam("until"),
+)
 
 
 def acquire(conn: Connection, name: str, holder: str, seconds: int, seat: str = "") -> bool:
@@ -18,13 +35,16 @@ def acquire(conn: Connection, name: str, holder: str, seconds: int, seat: str = 
     """
     now = database_now(conn)
     expires_at = now + timedelta(seconds=seconds)
+    predecessors = _starting_with(f"{seat}/") if seat else None
     renewed = conn.execute(
-        update(job_lease)
-        .where(
-            job_lease.c.name == name,
-            (job_lease.c.holder == holder) | (job_lease.c.expires_at < now) | _gone(seat),
-        )
-        .values(holder=holder, expires_at=expires_at)
+        _RENEW,
+        {
+            "lease": name,
+            "by": holder,
+            "now": now,
+            "until": expires_at,
+            "predecessors": predecessors,
+        },
     )
     if renewed.rowcount == 1:
         return True
@@ -36,17 +56,16 @@ def acquire(conn: Connection, name: str, holder: str, seconds: int, seat: str = 
     return True
 
 
-def _gone(seat: str) -> ColumnElement[bool]:
-    return job_lease.c.holder.startswith(f"{seat}/", autoescape=True) if seat else false()
+def _starting_with(prefix: str) -> str:
+    """The LIKE pattern of all texts with this prefix."""
+    return re.sub(r"[\\%_]", r"\\\g<0>", prefix) + "%"
 
 
 def holders(conn: Connection, prefix: str, lasting: int = 0) -> dict[str, str]:
     """Holders by name, of the leases that begin so and hold for at least so many seconds."""
     until = database_now(conn) + timedelta(seconds=lasting)
-    query = select(job_lease.c.name, job_lease.c.holder).where(
-        job_lease.c.name.startswith(prefix, autoescape=True), job_lease.c.expires_at > until
-    )
-    return {row.name: row.holder for row in conn.execute(query)}
+    rows = conn.execute(_HOLDERS, {"names": _starting_with(prefix), "until": until})
+    return {row.name: row.holder for row in rows}
 
 
 def is_held(conn: Connection, name: str) -> bool:

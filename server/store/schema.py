@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 
 from sqlalchemy import Connection, column, func, inspect, select, table
@@ -16,6 +17,7 @@ class SchemaBehind(Exception):
     """The database is older, or newer, than this program."""
 
 
+@cache
 def head() -> str:
     """The version this program needs: files are named `v<number>_<what>.py`."""
     return max(path.name[1:5] for path in MIGRATIONS.glob("versions/v*.py"))

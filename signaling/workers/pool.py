@@ -19,6 +19,7 @@ from signaling.workers.worker_handle import WorkerHandle
 log = logging.getLogger(__name__)
 
 HEALTH_CHECK_INTERVAL = 1.0  # seconds between polls of a worker's load and rooms
+IDLE_CHECK_INTERVAL = 8.0  # the same while no worker has a room
 STUCK_AFTER = 10.0  # a worker that has not answered for so long is replaced
 STOP_SECONDS = 2.5  # for the workers to disconnect their clients
 
@@ -137,8 +138,10 @@ class WorkerPool:
     async def _monitor(self) -> None:
         while True:
             await asyncio.sleep(HEALTH_CHECK_INTERVAL)
+            idle_since = time.monotonic() - IDLE_CHECK_INTERVAL
+            due = [w for w in self.serving if len(self.placement) or w.heard < idle_since]
             try:
-                await asyncio.gather(*(self._health_check(worker) for worker in self.serving))
+                await asyncio.gather(*map(self._health_check, due))
             except Exception:
                 log.exception("the workers could not be looked after")
 

@@ -16,6 +16,7 @@ from tests.bench import (
     fanout,
     flood,
     hundred,
+    idle,
     join,
     lines,
     media,
@@ -41,6 +42,7 @@ PARTS: dict[str, Callable[[argparse.Namespace], dict[str, Any]]] = {
     lines.NAME: lambda options: lines.measure(
         options.line or lines.USUAL, options.engine or list(ENGINES)
     ),
+    idle.NAME: lambda _options: idle.measure(),
     pairs.NAME: lambda _options: pairs.measure(),
     hundred.NAME: lambda options: hundred.measure(options.minutes, options.scribe),
     day03.NAME: lambda options: day03.measure(

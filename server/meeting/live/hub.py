@@ -44,6 +44,7 @@ ROSTER_EVERY = 4.0  # seconds, until the opening: leaders change it by hand
 POLL_HEADS_EVERY_TICKS = (
     10  # turns between looks at other processes' events while they tell us themselves
 )
+IDLE_CHECK_SECONDS = 30.0  # while idle, in case a notification was lost
 LISTEN_RETRY_SECONDS = 1.0  # seconds after the line to the database was lost
 log = structlog.get_logger()
 
@@ -91,6 +92,9 @@ class SessionHub:
         self._tasks: list[asyncio.Task[None]] = []
         self._renewed = 0.0  # monotonic
         self._told = False  # by others of what they append
+        self._active = asyncio.Event()  # clear while idle
+        self._active.set()
+        self._woken = False  # during the current tick
         self.unwatched: Callable[[str], None] = lambda _session_id: None
         self.serving_since = clock()
         self.lapsed: Callable[[str], Awaitable[None]] = _nothing  # has nobody to preside any more
@@ -105,10 +109,30 @@ class SessionHub:
         await asyncio.gather(*self._tasks, return_exceptions=True)
         self._tasks = []
 
+    @property
+    def idle(self) -> bool:
+        """Whether no session is running or watched."""
+        return not self._active.is_set()
+
+    def wake(self) -> None:
+        """Ends the idle state, and with it every `wait_while_idle`."""
+        self._woken = True
+        self._active.set()
+
+    async def wait_while_idle(self, seconds: float) -> None:
+        """Waits at most this long while no session is running or watched.
+
+        The first append to any log, subscription or heartbeat ends the wait.
+        """
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(seconds):
+                await self._active.wait()
+
     @contextlib.contextmanager
     def subscribe(self, session_id: str) -> Iterator[SessionSubscription]:
         watch = SessionSubscription(session_id)
         self._watches.setdefault(session_id, set()).add(watch)
+        self.wake()
         try:
             yield watch
         finally:
@@ -123,6 +147,7 @@ class SessionHub:
         return self._versions.get(session_id, 0)
 
     def notify_subscribers(self, session_id: str) -> None:
+        self.wake()
         self._versions[session_id] = self.version(session_id) + 1
         for watch in self._watches.get(session_id, ()):
             watch.dirty.set()
@@ -151,6 +176,7 @@ class SessionHub:
         key = (session_id, person, device)
         known = key in self._devices
         self._devices[key] = heard
+        self.wake()
         with contextlib.suppress(Unavailable):  # then a later turn does it
             if renew or not known:
                 await self._renew([key])
@@ -184,8 +210,9 @@ class SessionHub:
         while True:
             started = time.monotonic()
             turn += 1
+            idle = self._woken = False
             try:
-                await self._turn(turn)
+                idle = await self._turn(turn)
             except Unavailable as error:
                 log.warning("hub_waits", reason=error.code)
             except Exception as error:  # no fault must end the watching
@@ -194,7 +221,19 @@ class SessionHub:
             if self._database.trouble != told or (told and turn % CONTEXT_EVERY_TICKS == 0):
                 told = self._database.trouble
                 self.notify_one_or_all(None)
+            if idle and self._may_idle():
+                self._active.clear()
+                await self.wait_while_idle(IDLE_CHECK_SECONDS)
+                if self.idle:
+                    turn += LEASES_EVERY_TICKS - 1  # so that the next tick asks the database
+                    continue
+            self._active.set()
             await asyncio.sleep(max(0.05, TICK_SECONDS - (time.monotonic() - started)))
+
+    def _may_idle(self) -> bool:
+        """Whether nobody is connected, and we would learn at once of a session that begins."""
+        notified = self._database.sqlite or self._told
+        return notified and not (self._woken or self._watches or self._devices)
 
     async def _listen(self) -> None:
         """Catches up as soon as the database notifies of another instance's append.
@@ -206,11 +245,14 @@ class SessionHub:
                 async for session_id, seq in notifications.listen_for_appends(
                     self._database, self._listening
                 ):
+                    if session_id:  # else another instance tests its connection
+                        self.wake()
                     if self.log.is_behind(session_id, seq) and session_id in self._watches:
                         await self.log.refresh_stale([session_id])
             except Exception as error:
                 log.warning("not_listening", reason=type(error).__name__)
             self._told = False
+            self.wake()
             await asyncio.sleep(LISTEN_RETRY_SECONDS)
 
     async def _listening(self) -> None:
@@ -218,7 +260,8 @@ class SessionHub:
         if self._watches:
             await self.log.refresh_stale(list(self._watches))
 
-    async def _turn(self, turn: int) -> None:
+    async def _turn(self, turn: int) -> bool:
+        """One tick. Returns True if it asked the database and no session is going on."""
         watched = list(self._watches)
         if watched and (turn % POLL_HEADS_EVERY_TICKS == 0 or not self._told):
             await self.log.refresh_stale(watched)
@@ -228,6 +271,8 @@ class SessionHub:
             await self._renew_all()
             if going_on := await self._database.write(_going_on):
                 await self._look_at_all(sorted(going_on))
+            return not going_on
+        return False
 
     async def _look_at_all(self, session_ids: list[str]) -> None:
         """Checks all sessions in one read; any that needs an event is read again."""
@@ -244,6 +289,7 @@ class SessionHub:
         Under load a tick can outlast a lease, and connected members would be logged as gone.
         """
         while True:
+            await self._active.wait()
             await asyncio.sleep(TICK_SECONDS)
             if time.monotonic() - self._renewed > LEASES_OVERDUE:
                 try:

@@ -7,7 +7,7 @@ only through `livekit-api`, so it works alike with our engine and LiveKit.
 import asyncio
 import contextlib
 import hashlib
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
@@ -30,6 +30,7 @@ from signaling.client.localhost import tls_context
 
 TOKEN_TTL = timedelta(seconds=60)
 RECONCILE_INTERVAL = 3.0  # seconds; a removed member's old token is good for no longer than this
+IDLE_INTERVAL = 30.0  # seconds, while no session is running or watched and the engine has no room
 ENGINE_TIMEOUT = 10.0  # seconds after which an engine counts as hung
 ENGINE_RETRY_INTERVAL = (
     0.5  # seconds between two looks for an engine that is down: it comes back knowing nobody
@@ -166,10 +167,11 @@ class MediaReconciler:
         log: SessionLog,
         clock: Callable[[], datetime],
         changed: Callable[[str | None], None],
+        wait_while_idle: Callable[[float], Awaitable[None]],
     ) -> None:
         """`changed` is called with the session whose listing differs, None when the engine goes
         down or comes back."""
-        self._changed = changed
+        self._changed, self._wait_while_idle = changed, wait_while_idle
         self._config = config
         self._database = database
         self._log = log
@@ -181,6 +183,7 @@ class MediaReconciler:
         self._published: dict[str, tuple[datetime, frozenset[tuple[str, str]]]] = {}
         self._orders: list[tuple[str, str, str]] = []  # session, person, source to be muted
         self._refused: set[str] = set()  # rooms in which the engine does not do what we ask
+        self._has_rooms = True  # until the first listing
         self.down = False
 
     def start(self) -> None:
@@ -213,6 +216,8 @@ class MediaReconciler:
 
     async def _run(self) -> None:
         while True:
+            if not (self._has_rooms or self.down or self._now.is_set()):
+                await self._wait_while_idle(IDLE_INTERVAL)
             self._now.clear()
             try:
                 await self._look()
@@ -243,6 +248,7 @@ class MediaReconciler:
             )
         rooms = await self._api.room.list_rooms(api.ListRoomsRequest())
         names = {room.name for room in rooms.rooms}
+        self._has_rooms = bool(names)
         self._published = {s: v for s, v in self._published.items() if s in names}
         refused = set()
         for name in sorted(names):

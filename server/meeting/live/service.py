@@ -73,7 +73,9 @@ class SessionService:
         self.keys = keys
         self.hub = SessionHub(database, keys, config.instance, clock)
         self.log = self.hub.log
-        self.media = MediaReconciler(config, database, self.log, clock, self.hub.notify_one_or_all)
+        self.media = MediaReconciler(
+            config, database, self.log, clock, self.hub.notify_one_or_all, self.hub.wait_while_idle
+        )
         self.screens = ViewThrottle(self.hub.version, self._edition, database.is_congested)
         self.hub.unwatched = self._unwatched
         self.hub.lapsed = self._end_leaderless

@@ -98,6 +98,18 @@ async def check_health(services: CoreServices, probes: ProbeState, now: datetime
     )
 
 
+async def are_processes_well(services: CoreServices, probes: ProbeState, now: datetime) -> bool:
+    """Whether worker and recorder are certainly at work: a fraction of `check_health`'s cost."""
+    probes.listening_since = probes.listening_since or now
+    probes.detect_clock_step(services.clock(), time.monotonic())
+    if services.config.installation_kind == "cell" and _recorder(probes, _Kept(), now) == "away":
+        return False
+    with suppress(Unavailable, TimeoutError):
+        async with asyncio.timeout(TIMEOUT):
+            return await services.database.read(_worker, now) == "ok"
+    return False
+
+
 @dataclass(frozen=True, slots=True)
 class _Kept:
     """Health data from the database. The defaults apply while it is unreachable."""
@@ -120,14 +132,11 @@ class _Kept:
 
 
 def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
-    """`worker` is idle when some live, and none has been able to take the work upon itself."""
-    alive = heartbeats.any_alive(conn, "worker", now)
-    worker = "ok" if leases.is_held(conn, "worker") else "idle" if alive else "away"
     recorder, committee = key_values.get(conn, "recorder"), key_values.get(conn, "committee_away")
     waiting = [t for t in (outbox.waiting_since(conn), key_values.unsealed_since(conn)) if t]
     upload, overloaded = key_values.get(conn, "upload_waits"), key_values.get(conn, "overloaded")
     return _Kept(
-        worker=worker,
+        worker=_worker(conn, now),
         recorder_at=recorder[1] if recorder else None,
         recorder_problem=recorder[0]["problem"] if recorder else "",
         scribe=transcription_health.last_heartbeat(conn) if config.words.recognises else None,
@@ -143,6 +152,13 @@ def _kept(conn: Connection, config: Config, now: datetime) -> _Kept:
         backups=backup_status(conn),
         unsent=unsent_alerts.failed_receivers(conn),
     )
+
+
+def _worker(conn: Connection, now: datetime) -> str:
+    """Idle means that some worker is alive, but none has the lease."""
+    if leases.is_held(conn, "worker"):
+        return "ok"
+    return "idle" if heartbeats.any_alive(conn, "worker", now) else "away"
 
 
 async def _database(services: CoreServices) -> str:

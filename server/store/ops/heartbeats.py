@@ -2,17 +2,22 @@
 
 from datetime import datetime, timedelta
 
-from sqlalchemy import Connection, delete, insert, select, update
+from sqlalchemy import Connection, bindparam, delete, insert, select, update
 
 from server.store.tables.main import job_lease
 
 LASTS = timedelta(seconds=10)
+_RENEW = (
+    update(job_lease)
+    .where(job_lease.c.name == bindparam("lease"))
+    .values(expires_at=bindparam("until"))
+)
 
 
 def beat(conn: Connection, role: str, instance: str, now: datetime) -> None:
     """Says that this instance of `role` lives; forgets those that have long been silent."""
     name, until = f"alive/{role}/{instance}", now + LASTS
-    done = conn.execute(update(job_lease).where(job_lease.c.name == name).values(expires_at=until))
+    done = conn.execute(_RENEW, {"lease": name, "until": until})
     if done.rowcount == 0:
         conn.execute(insert(job_lease).values(name=name, holder=instance, expires_at=until))
         silent = now - LASTS

@@ -1,16 +1,19 @@
 """The worker's table of jobs, and what operators see of it."""
 
+import asyncio
 from pathlib import Path
 from typing import Any
 
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
+from sqlalchemy import event
 
 from server import worker as worker_module
 from server.archive.fixity_job import CHECK_REQUESTED_KEY
 from server.base.errors import Unavailable
 from server.base.texts import catalogue
 from server.store import changes
+from server.store.ops import jobs as store
 from server.store.tables.main import metadata
 from server.worker import Worker
 from tests.server.federation.installations import until
@@ -60,3 +63,22 @@ async def test_the_administrator_and_prometheus_see_which_job_fails(
     assert values["failures", "films"] == 0
     assert values["last_success_timestamp_seconds", "films"] == pytest.approx(now, abs=60)
     assert values["due_timestamp_seconds", "films"] == pytest.approx(now + 300, abs=60)
+
+
+async def test_an_idle_installation_asks_the_database_for_nothing_but_its_leases(
+    tmp_path: Path,
+) -> None:
+    """Application and worker together, for three seconds on end, once they have started."""
+    site, statements = Site(tmp_path), list[str]()
+    async with site.running(), Worker(site.services, lambda: 0.0):
+        database = site.services.database
+        event.listen(database.engine, "before_cursor_execute", lambda *a: statements.append(a[2]))
+
+        async def is_quiet() -> bool:
+            statements.clear()
+            await asyncio.sleep(3)
+            return all("job_lease" in sql or "strftime" in sql for sql in statements)
+
+        await until(lambda: database.read(store.all_statuses))
+        await until(is_quiet)
+        assert statements  # the lease was renewed meanwhile

@@ -13,6 +13,7 @@ from server.ops.monitoring import health_checks
 from server.store import leases
 from server.store.database import Connection
 from server.store.ops import counts, heartbeats
+from tests.server.federation.installations import until
 from tests.server.ops.answering import answering
 from tests.server.site import Site
 
@@ -51,6 +52,26 @@ async def test_recorder_and_worker_are_seen_while_they_work(site: Site) -> None:
     site.clock.forward(seconds=11)
     checks = (await browser.ok("GET", "/readyz"))["checks"]
     assert (checks["recorder"], checks["worker"]) == ("away", "away")
+
+
+async def test_the_supervisor_gets_a_brief_answer_only_while_nothing_is_amiss(site: Site) -> None:
+    browser, write = site.browser(), site.services.database.write
+    key = {"Authorization": f"Bearer {site.config.recorder_service_key.value}"}
+
+    async def checks() -> Any:
+        return (await browser("GET", "/readyz?processes=1")).json()["checks"]
+
+    async def is_brief() -> bool:
+        return bool(await checks() == {"database": "ok", "recorder": "ok", "worker": "ok"})
+
+    await browser.ok("GET", "/api/recorder/jobs", headers=key)
+    await write(leases.acquire, "worker", "w1", 600)
+    await until(is_brief)
+    await write(leases.release, "worker", "w1")
+    assert (await checks())["worker"] == "away"
+    await write(leases.acquire, "worker", "w1", 600)
+    site.clock.forward(seconds=30)
+    assert (await checks())["recorder"] == "away"
 
 
 async def test_without_media_or_with_an_old_schema_it_is_alive_but_not_ready(

@@ -100,7 +100,7 @@ async def test_so_does_one_that_hangs(
 async def test_nobody_is_blamed_for_a_silence_that_has_another_cause(
     said: dict | None, hangs: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(launch, "fetch_readiness", lambda url, timeout: said)
+    monkeypatch.setattr(launch, "fetch_readiness", lambda url, timeout, query: said)
     assert await launch.missing_heartbeat_probe("", "worker")() == hangs
 
 

@@ -223,7 +223,14 @@ def keeper_of(url: str) -> MediaReconciler:
         livekit_api_key=KEY,
         livekit_api_secret=SimpleNamespace(value=SECRET),
     )
-    return MediaReconciler(config, Nobody(), Logs(), lambda: datetime.now(UTC), lambda _: None)
+    return MediaReconciler(
+        config,
+        Nobody(),
+        Logs(),
+        lambda: datetime.now(UTC),
+        lambda _: None,
+        lambda _: asyncio.sleep(0),
+    )
 
 
 async def test_an_engine_that_never_answers_is_down(monkeypatch: pytest.MonkeyPatch) -> None:
