@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import Connection, and_, bindparam, select
 
-from server.store.accounts.rows import AccountSignIn
+from server.store.accounts.rows import ActiveSignIn
 from server.store.rows import fetch_first
 from server.store.tables.main import account, cell, event, event_payload, member, role, summons
 from server.store.tables.main import session as session_table
@@ -20,7 +20,7 @@ REMOVED, STANDING = "removed", "standing-noted"
 _STAYS = member.c.left_at.is_(None)  # it is never set ahead
 # Asked for every ballot, and dearer to build than to run.
 _SIGN_IN = (
-    select(sign_in_table, account.c.name, account.c.phone)
+    select(*sign_in_table.c["id", "account_id", "last_seen_at", "factor_at", "stepped_up_at"])
     .join(account, account.c.id == sign_in_table.c.account_id)
     .where(
         sign_in_table.c.token_hash == bindparam("token"),
@@ -69,9 +69,9 @@ class SessionRelation:
     shut_out: str  # the refusal's code; empty for who may come in
 
 
-def sign_in_by_token(conn: Connection, token_hash: str, now: datetime) -> AccountSignIn | None:
-    """The living sign-in and its account, or None: unknown, expired, revoked or disabled."""
-    return fetch_first(conn, AccountSignIn, _SIGN_IN, {"token": token_hash, "now": now})
+def sign_in_by_token(conn: Connection, token_hash: str, now: datetime) -> ActiveSignIn | None:
+    """The active sign-in, or None: unknown, expired, revoked or disabled."""
+    return fetch_first(conn, ActiveSignIn, _SIGN_IN, {"token": token_hash, "now": now})
 
 
 def roles_held(conn: Connection, account_id: str) -> frozenset[tuple[str, str | None]]:

@@ -141,11 +141,14 @@ class SignInRow:
 
 
 @dataclass(frozen=True, slots=True)
-class AccountSignIn(SignInRow):
-    """With its account's name and phone."""
+class ActiveSignIn:
+    """The columns of a sign-in that authentication reads on every request."""
 
-    name: str
-    phone: str
+    id: str
+    account_id: str
+    last_seen_at: dt.datetime
+    factor_at: dt.datetime | None
+    stepped_up_at: dt.datetime | None
 
 
 @dataclass(frozen=True, slots=True)
