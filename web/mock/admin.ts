@@ -28,6 +28,8 @@ export const peers = (): Peers => ({
       contact: '',
       phone: '',
       recordings: null,
+      unreachable_since: null,
+      outbox: [],
     },
     {
       id: 'm2',
@@ -43,6 +45,8 @@ export const peers = (): Peers => ({
       contact: '',
       phone: '',
       recordings: null,
+      unreachable_since: null,
+      outbox: [],
     },
   ],
 });

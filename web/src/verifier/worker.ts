@@ -32,7 +32,12 @@ async function start(parts: Question['parts']) {
   });
   python.registerJsModule('signatures', { byBrowser, ecdsa, point });
   for (const part of parts.program) python.unpackArchive(await part.arrayBuffer(), 'zip');
-  const own = { absent, answering, 'server/documents/signatures/isolation': apart, 'voting/curve': curve };
+  const own = {
+    absent,
+    answering,
+    'server/documents/signatures/isolation': apart,
+    'voting/curve': curve,
+  };
   for (const [name, source] of Object.entries(own)) python.FS.writeFile(`${name}.py`, source);
   python.pyimport('absent').install();
   python.FS.mkdir('/given');
